@@ -12,6 +12,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.secrets.SecretNodes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A CA that limits its rate, which Pebble cannot do. */
+/** The driver {@code acme} with a CA that limits its rate, which Pebble cannot do, and with a plugin of the same name. */
 @ExtendWith(NodeLogs.class)
 class CertificateOrdersIT {
 
@@ -55,6 +56,9 @@ class CertificateOrdersIT {
             await().atMost(Node.SOON).until(() -> stored.list().toString().contains("PRIVATE KEY"));
 
             assertThat(requests).hasValue(1);
+
+            osmia(node, "route renew shop.test");
+            await().atMost(Node.SOON).until(() -> requests.get() == 2);
             osmia(node, "cluster certificate anna " + dir.resolve("anna") + " --role viewer");
             try (OsmiaClient viewer = OsmiaClient.connect(dir.resolve("anna"))) {
                 assertThat(
@@ -64,6 +68,22 @@ class CertificateOrdersIT {
             }
         } finally {
             ca.stop(0);
+        }
+    }
+
+    @Test
+    void aPluginTakesAnothersNameOnlyWhileNothingUsesIt() throws Exception {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            Node node = cluster.found("one");
+            assertThat(node.cli("plugin", "install", SecretNodes.providerJar(dir, "acme").toString()).out())
+                    .containsIgnoringWhitespaces("takes the secret-provider 'acme' from plugin routes");
+            await().atMost(Node.SOON)
+                    .untilAsserted(() -> assertThat(node.cli("status").out()).contains("plugin remove --all acme"));
+            osmia(node, "plugin remove acme");
+            osmia(node, "secret create --driver acme --opt names=shop.test tls");
+
+            assertThat(node.cli("plugin", "install", dir.resolve("acme.jar").toString()).err())
+                    .containsIgnoringWhitespaces("on which secret tls depends");
         }
     }
 

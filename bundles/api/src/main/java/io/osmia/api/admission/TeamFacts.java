@@ -10,15 +10,23 @@ import java.util.Locale;
  * @param hosts its host names in lower case, each with an optional {@code *.} at its start
  * @param folders the folders of the nodes below which it may have bind mounts
  * @param ports the published ports that are kept for it
+ * @param networks the names of the networks of others that it may join
  */
 public record TeamFacts(String name, List<String> namePrefixes, List<String> hosts, List<String> folders,
-        List<PortRange> ports) {
+        List<PortRange> ports, List<String> networks) {
 
     public TeamFacts {
         namePrefixes = List.copyOf(namePrefixes);
         hosts = List.copyOf(hosts);
         folders = List.copyOf(folders);
         ports = List.copyOf(ports);
+        networks = List.copyOf(networks);
+    }
+
+    /** A team that may join no networks of others. */
+    public TeamFacts(String name, List<String> namePrefixes, List<String> hosts, List<String> folders,
+            List<PortRange> ports) {
+        this(name, namePrefixes, hosts, folders, ports, List.of());
     }
 
     /** Both ends belong to the range. */

@@ -1,7 +1,7 @@
 /** The interface for policies that allow or refuse services, containers, networks and volumes. */
 @Export
 @NullMarked
-@Version("1.0.0")
+@Version("1.1.0")
 package io.osmia.api.admission;
 
 import org.jspecify.annotations.NullMarked;

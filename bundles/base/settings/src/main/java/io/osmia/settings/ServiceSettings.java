@@ -10,6 +10,7 @@ import io.osmia.model.ExecutorNeed;
 import io.osmia.model.HostPorts;
 import io.osmia.settings.Setting.Flag.Kind;
 import io.osmia.wire.HttpRoute;
+import io.osmia.wire.RouteMiddleware;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.PortConfig;
 import java.time.Duration;
@@ -254,6 +255,16 @@ public final class ServiceSettings {
     public static final Setting<List<HttpRoute>> PREVIEW_ROUTE =
             add(routes(HttpRoute.PREVIEW_LABEL).flag("--preview-route", Kind.REPEATED)
                     .describe("A route that leads only to the new tasks during an update.", "next.example.org:80"));
+
+    public static final Setting<List<RouteMiddleware>> ROUTE_MIDDLEWARES =
+            add(label(ROUTES, RouteMiddleware.LABEL, ValueType.of("[ROUTE=]NAME", RouteMiddleware::parse))
+                    .flag("--route-middleware", Kind.REPEATED).byDefault("").needs(ROUTE)
+                    .level(5, "a route with middlewares").rule(RouteLabels::problem)
+                    .describe("Middlewares of Traefik for all routes of the service, or for one.", "auth@swarm"));
+
+    public static final Setting<String> ROUTE_SCHEME = add(label(ROUTES, HttpRoute.SCHEME_LABEL, oneOf("http", "h2c"))
+            .flag("--route-scheme").byDefault("http").needs(ROUTE).level(5, "a route with a scheme")
+            .describe("The protocol of the routed ports; gRPC needs h2c.", "h2c"));
 
     public static final Setting<String> ROUTE_PROXY =
             add(label(ROUTES, HttpRoute.PROXY_LABEL, oneOf("true")).level(4, "a proxy for routes")

@@ -20,6 +20,8 @@ public record HttpRoute(String host, String path, int port) {
     public static final String PREVIEW_LABEL = "osmia.route.preview";
     /** Lets the tasks of a service connect to all routed ports. */
     public static final String PROXY_LABEL = "osmia.route.proxy";
+    /** The protocol between the proxy and the tasks. */
+    public static final String SCHEME_LABEL = "osmia.route.scheme";
 
     private static final Pattern FORM = Pattern.compile("([^/:]+)(/[\\w.~/-]{0,200})?:([1-9]\\d{0,4})");
     private static final Pattern HOST =

@@ -1,6 +1,8 @@
 package io.osmia.addon.baseline;
 
 import io.osmia.api.admission.ReviewedService;
+import io.osmia.wire.HttpRoute;
+import io.osmia.wire.RouteMiddleware;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,10 +17,10 @@ final class LabelRules {
     private static final Pattern OPEN =
             Pattern.compile("osmia\\.(update\\..*|promote|depends-on|min-running|on-node-lost|volumes|schedule.*"
                     + "|volumes\\.first-node|stack\\.compose"
-                    + "|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"
+                    + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"
                     + "|docker-socket|docker-socket\\.default|docker-api\\.old-networks|on-secret-renewal|stop-delay|backup(\\.command|\\.keep)?)");
 
-    private static final Set<String> ROUTES = Set.of("osmia.route", "osmia.route.preview");
+    private static final Set<String> ROUTES = Set.of(HttpRoute.LABEL, HttpRoute.PREVIEW_LABEL);
 
     /** Nodes recognize their containers and volumes by the last two. */
     private static final Pattern RESERVED = Pattern.compile("osmia\\.|io\\.osmia\\.|com\\.docker\\.swarm\\.");
@@ -40,6 +42,8 @@ final class LabelRules {
                         .filter(host -> !host.isEmpty() && !review.team().ownsHost(host))
                         .forEach(host -> review.refuseUnless(review.teamFlag("--hosts"), "routes",
                                 "the host " + host + " is not the team's", place.apply(key)));
+            } else if (key.equals(RouteMiddleware.LABEL)) {
+                proxy.checkMiddlewaresOfRoutes(value, place.apply(key));
             } else if (RESERVED.matcher(key).lookingAt() && !OPEN.matcher(key).matches()) {
                 review.refuse("labels", "the label " + key + " is unknown, or reaches beyond the team",
                         place.apply(key));

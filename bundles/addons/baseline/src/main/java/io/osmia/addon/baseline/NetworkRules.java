@@ -29,8 +29,9 @@ final class NetworkRules {
                             "the subnet " + subnet + " is larger than /16, and all teams share the addresses", "ipam"));
         } else if (review.object() instanceof ReviewedService service) {
             ports(review, service.ports().stream().map(Port::published).filter(port -> port != 0).distinct().toList());
-            service.uses().stream().filter(use -> !review.team().ownsName(use.name()))
-                    .forEach(use -> aliases(review, use));
+            service.uses().stream()
+                    .filter(use -> use.kind().equals("network") && !Set.of("host", "bridge").contains(use.name()))
+                    .forEach(use -> names(review, service, use));
         }
     }
 
@@ -51,17 +52,29 @@ final class NetworkRules {
         }
     }
 
-    /** A stack gives each service its short name as an alias in all its networks, so that name has to pass. */
-    private static void aliases(Review review, Use network) {
-        String stack = review.object().labels().getOrDefault("com.docker.stack.namespace", "");
-        for (String alias : network.aliases()) {
-            boolean own = review.team().ownsName(alias) || review.team().ownsHost(alias)
-                    || (review.object().name().equals(stack + "_" + alias) && !alias.contains("_"));
-            if (!own) {
-                review.refuse("aliases",
-                        "in the shared network " + network.name() + ", the name " + alias + " could be that of others",
-                        "networks");
-            }
+    /** Each alias and the host name answer in the whole network. */
+    private static void names(Review review, ReviewedService service, Use network) {
+        String stack = service.labels().getOrDefault("com.docker.stack.namespace", "");
+        // A stack gives each service its short name as an alias, so short names pass. Tasks find those of their own stack first.
+        network.aliases().stream().filter(alias -> !(isShort(alias) && service.name().equals(stack + "_" + alias)))
+                .forEach(alias -> name(review, network, alias, "networks"));
+        String hostname = review.expanded(service.workload().hostname());
+        if (!isShort(hostname)) {
+            name(review, network, hostname, "hostname");
+        }
+    }
+
+    private static boolean isShort(String name) {
+        return name.matches("[a-zA-Z0-9+-]*");
+    }
+
+    private static void name(Review review, Use network, String name, String key) {
+        TeamFacts team = review.team();
+        boolean own = !name.contains("{") && (name.contains(".") ? team.ownsHost(name) : team.ownsName(name));
+        if (!own && (!team.ownsName(network.name()) || review.cluster().teams().stream()
+                .anyMatch(other -> !other.name().equals(team.name()) && other.networks().contains(network.name())))) {
+            review.refuse("aliases",
+                    "in the shared network " + network.name() + ", the name " + name + " could be that of others", key);
         }
     }
 }

@@ -1,9 +1,10 @@
 package io.osmia.addon.baseline;
 
+import static io.osmia.wire.TraefikLabels.lower;
 import io.osmia.api.admission.ClusterView.OtherService;
+import io.osmia.wire.TraefikRule;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -70,8 +71,18 @@ final class ProxyLabels {
     }
 
     private boolean hasOwnHosts(String option, String value) {
-        return option.equals("rule") ? HostRule.isLimitedTo(value, review.team()::ownsHost)
-                : !option.startsWith("tls.domains") || names(value).allMatch(review.team()::ownsHost);
+        if (option.equals("rule")) {
+            TraefikRule rule = TraefikRule.of(value);
+            return rule.limited() && !rule.hosts().isEmpty() && rule.hosts().stream().allMatch(review.team()::ownsHost);
+        }
+        return !option.startsWith("tls.domains") || TraefikRule.names(value).stream().allMatch(review.team()::ownsHost);
+    }
+
+    /** A name without a provider is that of a middleware in the service's own labels. */
+    void checkMiddlewaresOfRoutes(String value, String[] place) {
+        Stream.of(value.split(",", -1)).map(entry -> entry.substring(entry.indexOf('=') + 1))
+                .filter(name -> name.contains("@") && !hasOwnTargets("traefik.http.", "middlewares", name))
+                .forEach(name -> review.refuse(RULE, "the middleware " + name + " is another team's", place));
     }
 
     /** The middlewares of operators, such as a redirection to HTTPS, are there for all teams. */
@@ -98,8 +109,4 @@ final class ProxyLabels {
                 .distinct();
     }
 
-    /** Traefik compares keys by Unicode's case folding, for which some other letters equal those of ASCII. */
-    private static String lower(String text) {
-        return text.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
-    }
 }

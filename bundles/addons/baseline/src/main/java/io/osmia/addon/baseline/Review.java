@@ -10,6 +10,8 @@ import io.osmia.api.admission.TeamFacts;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** One request, with the settings that hold for it and the refusals so far. */
@@ -19,6 +21,10 @@ final class Review {
     private static final int MOST_FINDINGS = 50;
 
     private static final int LONGEST_PROBLEM = 230;
+
+    private static final Pattern OWN_NAME = Pattern.compile("\\{\\{ *+\\.(Service|Task)\\.Name *+}}");
+    private static final Pattern PLAIN_FIELD =
+            Pattern.compile("\\{\\{ *+\\.(Task\\.Slot|Node\\.Hostname|(Service|Task|Node)\\.ID) *+}}");
 
     private final BaselinePolicy.Config config;
     private final AdmissionRequest request;
@@ -52,6 +58,12 @@ final class Review {
     /** Whether a deployer asks, or a team's viewer for a plan. */
     boolean isLimited() {
         return !request.requester().teams().isEmpty() || request.requester().role().equals(Requester.DEPLOYER);
+    }
+
+    /** A name with templates. A plus stands for a value that is not known yet, so that it completes no prefix of the team. */
+    String expanded(String name) {
+        return PLAIN_FIELD.matcher(OWN_NAME.matcher(name).replaceAll(Matcher.quoteReplacement(object().name())))
+                .replaceAll("+");
     }
 
     boolean isForeign(OtherService other) {

@@ -5,7 +5,6 @@ import io.osmia.api.admission.ReviewedVolume;
 import io.osmia.api.executor.Driver;
 import io.osmia.api.executor.Mount;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,10 +16,6 @@ final class StorageRules {
 
     /** Templates and the separators of engines could turn a checked source into another one. */
     private static final Pattern NOT_PLAIN = Pattern.compile("^[^/]|^$|/\\.\\.?(/|$)|[{:,\\p{Cc}]");
-
-    private static final Pattern OWN_NAME = Pattern.compile("\\{\\{ *+\\.(Service|Task)\\.Name *+}}");
-    private static final Pattern PLAIN_FIELD =
-            Pattern.compile("\\{\\{ *+\\.(Task\\.Slot|Node\\.Hostname|(Service|Task|Node)\\.ID) *+}}");
 
     private StorageRules() {}
 
@@ -47,10 +42,7 @@ final class StorageRules {
                     "with a driver or options, the volume " + mount.source() + " can be any folder or device", KEY,
                     mount.target());
         }
-        // The plus stands for a value that is not known yet, so it must not complete the prefix of the team.
-        String name = PLAIN_FIELD
-                .matcher(OWN_NAME.matcher(mount.source()).replaceAll(Matcher.quoteReplacement(review.object().name())))
-                .replaceAll("+");
+        String name = review.expanded(mount.source());
         if (review.isLimited() && !name.isEmpty() && !(name.matches("[\\w.+-]+") && review.team().ownsName(name))) {
             review.refuse("volumes", "the volume " + mount.source() + " is not the team's, whose names begin with "
                     + String.join(" or ", review.team().namePrefixes()), KEY, mount.target());

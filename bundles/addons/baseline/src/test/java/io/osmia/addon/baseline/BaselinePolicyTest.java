@@ -40,7 +40,7 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
                     new TeamFacts("shop", List.of("shop_"), List.of("*.shop.org"),
                             List.of("/srv/shop", "/srv/shop/db/"), List.of()),
                     new TeamFacts("blog", List.of("blog_"), List.of(), List.of(),
-                            List.of(new TeamFacts.PortRange(9000, 9009))));
+                            List.of(new TeamFacts.PortRange(9000, 9009)), List.of("shop_api")));
         }
 
         @Override
@@ -57,6 +57,7 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
     private final Map<String, Object> settings = new HashMap<>();
     private final List<Port> ports = new ArrayList<>();
     private final List<Use> uses = new ArrayList<>();
+    private String hostname = "";
 
     @Override
     protected BaselinePolicy open() {
@@ -77,7 +78,8 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
 
     private AdmissionRequest request(Map<String, String> labels, Mount... mounts) {
         return AdmissionRequest.creating(new ReviewedService("shop_web", labels, "shop", "replicated", 1, IMAGE,
-                Workload.builder(IMAGE).mounts(List.of(mounts)).build(), TaskResources.NONE, ports, Driver.NONE,
+                Workload.builder(IMAGE).hostname(hostname).mounts(List.of(mounts)).build(), TaskResources.NONE, ports,
+                Driver.NONE,
                 List.of(), uses)).by(DEPLOYER).in(CLUSTER);
     }
 
@@ -131,6 +133,10 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
             traefik.http.services.a.loadbalancer.server.url; http://blog_web; proxy-labels
             traefik.http.middlewares.a.redirectscheme.scheme; https; ok
             caddy; blog.org; proxy-labels
+            traefik.http.routers.a.rule; Host(`a.shop.org`) && Host(`blog.org`); proxy-labels
+            traefik.http.routers.a.tls.domains[0].main; blog.org a.shop.org; proxy-labels
+            osmia.route.middlewares; own,a.shop.org=https@swarm; ok
+            osmia.route.middlewares; a.shop.org=blog@swarm; proxy-labels
             """)
     void labels(String key, String value, String rule) {
         assertThat(rules(request(Map.of(key, value, "traefik.http.services.own.loadbalancer.server.port", "80"))))
@@ -159,5 +165,17 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
         IntStream.range(0, 1100)
                 .forEach(i -> labels.put("traefik.http.routers.r" + i + ".rule", "Host(" + "``,".repeat(i)));
         assertThat(open().review(request(labels, Mount.bind("/a".repeat(100_000), "/a", true)))).hasSize(50);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"proxy,blog_db,aliases", "proxy,pay.blog.org,aliases", "proxy,shop_.blog.org,aliases",
+        "shop_api,blog_db,aliases",
+        "proxy,{{.Service.Labels.a}},aliases", "proxy,{{.Service.Name}}-{{.Task.Slot}},ok", "proxy,db-1,ok",
+        "proxy,a.shop.org,ok",
+        "shop_default,pay.blog.org,ok"})
+    void hostNames(String network, String name, String rule) {
+        uses.add(new Use("network", network, List.of()));
+        hostname = name;
+        assertThat(rules(allowed())).isEqualTo(rule);
     }
 }

@@ -21,13 +21,17 @@ import org.shredzone.acme4j.Certificate;
 import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.PollableResource;
+import org.shredzone.acme4j.RenewalInfo;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.Challenge;
 import org.shredzone.acme4j.challenge.Dns01Challenge;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.connector.NetworkSettings;
+import org.shredzone.acme4j.connector.Resource;
 import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeProtocolException;
+import org.shredzone.acme4j.exception.AcmeServerException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 import org.shredzone.acme4j.toolbox.AcmeUtils;
 import org.shredzone.acme4j.toolbox.JoseUtils;
@@ -68,9 +72,40 @@ final class AcmeOrders implements AutoCloseable {
         return dns.get().stream().filter(records -> records.serves(name.replace("*.", ""))).findFirst();
     }
 
-    /** Returns the URL of a new order. */
-    String begin(List<String> names) throws AcmeException, IOException, GeneralSecurityException {
-        return login().newOrder().domains(names).create().getLocation().toString();
+    /**
+     * Returns the URL of a new order.
+     *
+     * @param former the chain that it replaces, which exempts it from rate limits (RFC 9773); may be empty
+     */
+    String begin(List<String> names, String former) throws AcmeException, IOException, GeneralSecurityException {
+        Login login = login();
+        if (!former.isEmpty() && givesRenewalTimes(login)) {
+            try {
+                return login.newOrder().domains(names).replaces(Pem.certificates(former).getFirst()).create()
+                        .getLocation().toString();
+            } catch (AcmeServerException | AcmeProtocolException foreignOrReplaced) {
+                return begin(names, "");
+            }
+        }
+        return login.newOrder().domains(names).create().getLocation().toString();
+    }
+
+    /** When the CA wants the certificate renewed, as before a revocation (RFC 9773). Empty if it gives no such times. */
+    Optional<Instant> renewalTime(String chain) throws AcmeException, IOException, GeneralSecurityException {
+        Login login = login();
+        if (!givesRenewalTimes(login)) {
+            return Optional.empty();
+        }
+        RenewalInfo info = login.bindRenewalInfo(Pem.certificates(chain).getFirst());
+        info.fetch();
+        // Each certificate has its own point in the window, so that not all are ordered at once.
+        Instant start = info.getSuggestedWindowStart();
+        return Optional.of(start.plus(start.until(info.getSuggestedWindowEnd()).dividedBy(100)
+                .multipliedBy(Math.floorMod(chain.hashCode(), 100))));
+    }
+
+    private static boolean givesRenewalTimes(Login login) throws AcmeException {
+        return login.getSession().resourceUrlOptional(Resource.RENEWAL_INFO).isPresent();
     }
 
     /** Continues an order in any state, and returns the key with its chain. */
@@ -157,7 +192,9 @@ final class AcmeOrders implements AutoCloseable {
             AccountBuilder builder =
                     new AccountBuilder().agreeToTermsOfService().addEmail(settings.email()).useKeyPair(accountKey);
             if (!settings.binding_id().isEmpty()) {
-                builder.withKeyIdentifier(settings.binding_id(), settings.binding_key().strip());
+                // acme4j would choose by the length of the key, and Google's CA takes only this algorithm.
+                builder.withKeyIdentifier(settings.binding_id(), settings.binding_key().strip())
+                        .withMacAlgorithm("HS256");
             }
             account = builder.create(session).getLocation();
         }

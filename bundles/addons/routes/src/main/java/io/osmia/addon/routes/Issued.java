@@ -42,7 +42,16 @@ record Issued(String pem, List<String> names, Instant begin, Instant end) {
     }
 
     static boolean covers(List<String> names, String host) {
-        return names.contains(host) || names.contains("*" + host.substring(host.indexOf('.')));
+        return names.contains(host) || names.contains(wildcard(host));
+    }
+
+    static String wildcard(String host) {
+        return "*." + host.substring(host.indexOf('.') + 1);
+    }
+
+    /** Whether more than a tenth of its life is left. */
+    boolean lasts() {
+        return end.minus(lifetime().dividedBy(10)).isAfter(Instant.now());
     }
 
     Duration lifetime() {

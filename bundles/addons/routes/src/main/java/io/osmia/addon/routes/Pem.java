@@ -65,6 +65,20 @@ final class Pem {
                 + "\n-----END " + type + "-----\n";
     }
 
+    /** The blocks of a text whose type ends with these words. */
+    static String blocks(String text, String type) {
+        StringBuilder found = new StringBuilder();
+        for (int begin = text.indexOf("-----BEGIN "), next; begin >= 0; begin = next) {
+            next = text.indexOf("-----BEGIN ", begin + 1);
+            String block = text.substring(begin, next < 0 ? text.length() : next);
+            int end = block.lastIndexOf(type + "-----");
+            if (end >= 0) {
+                found.append(block, 0, end).append(type).append("-----\n");
+            }
+        }
+        return found.toString();
+    }
+
     /** At least one. */
     static List<X509Certificate> certificates(String text) throws CertificateException {
         List<X509Certificate> all = new ArrayList<>();

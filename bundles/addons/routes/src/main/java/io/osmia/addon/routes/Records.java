@@ -4,6 +4,8 @@ import com.google.gson.Gson;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.StringValue;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.ResourceCatalog;
 import io.osmia.wire.swarmkit.Annotations;
@@ -34,8 +36,16 @@ final class Records<T> {
         return this;
     }
 
+    /** None if the kind is not registered. */
     List<T> all() {
-        return resources.list().stream().map(this::read).toList();
+        try {
+            return resources.list().stream().map(this::read).toList();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     void put(String key, T value) {

@@ -2,7 +2,6 @@ package io.osmia.addon.routes;
 
 import io.osmia.wire.HttpRoute;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,21 +16,32 @@ final class RouteChecks implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
-    private record Result(String finding, Instant next) {}
+    /** Traefik reads labels every 15 s. */
+    private static final Duration AFTER_CHANGE = Duration.ofSeconds(20);
+
+    /** @param next nano time */
+    private record Result(Object input, String finding, long next) {
+
+        Result(Object input, String finding, Duration pause) {
+            this(input, finding, System.nanoTime() + pause.toNanos());
+        }
+    }
 
     private final Map<HttpRoute, Result> results = new ConcurrentHashMap<>();
     private final ExecutorService threads =
             Executors.newFixedThreadPool(4, Thread.ofVirtual().name("routes-check").factory());
 
-    /** The last finding; starts the check if it is due. The first check waits until the proxy can know the route. */
-    String finding(HttpRoute route, Supplier<Optional<String>> check) {
-        Result last = results.computeIfAbsent(route, _ -> new Result("", Instant.now().plus(AFTER_FAILURE)));
-        if (last.next().isBefore(Instant.now())) {
-            results.put(route, new Result(last.finding(), Instant.now().plus(INTERVAL)));
+    /** The last finding; starts the check if it is due. After a change of the input, the check waits until the proxy can know it. */
+    String finding(HttpRoute route, Object input, Supplier<Optional<String>> check) {
+        Result last = results.merge(route, new Result(input, "", AFTER_CHANGE),
+                (known, _) -> known.input().equals(input) ? known : new Result(input, known.finding(), AFTER_CHANGE));
+        if (System.nanoTime() - last.next() > 0) {
+            Result started = new Result(input, last.finding(), INTERVAL);
+            results.put(route, started);
             threads.execute(() -> {
                 String finding = check.get().orElse("");
-                results.put(route,
-                        new Result(finding, Instant.now().plus(finding.isEmpty() ? INTERVAL : AFTER_FAILURE)));
+                results.replace(route, started,
+                        new Result(input, finding, finding.isEmpty() ? INTERVAL : AFTER_FAILURE));
             });
         }
         return last.finding();

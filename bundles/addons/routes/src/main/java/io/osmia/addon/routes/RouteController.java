@@ -62,17 +62,19 @@ public final class RouteController implements Controller {
         Keys keys = keys(client);
         try (AcmeOrders acme = new AcmeOrders(settings, keys.account(),
                 () -> Stream.concat(Stream.of(new Rfc2136(settings)), vendors.stream()).toList());
-                Certificates certificates = new Certificates(client, settings, acme, keys.local(), wakeUps::release);
+                Certificates certificates = new Certificates(Certificates.Storage.in(client), settings, acme,
+                        keys.local(), wakeUps::release);
                 RouteChecks checks = new RouteChecks();
                 Stream<Event<Service>> services = client.services().watch();
                 Stream<Event<Secret>> secrets = client.secrets().watch()) {
             Set<String> routed = new HashSet<>();
             List<Future<?>> watches = List.of(follow(services, service -> matters(service, routed)),
                     follow(secrets, event -> RouteTable.isOwn(event.object())));
-            RouteLoop loop = new RouteLoop(context, settings, acme, certificates, checks, keys.local().root());
+            RouteLoop loop =
+                    new RouteLoop(context, settings, acme, certificates, checks, keys.local().validNow().root());
             RouteTable table = RouteTable.read(client);
             while (watches.stream().noneMatch(Future::isDone)) {
-                loop.pass(table).ifPresent(provider::publish);
+                loop.pass(table, provider);
                 if (wakeUps.tryAcquire(1, TimeUnit.SECONDS)) {
                     // The changes of one deployment become one reload of the proxies.
                     client.sleep(Duration.ofMillis(100));
@@ -84,6 +86,7 @@ public final class RouteController implements Controller {
             }
             throw new IllegalStateException("the watch of services or secrets has ended");
         } finally {
+            // Tasks keep their last values. A later leadership of this node must not begin with outdated ones.
             provider.publish(Map.of());
         }
     }
@@ -91,7 +94,8 @@ public final class RouteController implements Controller {
     /** @param routed the ids of the services that have mattered so far */
     private static boolean matters(Event<Service> event, Set<String> routed) {
         Service service = event.object();
-        boolean matters = RouteTable.isProxy(service) || !ServiceRoute.of(service).isEmpty();
+        boolean matters = RouteTable.isProxy(service) || !ServiceRoute.of(service).isEmpty()
+                || !LabelRouter.labels(service).isEmpty();
         boolean mattered = routed.remove(service.getId());
         if (matters && event.action() != Event.Action.REMOVED) {
             routed.add(service.getId());

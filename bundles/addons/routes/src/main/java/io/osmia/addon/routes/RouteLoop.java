@@ -1,24 +1,17 @@
 package io.osmia.addon.routes;
 
+import io.grpc.StatusRuntimeException;
 import io.osmia.api.notification.Problem;
-import io.osmia.api.secrets.SecretAnswer;
 import io.osmia.client.plugin.ControllerContext;
-import io.osmia.wire.HttpRoute;
 import java.security.cert.CertificateException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Derives the certificates to keep, the values of secrets, the status and the problems from a {@link RouteTable}. For one thread. */
 final class RouteLoop {
@@ -27,6 +20,10 @@ final class RouteLoop {
     private static final String ROUTE_FAILING = "route-failing";
     /** Problem: a secret of the driver {@code acme} gets no certificate. */
     private static final String CERTIFICATE_FAILING = "certificate-failing";
+    /** Problem: routes are served, but a setting of theirs is invalid or their state cannot be stored. */
+    private static final String ROUTES_DEGRADED = "routes-degraded";
+    /** Problem: the proxy of routes lacks a flag that this version gives it. */
+    private static final String PROXY_OUTDATED = "proxy-outdated";
 
     private final ControllerContext context;
     private final AcmeOrders acme;
@@ -34,139 +31,145 @@ final class RouteLoop {
     private final RouteChecks checks;
     private final String localRoot;
     private final String thumbprint;
-    private final List<Issued> usersCertificates;
+    private final UserCertificates ofUser;
+    private final SecretValues values;
     private final Records<RouteStatus> statuses;
-    private @Nullable RouteStatus status;
-    private List<?> inputOfValues = List.of();
+    private final Map<Integer, RouteStatus> stored = new HashMap<>();
 
     RouteLoop(ControllerContext context, Settings settings, AcmeOrders acme, Certificates certificates,
-            RouteChecks checks, String localRoot) {
+            RouteChecks checks, String localRoot) throws CertificateException {
         this.context = context;
         this.acme = acme;
         this.certificates = certificates;
         this.checks = checks;
         this.localRoot = localRoot;
         this.thumbprint = acme.thumbprint();
-        this.usersCertificates = usersCertificates(settings);
+        this.ofUser = UserCertificates.load(context.client(), settings.certificates());
+        this.values = new SecretValues(certificates, thumbprint);
         this.statuses = RouteStatus.in(context.client()).register("the state of routes");
+        statuses.all().forEach(part -> stored.put(part.part(), part));
     }
 
-    private static List<Issued> usersCertificates(Settings settings) {
+    /** The proxies get their values before anything that can be refused. */
+    void pass(RouteTable table, AcmeProvider provider) throws InterruptedException {
+        Probes probes =
+                new Probes(thumbprint, table.proxyPorts(), !table.proxy().trustedProxies().isEmpty(), this::isNode);
+        ServedCertificates served = new ServedCertificates(table, ofUser.all(), certificates);
+        if (certificates.keep(served.wanted(), probes)) {
+            served = new ServedCertificates(table, ofUser.all(), certificates);
+        }
+        values.changed(table, served.byHost()).ifPresent(provider::publish);
+
+        Map<String, RouteStatus.Row> rows = new HashMap<>();
+        List<Problem> problems = problems(table, served, probes, rows);
+        String error = ofUser.error();
         try {
-            return Issued.ofUser(settings.certificates());
-        } catch (CertificateException e) {
-            throw new IllegalArgumentException("setting certificates: " + e.getMessage(), e);
+            store(served.wanted(), rows);
+        } catch (StatusRuntimeException e) {
+            error = "The state of routes is not stored, so 'osmia route ls' is outdated: " + e.getMessage();
         }
+        if (!error.isEmpty()) {
+            problems.addFirst(Problem.warning(ROUTES_DEGRADED, "plugin", "", "routes", error));
+        }
+        context.report(problems);
     }
 
-    /** Returns the values of the secrets if they may have changed. */
-    Optional<Map<String, SecretAnswer>> pass(RouteTable table) {
-        Probes probes = new Probes(thumbprint, table.proxyPorts(), this::isNode);
-        List<String> hosts =
-                table.isServed() ? table.routes().stream().map(route -> route.route().host()).distinct().toList()
-                        : List.of();
-        List<List<String>> ofSecrets =
-                table.secrets().values().stream().map(SecretOptions::names).filter(names -> !names.isEmpty()).toList();
-        Set<List<String>> wanted = new LinkedHashSet<>(ofSecrets);
-        hosts.stream().filter(host -> ofUser(host).isEmpty()).forEach(host -> wanted.add(List.of(host)));
-        certificates.keep(wanted, probes);
-        report(table, probes);
-
-        List<Issued> served = hosts.stream().flatMap(host -> certificate(host).stream()).distinct().toList();
-        List<?> input = List.of(table.backends(), table.secrets(), served,
-                ofSecrets.stream().map(names -> List.of(certificates.get(names), certificates.error(names))).toList());
-        if (input.equals(inputOfValues)) {
-            return Optional.empty();
+    private void store(Set<List<String>> wanted, Map<String, RouteStatus.Row> rows) {
+        certificates.removeUnused(wanted);
+        Records<RenewalRequest> requests = RenewalRequest.in(context.client());
+        for (RenewalRequest request : requests.all()) {
+            wanted.stream().filter(names -> Issued.covers(names, request.host())).forEach(certificates::renew);
+            requests.remove(request.host());
         }
-        inputOfValues = input;
-        Map<String, SecretAnswer> values = new HashMap<>();
-        table.secrets().forEach((secret, options) -> values.put(secret.getSpec().getAnnotations().getName(),
-                value(options, table, served)));
-        return Optional.of(values);
-    }
-
-    private SecretAnswer value(SecretOptions options, RouteTable table, List<Issued> served) {
-        return switch (options.content()) {
-            case TRAEFIK -> SecretAnswer.of(TraefikFile.of(table.backends(), served, options.challenge()));
-            case THUMBPRINT -> SecretAnswer.of(thumbprint);
-            case NGINX -> SecretAnswer.of("location ~ ^" + Probes.CHALLENGE_PATH
-                    + "([-_a-zA-Z0-9]+)$ { default_type text/plain; return 200 $1." + thumbprint + "; }\n");
-            case CERTIFICATE -> {
-                String error = certificates.error(options.names());
-                yield certificates.get(options.names()).map(issued -> SecretAnswer.of(issued.pem()))
-                        .orElse(SecretAnswer.unavailable(error.isEmpty() ? "its certificate is being ordered" : error));
+        for (RouteStatus part : RouteStatus.split(rows, localRoot)) {
+            RouteStatus former = stored.get(part.part());
+            if (former == null ? part.part() == 0 || !part.routes().isEmpty() : !part.equals(former)) {
+                statuses.put(part.key(), part);
+                stored.put(part.part(), part);
             }
-        };
+        }
     }
 
-    private void report(RouteTable table, Probes probes) {
-        Map<String, RouteStatus.Row> rows = new TreeMap<>();
-        List<Problem> problems = new ArrayList<>();
+    /** @param rows gets the status of each route */
+    private List<Problem> problems(RouteTable table, ServedCertificates served, Probes probes,
+            Map<String, RouteStatus.Row> rows) {
+        Map<String, List<Failure>> byService = new TreeMap<>();
         for (ServiceRoute each : table.routes()) {
-            HttpRoute route = each.route();
-            String problem = table.isServed() ? finding(each, probes)
-                    : each.source() == ServiceRoute.Source.TRAEFIK ? "" : RouteCommand.NO_PROXY;
-            rows.put(route.address(), new RouteStatus.Row(
-                    certificate(route.host()).map(issued -> issued.end().toString()).orElse(""), problem));
-            if (!problem.isEmpty()) {
-                problems.add(problem(ROUTE_FAILING, "service", each.service().getId(), each.serviceName(),
-                        "Route " + route.address() + ": " + problem, certificate(route.host())));
+            String finding = finding(table, each, served, probes);
+            Optional<Issued> certificate = Optional.ofNullable(served.byHost().get(each.route().host()));
+            // A route and a router in labels may have the same host.
+            rows.merge(each.route().address(),
+                    new RouteStatus.Row(certificate.map(issued -> issued.end().toString()).orElse(""), finding),
+                    (one, other) -> one.problem().length() > other.problem().length() ? one : other);
+            if (!finding.isEmpty()) {
+                byService.computeIfAbsent(each.service().getId(), _ -> new ArrayList<>())
+                        .add(new Failure(each, finding,
+                                !values.omits(each) && certificate.filter(Issued::lasts).isPresent()));
             }
         }
+        checks.retain(table.routes().stream().map(ServiceRoute::route).collect(Collectors.toSet()));
+        List<Problem> problems = new ArrayList<>();
+        if (!table.proxy().withLongUploads().equals(table.proxy())) {
+            problems.add(Problem.warning(PROXY_OUTDATED, "plugin", "", "routes", "The proxy cuts uploads after 60 s.")
+                    .next("This adds the missing flag, and replaces the proxies one by one.", "osmia route enable"));
+        }
+        byService.values().forEach(failures -> problems.add(problem(failures)));
         table.secrets().forEach((secret, options) -> {
             String error = certificates.error(options.names());
             if (!error.isEmpty()) {
                 problems.add(problem(CERTIFICATE_FAILING, "secret", secret.getId(),
-                        secret.getSpec().getAnnotations().getName(), "Certificate: " + error,
-                        certificates.get(options.names())));
+                        secret.getSpec().getAnnotations().getName(),
+                        "Certificate: " + error, certificates.get(options.names()).filter(Issued::lasts).isPresent()));
             }
         });
-        checks.retain(table.routes().stream().map(ServiceRoute::route).collect(Collectors.toSet()));
-        context.report(problems);
-        RouteStatus next = new RouteStatus(rows, localRoot);
-        if (!next.equals(status)) {
-            statuses.put("", next);
-            status = next;
-        }
+        return problems;
     }
 
-    /** Critical without a certificate, and in the last tenth of its life. */
-    private static Problem problem(String code, String kind, String id, String name, String cause,
-            Optional<Issued> certificate) {
-        boolean lasts =
-                certificate.filter(issued -> issued.end().minus(issued.lifetime().dividedBy(10)).isAfter(Instant.now()))
-                        .isPresent();
-        return (lasts ? Problem.warning(code, kind, id, name, cause) : Problem.critical(code, kind, id, name, cause))
-                .next("", kind.equals("service") ? "osmia route ls" : "");
+    /** @param mild false without a certificate, and in the last tenth of its life */
+    private record Failure(ServiceRoute of, String text, boolean mild) {}
+
+    /** A service has one problem of a code. The addresses come first, because a long text is cut. */
+    private static Problem problem(List<Failure> failures) {
+        List<String> addresses = failures.stream().map(failure -> failure.of().route().address()).distinct().toList();
+        String cause =
+                (addresses.size() == 1 ? "" : addresses.size() + " routes fail: " + String.join(", ", addresses) + ". ")
+                        + failures.stream()
+                                .map(failure -> "Route " + failure.of().route().address() + ": " + failure.text())
+                                .distinct().collect(Collectors.joining(". "));
+        ServiceRoute first = failures.getFirst().of();
+        return problem(ROUTE_FAILING, "service", first.service().getId(), first.serviceName(), cause,
+                failures.stream().allMatch(Failure::mild)).next("", "osmia route ls");
     }
 
-    private String finding(ServiceRoute each, Probes probes) {
+    private static Problem problem(String code, String kind, String id, String name, String cause, boolean mild) {
+        return mild ? Problem.warning(code, kind, id, name, cause) : Problem.critical(code, kind, id, name, cause);
+    }
+
+    private String finding(RouteTable table, ServiceRoute each, ServedCertificates served, Probes probes) {
         String host = each.route().host();
-        Optional<Issued> own = ofUser(host);
-        Optional<Issued> issued = certificate(host);
-        String error = own
-                .map(mine -> mine.end().minus(Duration.ofDays(21)).isAfter(Instant.now()) ? ""
-                        : "your certificate ends at " + mine.end() + "; replace it in the setting certificates")
-                .orElseGet(() -> certificates.error(List.of(host)));
+        if (!table.isServed()) {
+            return each.source() == ServiceRoute.Source.TRAEFIK || !served.names(host).isEmpty() ? ""
+                    : "no proxy has it; give yours a secret with the driver acme, and content=traefik or names=" + host;
+        }
+        if (values.omits(each)) {
+            return "the proxy has no room for this stack, which is the largest; remove some of its routes or labels";
+        }
+        Optional<Issued> issued = Optional.ofNullable(served.byHost().get(host));
+        List<LabelRouter> routers =
+                table.backends().get(each.route()) instanceof RouteTable.Backend backend ? backend.routers()
+                        : List.of();
         boolean stopped =
                 each.service().getSpec().hasReplicated() && each.service().getSpec().getReplicated().getReplicas() == 0;
-        String finding = checks.finding(each.route(), () -> {
-            boolean byHttp = own.isEmpty() && !LocalCa.serves(List.of(host)) && !host.startsWith("*")
-                    && acme.dnsOf(host).isEmpty();
-            return (byHttp ? probes.ofName(host) : Optional.<String>empty())
-                    .or(() -> issued.filter(_ -> each.source() == ServiceRoute.Source.ROUTE && !stopped)
-                            .flatMap(certificate -> probes.ofPort(each.route(), certificate)));
-        });
-        return Stream.of(finding, error).filter(text -> !text.isEmpty()).distinct().collect(Collectors.joining("; "));
-    }
-
-    private Optional<Issued> certificate(String host) {
-        return ofUser(host).or(() -> certificates.get(List.of(host)));
-    }
-
-    private Optional<Issued> ofUser(String host) {
-        return usersCertificates.stream().filter(own -> Issued.covers(own.names(), host))
-                .max(Comparator.comparing(Issued::end));
+        String finding = checks.finding(each.route(),
+                List.of(each.service().getSpecVersion(), routers, issued.isPresent()), () -> {
+                    boolean byHttp = served.names(host).equals(List.of(host)) && !LocalCa.serves(List.of(host))
+                            && !host.startsWith("*") && acme.dnsOf(host).isEmpty();
+                    return (byHttp ? probes.ofName(host, false) : Optional.<String>empty())
+                            .or(() -> issued.filter(_ -> each.source() == ServiceRoute.Source.ROUTE && !stopped)
+                                    .flatMap(certificate -> probes.ofProxy(each.route(), routers, certificate)));
+                });
+        String error = served.error(host);
+        return error.contains(finding) ? error : error.isEmpty() ? finding : finding + "; " + error;
     }
 
     private boolean isNode(String address) {

@@ -19,22 +19,30 @@ import java.util.stream.Stream;
 /**
  * What the cluster asks of this plugin at one moment.
  *
- * @param backends the addresses in the ingress network to which each route leads
+ * @param backends for each route of {@code osmia.route} and its preview
  * @param secrets the secrets with the driver {@code acme}
  * @param proxyPorts the published ports of a proxy by their targets
  */
-record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, List<String>> backends, Map<Secret, SecretOptions> secrets,
-        Map<Integer, Integer> proxyPorts) {
+record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, Map<Secret, SecretOptions> secrets,
+        Map<Integer, Integer> proxyPorts, ProxyFlags proxy) {
+
+    /**
+     * @param addresses in the ingress network
+     * @param routers their requests are not for the route
+     */
+    record Backend(List<String> addresses, List<LabelRouter> routers) {}
 
     static RouteTable read(OsmiaClient client) {
         List<Service> services = client.services().list();
         List<ServiceRoute> routes = routes(services);
         String ingress = client.networks().list().stream().filter(network -> network.getSpec().getIngress())
                 .map(Network::getId).findFirst().orElse("");
-        Map<HttpRoute, List<String>> backends = new LinkedHashMap<>();
+        List<LabelRouter> routers = LabelRouter.of(services);
+        Map<HttpRoute, Backend> backends = new LinkedHashMap<>();
         routes.stream().filter(route -> route.source() != ServiceRoute.Source.TRAEFIK)
-                .forEach(route -> backends.put(route.route(), addresses(client, route, ingress)
-                        .map(address -> address.replaceFirst("/.*", "")).sorted().toList()));
+                .forEach(route -> backends.put(route.route(), new Backend(
+                        addresses(client, route, ingress).map(address -> address.split("/", 2)[0]).sorted().toList(),
+                        routers.stream().filter(router -> router.precedes(route)).toList())));
         Map<Secret, SecretOptions> secrets = new HashMap<>();
         for (Secret secret : client.secrets().list()) {
             Map<String, String> options = secret.getSpec().getDriver().getOptionsMap();
@@ -45,7 +53,7 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, List<String>> backen
         Map<Integer, Integer> ports = new HashMap<>();
         services.stream().filter(RouteTable::isProxy).flatMap(service -> service.getEndpoint().getPortsList().stream())
                 .forEach(port -> ports.put(port.getTargetPort(), port.getPublishedPort()));
-        return new RouteTable(routes, backends, secrets, ports);
+        return new RouteTable(routes, backends, secrets, ports, ProxyFlags.of(services));
     }
 
     static List<ServiceRoute> routes(List<Service> services) {

@@ -7,6 +7,8 @@ services:
       - --entrypoints.web.http.redirections.entrypoint.to=:443
       - --entrypoints.web.http.redirections.entrypoint.priority=99999 # below the CA's challenge
       - --entrypoints.websecure.address=:443
+      - --entrypoints.web.transport.respondingTimeouts.readTimeout=12h # the longest upload
+      - --entrypoints.websecure.transport.respondingTimeouts.readTimeout=12h
       - --providers.file.directory=/run/secrets/traefik
       - --providers.providersThrottleDuration=200ms
       - --providers.swarm.exposedByDefault=false

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Labels, options and certificates as users write them. */
@@ -58,5 +59,34 @@ class InputTest {
                 .hasValue("the content certificate has no option 'name'");
         assertThat(AcmeProvider.refusal(Map.of())).isPresent();
         assertThat(SecretOptions.of(Map.of("names", "B.org, a.org")).names()).containsExactly("a.org", "b.org");
+    }
+
+    @Test
+    void aRuleOrdersOnlyHostsThatItCanMatch() {
+        assertThat(addresses(Map.of("traefik.http.routers.a.tls.certresolver", "le", "traefik.http.routers.a.rule",
+                "Host(`own.org`) && (Host(`a.org`) || Header(`x`, `Host(b.org)`) || !(Host(`c.org`)))")))
+                .containsExactly("own.org");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Host(`a.org`) && PathPrefix(`/admin`); middlewares; auth; true
+            Host('a.org'; middleware; auth; true
+            Host(`a.org`); tls; true; true
+            Host(`a.org`); middlewares; https@swarm; false
+            Host(`b.org`); middlewares; auth; false
+            HostRegexp(`.+`); middlewares; errors; false
+            """)
+    void aRouteLeavesItsHostToRoutersThatWorkOrGuard(String rule, String option, String value, boolean precedes) {
+        Service.Builder other = Service.newBuilder().setId("other");
+        other.getSpecBuilder().getAnnotationsBuilder()
+                .putAllLabels(Map.of("traefik.enable", "true", "traefik.http.routers.a.rule", rule,
+                        "traefik.http.routers.a." + option, value,
+                        "traefik.http.middlewares.https.redirectScheme.scheme", "https"));
+        ServiceRoute route = new ServiceRoute(new HttpRoute("a.org", "", 80), Service.getDefaultInstance(),
+                ServiceRoute.Source.ROUTE);
+
+        assertThat(LabelRouter.of(List.of(other.build())).stream().anyMatch(router -> router.precedes(route)))
+                .isEqualTo(precedes);
     }
 }

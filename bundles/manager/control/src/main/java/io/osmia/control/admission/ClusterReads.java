@@ -84,6 +84,7 @@ final class ClusterReads implements ClusterView {
         return new TeamFacts(team.getName(), team.getStacksList().stream().map(Ownership::namePrefix).toList(),
                 team.getHostsList(), team.getFoldersList(),
                 team.getPortsList().stream().map(range -> new TeamFacts.PortRange(range.getFirst(), range.getLast()))
-                        .toList());
+                        .toList(),
+                team.getNetworksList());
     }
 }
