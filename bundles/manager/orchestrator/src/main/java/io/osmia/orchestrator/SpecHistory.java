@@ -50,7 +50,7 @@ public final class SpecHistory {
         }
         long last = revisions.getLast().getNumber();
         if (former.getSpec().getSerializedSize() <= MOST_BYTES) {
-            FORMER_SPECS.put(tx, key(former.getId(), last), withoutCredentials(former.getSpec()));
+            FORMER_SPECS.putIfRoom(tx, key(former.getId(), last), withoutCredentials(former.getSpec()));
         }
         revisions.add(revision(tx, last + 1, spec, author));
         while (revisions.size() > LENGTH) {
@@ -113,7 +113,7 @@ public final class SpecHistory {
     }
 
     private static void put(Tx tx, String serviceId, List<ServiceRevision> revisions) {
-        REVISIONS.put(tx, serviceId, ServiceRevisions.newBuilder().addAllRevisions(revisions).build());
+        REVISIONS.putIfRoom(tx, serviceId, ServiceRevisions.newBuilder().addAllRevisions(revisions).build());
     }
 
     private static String key(String serviceId, long number) {

@@ -77,7 +77,7 @@ public record StackHistory(String author, String deployment) {
             history.getRevisionsBuilderList().stream().flatMap(revision -> revision.getChangesBuilderList().stream())
                     .filter(each -> each.getService().equals(name)).forEach(each -> addFormerSpec(tx, stack, each));
         }
-        RECORDS.put(tx, key(stack), bounded(history));
+        RECORDS.putIfRoom(tx, key(stack), bounded(history));
     }
 
     private static StackServiceChange change(String name, @Nullable ServiceSpec before, @Nullable ServiceSpec after) {

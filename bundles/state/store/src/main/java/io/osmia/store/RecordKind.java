@@ -86,6 +86,17 @@ public record RecordKind<T extends Message>(String kind, String description, T e
         put(tx, key, record, List.of());
     }
 
+    /** For histories: the change that they record, such as a removal, must not fail over a full store or disk. */
+    public void putIfRoom(Tx tx, String key, T record) {
+        try {
+            put(tx, key, record);
+        } catch (StoreException e) {
+            if (e.reason() != StoreException.Reason.FULL && e.reason() != StoreException.Reason.NO_SPACE) {
+                throw e;
+            }
+        }
+    }
+
     /** @param terms by which {@link #withTerm} finds the record; they have to follow from it */
     void put(Tx tx, String key, T record, List<String> terms) {
         Annotations.Builder annotations = Annotations.newBuilder().setName(id(key));

@@ -1,6 +1,10 @@
 package io.osmia.store;
 
+import com.google.protobuf.Message;
+import io.osmia.store.internal.Admission;
+import io.osmia.store.internal.Draft;
 import io.osmia.store.internal.State;
+import java.util.stream.Stream;
 
 /**
  * Limits for new data, checked by the leader. Every manager holds the whole state in memory, and for a moment twice,
@@ -24,9 +28,14 @@ public record StoreLimits(long bytes, long tasks) {
     /** The amounts that count against the limits. */
     public record Used(long bytes, long tasks) {
 
-        /** @param committed a state of a store, and no transaction or filtered view */
-        public static Used in(View committed) {
-            return ((State) committed).used();
+        /** @param view a state or a transaction of a store, and no filtered view */
+        public static Used in(View view) {
+            return (view instanceof Draft draft ? draft.state() : (State) view).used();
+        }
+
+        /** The part of these objects, in a cluster with so many nodes. */
+        public static Used by(Stream<? extends Message> objects, int nodes) {
+            return Admission.used(objects, nodes);
         }
     }
 

@@ -117,6 +117,7 @@ public final class ServiceCalls {
                 admission.create(store, service.getId(), view -> ReviewedObjects.of(view, service.getSpec()), tx -> {
                     Refusal.raise(
                             ServiceNetworks.conflict(tx, service.getId(), spec, ServiceSpec.getDefaultInstance()));
+                    Refusal.raise(ServiceNetworks.tooManyRoutes(tx, spec, ServiceSpec.getDefaultInstance()));
                     ServiceNetworks.prepare(tx, spec, ServiceSpec.getDefaultInstance(), store.ids());
                     Refusal.raise(ServicePayloads.missing(tx, spec));
                     Refusal.raise(DependencyRules.circle(tx, spec));
@@ -218,6 +219,7 @@ public final class ServiceCalls {
         StoreAccess.sameVersion(Table.SERVICES, stored, request.getServiceVersion());
         Refusal.raise(ServiceRules.replicas(request.getSpec(), stored.getSpec().getReplicated().getReplicas()));
         Refusal.raise(UnsupportedFields.in(SupportedFields.SERVICE, request.getSpec(), stored.getSpec()));
+        Refusal.raise(ServiceNetworks.tooManyRoutes(tx, request.getSpec(), stored.getSpec()));
         ServiceNetworks.prepare(tx, request.getSpec(), stored.getSpec(), store.ids());
         Refusal.raise(StagingRules.volumes(tx, request.getSpec()));
         Service changed =

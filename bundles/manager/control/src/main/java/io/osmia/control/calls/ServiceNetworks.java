@@ -1,5 +1,6 @@
 package io.osmia.control.calls;
 
+import io.grpc.Status;
 import io.osmia.control.Refusal;
 import io.osmia.model.PortNumber;
 import io.osmia.roles.Ids;
@@ -100,6 +101,19 @@ final class ServiceNetworks {
                         .filter(added::contains).findFirst()
                         .map(address -> Refusal.invalid("route " + address
                                 + " belongs to another service; see 'osmia route ls', and choose another host or path"));
+    }
+
+    /** Refuses further routes in a cluster that has the most. */
+    static Optional<Refusal> tooManyRoutes(View view, ServiceSpec spec, ServiceSpec stored) {
+        int added = RouteLabels.of(spec).size() - RouteLabels.of(stored).size();
+        int all = added <= 0 ? 0
+                : added + view.find(Table.SERVICES, By.ALL).stream()
+                        .mapToInt(each -> RouteLabels.of(each.getSpec()).size()).sum();
+        return all <= RouteLabels.MOST ? Optional.empty()
+                : Optional.of(new Refusal(Status.Code.RESOURCE_EXHAUSTED,
+                        "with service " + spec.getAnnotations().getName()
+                                + " there would be " + all + " routes, the limit is " + RouteLabels.MOST
+                                + "; remove some, or use a wildcard"));
     }
 
     private static Optional<Refusal> portConflict(View view, String serviceId, ServiceSpec spec, ServiceSpec stored) {

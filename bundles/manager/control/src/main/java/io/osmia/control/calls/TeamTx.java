@@ -5,10 +5,12 @@ import com.google.protobuf.Timestamp;
 import io.osmia.control.Refusal;
 import io.osmia.control.internal.rules.DeployerRules;
 import io.osmia.control.internal.rules.TeamRules;
+import io.osmia.model.Ownership;
 import io.osmia.store.By;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.store.TeamScope;
+import io.osmia.store.Teams;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import java.util.List;
@@ -44,7 +46,7 @@ record TeamTx(Tx whole, TeamScope scope) implements Tx {
             Refusal.raise(DeployerRules.creation(scope, table.kind(), object));
             Refusal.raise(DeployerRules.references(whole, scope, object.getDefaultInstanceForType(), object));
         }
-        return whole.create(table, object);
+        return withinShares(table, null, whole.create(table, object));
     }
 
     @Override
@@ -54,7 +56,15 @@ record TeamTx(Tx whole, TeamScope scope) implements Tx {
         if (isChecked(table)) {
             Refusal.raise(DeployerRules.references(whole, scope, stored, object));
         }
-        return whole.update(table, object);
+        return withinShares(table, stored, whole.update(table, object));
+    }
+
+    private <T extends Message> T withinShares(Table<T> table, @Nullable T former, T written) {
+        if (isChecked(table) && !table.equals(Table.TASKS)) {
+            Teams.owning(whole, Ownership.stack(Ownership.annotations(written)))
+                    .ifPresent(team -> new TeamShares(whole, team).check(former, written));
+        }
+        return written;
     }
 
     @Override

@@ -103,6 +103,10 @@ public final class TestCluster implements AutoCloseable {
         return new AttachmentCalls(access());
     }
 
+    public static PlacementRules placements() {
+        return new Placements();
+    }
+
     public StoreAccess access() {
         return new StoreAccess(store, TERM, () -> now, () -> String.format("%025d", ids.incrementAndGet()));
     }

@@ -1,6 +1,7 @@
 package io.osmia.store.internal;
 
 import com.google.protobuf.Message;
+import io.osmia.store.RecordKind;
 import io.osmia.store.StoreException;
 import io.osmia.store.StoreException.Reason;
 import io.osmia.store.StoreLimits;
@@ -14,18 +15,20 @@ import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Volume;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses changes that would exceed the limits. If a limit is exceeded already, e.g. because the limit was higher
- * before, changes that do not increase the amount are still accepted.
+ * before, changes that do not increase the amount are still accepted. So are rollbacks and drains.
  */
-record Admission(StoreLimits limits) {
+public record Admission(StoreLimits limits) {
 
     /** Memory in bytes that a task needs on a manager, apart from the parts that it shares with its service. */
     private static final long TASK = 1024;
 
     private static final long MEBIBYTE = 1L << 20;
+    private static final long SMALL_CHANGE = 1024;
 
     private static final String LARGER_HEAP = ", or set a larger OSMIA_HEAP for all managers";
 
@@ -37,15 +40,25 @@ record Admission(StoreLimits limits) {
             for (TableState<?> table : tables) {
                 load = load.plus(table.load());
             }
-            long nodes = tables[Table.NODES.number() - 1].objects().size();
+            return of(load, tables[Table.NODES.number() - 1].objects().size());
+        }
+
+        StoreLimits.Used used() {
+            return new StoreLimits.Used(Math.max(memory, repeated), tasks);
+        }
+
+        static Sum of(Load load, long nodes) {
             long tasks = load.replicas() + load.globals() * nodes;
             return new Sum(tasks, load.bytes() + tasks * TASK, load.replicaBytes() + load.globalBytes() * nodes);
         }
     }
 
     static StoreLimits.Used used(TableState<?>[] tables) {
-        Sum sum = Sum.of(tables);
-        return new StoreLimits.Used(Math.max(sum.memory, sum.repeated), sum.tasks);
+        return Sum.of(tables).used();
+    }
+
+    public static StoreLimits.Used used(Stream<? extends Message> objects, int nodes) {
+        return Sum.of(objects.map(Load::of).reduce(Load.NONE, Load::plus), nodes).used();
     }
 
     /**
@@ -58,11 +71,33 @@ record Admission(StoreLimits limits) {
         checkSpec(table, object, former);
         boolean joins = table == Table.NODES && former == null;
         int place = table.number() - 1;
-        if (joins || !next.load().equals(tables[place].load())) {
+        if (joins || (!next.load().equals(tables[place].load()) && !alwaysFits(object, former))) {
             TableState<?>[] after = tables.clone();
             after[place] = next;
-            checkSum(Sum.of(tables), Sum.of(after), "with " + name(table, object));
+            checkSum(limitsFor(object, former), Sum.of(tables), Sum.of(after), "with " + name(table, object));
         }
+    }
+
+    /** A drain, the removal of a volume and their status add a few bytes. The previous spec of a service is stored already. */
+    private static boolean alwaysFits(Message object, @Nullable Message former) {
+        return former != null && switch (object) {
+            case Node _,Volume _,Network _ -> Load.of(object).bytes() - Load.of(former).bytes() <= SMALL_CHANGE;
+            default -> isRollback(object, former) && Load.of(object).replicas() <= Load.of(former).replicas();
+        };
+    }
+
+    private static boolean isRollback(Message object, @Nullable Message former) {
+        return object instanceof Service after && former instanceof Service before && before.hasPreviousSpec()
+                && after.getSpec().equals(before.getPreviousSpec());
+    }
+
+    /** Copies of former specs leave the last eighth to users. The cluster's other records, and rollbacks, have an eighth in reserve. */
+    private StoreLimits limitsFor(Message object, @Nullable Message former) {
+        String kind = object instanceof Resource resource ? resource.getKind()
+                : object instanceof Extension extension ? extension.getAnnotations().getName() : "";
+        double factor = kind.equals(RecordKind.FORMER_SPECS.kind()) ? 0.875
+                : kind.startsWith("osmia.") || isRollback(object, former) ? 1.125 : 1;
+        return new StoreLimits((long) Math.ceil(limits.bytes() * factor), (long) Math.ceil(limits.tasks() * factor));
     }
 
     private static <T extends Message> void checkSpec(Table<T> table, T object, @Nullable T former) {
@@ -73,7 +108,7 @@ record Admission(StoreLimits limits) {
         }
     }
 
-    private void checkSum(Sum before, Sum after, String with) {
+    private static void checkSum(StoreLimits limits, Sum before, Sum after, String with) {
         String bytes = limits.bytes() / MEBIBYTE + " MiB";
         if (exceeds(after.tasks, before.tasks, limits.tasks())) {
             throw refusal(with + " there would be " + after.tasks + " tasks in all, the limit is " + limits.tasks()

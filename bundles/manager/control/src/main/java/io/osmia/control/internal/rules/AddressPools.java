@@ -51,7 +51,7 @@ public record AddressPools(List<String> pools, String maskLength) {
                                 + bits() + "; choose a larger pool or a greater mask length"));
     }
 
-    private int bits() {
+    public int bits() {
         return maskLength.isEmpty() ? DEFAULT_BITS : Integer.parseInt(maskLength);
     }
 
