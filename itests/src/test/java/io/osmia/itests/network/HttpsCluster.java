@@ -2,7 +2,6 @@ package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
-import io.osmia.engines.PrivateEngine;
 import io.osmia.engines.PrivatePodman;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Wanted;
@@ -12,19 +11,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 
 /** Three managers with the stack of {@code osmia route}. The client's machine has the CA Pebble and the name server Knot. */
 public final class HttpsCluster implements AutoCloseable {
 
+    /** {@code HttpsIT} needs three. The third machine has Podman. */
+    static final int MACHINES = Integer.getInteger("osmia.https.machines", 3);
+    /** The node to which the names lead. */
+    static final String NAMED = "10.0.5." + MACHINES;
+
     private static final String KEY = "c2VjcmV0LW9mLXRoZS10ZXN0LXdpdGgtMzMtYnl0ZXMh";
 
-    /** Names below shop.test lead to node 3, and are proved by HTTP; those below dns.test and vendor.test by DNS. */
+    /** Names below shop.test lead to the last node, and are proved by HTTP; those below dns.test and vendor.test by DNS. */
     private static final String SERVERS = """
         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout ca.key -out ca.crt \\
             -subj /CN=pebble -addext subjectAltName=IP:10.0.0.2
         for zone in shop dns vendor; do
-            printf '@ 1 SOA ns hostmaster 1 60 60 60 1\\n@ 1 NS ns\\nns 1 A 10.0.0.2\\n* 1 A 10.0.5.3\\n' >$zone.test.zone
+            printf '@ 1 SOA ns hostmaster 1 60 60 60 1\\n@ 1 NS ns\\nns 1 A 10.0.0.2\\n* 1 A %3$s\\n' >$zone.test.zone
         done
         cat >knot.conf <<END
         server:
@@ -70,7 +74,7 @@ public final class HttpsCluster implements AutoCloseable {
         Wanted.command("knotd", "knot");
         Wanted.command("nginx", "nginx-light");
         this.dir = dir;
-        this.cluster = new HostCluster(dir, 3);
+        this.cluster = new HostCluster(dir, MACHINES);
     }
 
     public void start(Duration lifetimeOfCertificates) throws Exception {
@@ -78,31 +82,35 @@ public final class HttpsCluster implements AutoCloseable {
         cluster.start(JoinTokens::getManager);
         osmia("cluster update --heartbeat-period 40s");
         osmia("route enable --email ops@shop.test " + prepareRoutes());
-        cluster.awaitRunning("routes_proxy", 3);
+        cluster.awaitRunning("routes_proxy", MACHINES);
         cluster.awaitRunning("routes_challenge", 2);
         Files.writeString(dir.resolve("roots.crt"), osmia("route ca"), StandardOpenOption.APPEND);
     }
 
     /** Starts the CA, the name server and the engines, but no node. */
     void prepareMachines(Duration lifetimeOfCertificates) throws Exception {
-        sh(SERVERS.formatted(KEY, lifetimeOfCertificates.toSeconds()));
+        sh(SERVERS.formatted(KEY, lifetimeOfCertificates.toSeconds(), NAMED));
         Files.writeString(dir.resolve("hosts"),
-                "127.0.0.1 localhost\n10.0.5.3 www.shop.test next.shop.test old.shop.test blocked.shop.test own.shop.test\n");
-        for (int host = 1; host <= 3; host++) {
+                "127.0.0.1 localhost\n" + NAMED
+                        + " www.shop.test next.shop.test old.shop.test blocked.shop.test own.shop.test\n");
+        for (int host = 1; host <= MACHINES; host++) {
             cluster.hosts().sh(host, "mount --bind " + dir.resolve("hosts") + " /etc/hosts");
         }
         PrivateDocker docker = cluster.own(PrivateDocker.start());
-        PrivatePodman podman = cluster.own(PrivatePodman.startOn(cluster.hosts().node(3)));
+
         Path root = new Images(docker, dir).with("nginx", "nginx");
         sh("cd nginx; mkdir -p etc run var/lib/nginx var/log/nginx; printf 'root:x:0:0::/:\\nnobody:x:9:9::/:\\n' >etc/passwd; printf 'root:x:0:\\nnogroup:x:9:\\n' >etc/group; mkdir -p bin; ln -s /usr/sbin/nginx bin/");
-        for (PrivateEngine engine : List.of(docker, podman)) {
-            new Images(engine, dir).build("localhost/nginx", root, "sh", "-c", SITE);
+        new Images(docker, dir).build("localhost/nginx", root, "sh", "-c", SITE);
+        for (int host = 1; host <= Math.min(2, MACHINES); host++) {
+            cluster.with(host, "io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n")
+                    .withoutPodman(host);
         }
-        for (int host = 1; host <= 2; host++) {
-            cluster.with(host, "io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n");
+        if (MACHINES == 3) {
+            PrivatePodman podman = cluster.own(PrivatePodman.startOn(cluster.hosts().node(3)));
+            new Images(podman, dir).build("localhost/nginx", root, "sh", "-c", SITE);
+            cluster.with(3, "io.osmia.executor.podman.cfg", "socket = " + podman.socket() + "\n").withoutDocker(3);
         }
-        cluster.with(3, "io.osmia.executor.podman.cfg", "socket = " + podman.socket() + "\n").withoutDocker(3)
-                .withoutPodman(1, 2)
+        cluster
                 .with("io.osmia.network.cfg", "drain.timeout = 120\n");
     }
 
@@ -143,6 +151,17 @@ public final class HttpsCluster implements AutoCloseable {
     String curl(int host) {
         return "curl -sS -m 30 --noproxy '*' --cacert " + dir.resolve("roots.crt") + " --connect-to ::10.0.5." + host
                 + ": ";
+    }
+
+    /** The processes that carry a change of routes to a client. */
+    public Map<String, ProcessHandle> processes() {
+        return Map.of("the leader", cluster.leader().process().toHandle(), "one proxy",
+                ProcessHandle.of(cluster.running("routes_proxy").getFirst().getStatus().getContainer().getPid())
+                        .orElseThrow());
+    }
+
+    public String status() {
+        return cluster.manager().cli("status").out();
     }
 
     /** The answer, or the error. */
