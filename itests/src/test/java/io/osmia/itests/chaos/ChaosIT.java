@@ -60,7 +60,10 @@ class ChaosIT {
 
     /** Lines in a node's log that mean a fault, even if the node recovers. */
     private static final Pattern FAULTS =
-            Pattern.compile("OutOfMemoryError|Ratis acknowledges|the log failed|Failed to append");
+            Pattern.compile("OutOfMemoryError|Ratis acknowledges|has lost the vote");
+
+    /** The same, unless the node's disk was full. */
+    private static final Pattern LOG_FAULTS = Pattern.compile("the log failed|Failed to append");
 
     private static final int CLIENTS = 8;
     private static final int LEAST_SUCCEEDED = 1_000;
@@ -150,6 +153,9 @@ class ChaosIT {
         for (Machine machine : chaos.machines()) {
             String log = machine.node.logText();
             assertThat(log.lines().filter(FAULTS.asPredicate())).as("log of %s", machine).isEmpty();
+            if (!machine.disk.wasFull()) {
+                assertThat(log.lines().filter(LOG_FAULTS.asPredicate())).as("log of %s", machine).isEmpty();
+            }
             assertThat(machine != chaos.spare() && log.contains("was removed from the raft group"))
                     .as("%s has deleted its raft log", machine)
                     .isFalse();

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class FaultyDisk implements AutoCloseable {
 
     private static final int EIO = 5;
+    private static final int ENOSPC = 28;
+
+    /** The operations that need space. */
+    private static final Set<Integer> WRITES = Set.of(FuseFiles.MKNOD, FuseFiles.MKDIR, FuseFiles.WRITE);
 
     /** The operations after which another state is on disk, or can be. */
     private static final Set<Integer> STEPS =
@@ -41,6 +45,8 @@ final class FaultyDisk implements AutoCloseable {
     private final Queue<Runnable> syncing = new ArrayDeque<>();
     private @Nullable Runnable interruption;
     private int stepsLeft;
+    private long writesLeft = Long.MAX_VALUE;
+    private boolean wasFull;
     private String stepName = "";
 
     FaultyDisk(Path folder) throws IOException {
@@ -77,11 +83,28 @@ final class FaultyDisk implements AutoCloseable {
             from.reply(request.id(), EIO, ByteBuffer.allocate(0));
         } else if (!on) {
             from.reply(request.id(), EIO, ByteBuffer.allocate(0));
+        } else if (lacksSpace(request.operation())) {
+            wasFull = true;
+            from.reply(request.id(), ENOSPC, ByteBuffer.allocate(0));
         } else if (request.operation() == FuseFiles.FSYNC || request.operation() == FuseFiles.FSYNCDIR) {
             sync(request, files.inode(request.inode()).beginSync(), from);
         } else {
             files.serve(request, from);
         }
+    }
+
+    /** After the first failure, empty files can be created again, as on most full disks. */
+    private boolean lacksSpace(int operation) {
+        return WRITES.contains(operation) && (--writesLeft == -1 || (writesLeft < 0 && operation == FuseFiles.WRITE));
+    }
+
+    /** Lets so many more writes succeed. The reported free space stays, as if another writer took it after each check. */
+    synchronized void fullAfter(long writes) {
+        writesLeft = writes;
+    }
+
+    synchronized boolean wasFull() {
+        return wasFull;
     }
 
     private void sync(FuseDevice.Request request, Runnable completion, FuseDevice from) {

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class FuseFiles {
 
     static final int MKNOD = 8;
+    static final int MKDIR = 9;
     static final int UNLINK = 10;
     static final int RENAME = 12;
+    static final int WRITE = 16;
     static final int FSYNC = 20;
     static final int FSYNCDIR = 30;
 
@@ -28,11 +30,9 @@ final class FuseFiles {
     private static final int SETATTR = 4;
     private static final int READLINK = 5;
     private static final int SYMLINK = 6;
-    private static final int MKDIR = 9;
     private static final int RMDIR = 11;
     private static final int OPEN = 14;
     private static final int READ = 15;
-    private static final int WRITE = 16;
     private static final int STATFS = 17;
     private static final int RELEASE = 18;
     private static final int INIT = 26;

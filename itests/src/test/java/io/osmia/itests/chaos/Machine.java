@@ -153,6 +153,7 @@ final class Machine {
         stutters = false;
         stuttering.join();
         disk.syncTime(Duration.ZERO);
+        disk.fullAfter(Long.MAX_VALUE);
         incoming.heal();
         outgoing.heal();
     }

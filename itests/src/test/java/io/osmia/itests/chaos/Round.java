@@ -48,6 +48,9 @@ final class Round {
         POWER_CUT,
         POWER_CUT_WITH_NAMES,
         POWER_CUT_OF_ALL,
+        /** From one of the next writes on. */
+        NO_SPACE,
+        NO_SPACE_THEN_KILL,
         FREEZE,
         CONNECTIONS_CLOSED,
         CABLE_PULLED,
@@ -81,6 +84,9 @@ final class Round {
 
     /** A kill or a power cut falls in place of one of the next so many syncs, renames, creations and deletions. */
     private static final int STEPS = 24;
+
+    /** The creations and writes of the vote, a new segment and the members. */
+    private static final int ELECTION_WRITES = 8;
 
     private final ChaosCluster chaos;
     private final Plan plan;
@@ -135,6 +141,9 @@ final class Round {
             case ELECTION -> {
                 slowDown();
                 leader.end(Machine.Ending.KILL);
+                if (plan.blow() == Blow.NO_SPACE || plan.blow() == Blow.NO_SPACE_THEN_KILL) {
+                    break; // a pause could let the votes pass
+                }
                 pass(Duration.ofMillis(random.nextInt(1_000)));
             }
             case KEY_ROTATION -> command = new String[] {"cluster", "update", "--autolock"};
@@ -187,6 +196,7 @@ final class Round {
             case POWER_CUT -> endAtSomeStep(victim, List.of(victim), Machine.Ending.POWER_CUT);
             case POWER_CUT_WITH_NAMES -> endAtSomeStep(victim, List.of(victim), Machine.Ending.POWER_CUT_WITH_NAMES);
             case POWER_CUT_OF_ALL -> endAtSomeStep(victim, chaos.machines(), Machine.Ending.POWER_CUT);
+            case NO_SPACE, NO_SPACE_THEN_KILL -> fill(victim, time);
             case FREEZE -> victim.freeze(time);
             case CONNECTIONS_CLOSED -> cut(victim, Fate.CLOSE, time);
             case CABLE_PULLED -> cut(victim, Fate.HOLD, time);
@@ -206,6 +216,14 @@ final class Round {
         ended.completeOnTimeout(false, atSegment ? 10 : 4, TimeUnit.SECONDS).join();
         first.disk.interruptNow();
         all.forEach(machine -> machine.end(how));
+    }
+
+    private void fill(Machine victim, Duration time) {
+        victim.disk.fullAfter(random.nextInt(plan.situation() == Situation.ELECTION ? ELECTION_WRITES : STEPS));
+        pass(time.multipliedBy(2));
+        if (plan.blow() == Blow.NO_SPACE_THEN_KILL) {
+            victim.end(Machine.Ending.KILL);
+        }
     }
 
     private void cut(Machine victim, Fate how, Duration time) {
