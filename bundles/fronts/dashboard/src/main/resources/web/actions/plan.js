@@ -14,6 +14,7 @@ export function Plan({ plan }) {
   const services = plan.services.toSorted((a, b) => Number(a.converges) - Number(b.converges));
   return html`
     <${Outcome} outcome=${plan.outcome} />
+    ${plan.findings.map(({ reason }) => html`<${Notice} tone="warn"><${Text} value=${reason} limit=${1000} /><//>`)}
     ${plan.changes.map((change) => html`<${Changed} change=${change} />`)}
     ${services.slice(0, MOST_SERVICES).map((service) => html`<${Tasks} service=${service} />`)}
     ${services.length > MOST_SERVICES && html`<p class="muted">and ${counted(services.length - MOST_SERVICES, 'more service')}</p>`}`;
