@@ -2,7 +2,6 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.LongTest;
@@ -102,8 +101,11 @@ class DataSafetyIT {
         assertThat(cluster.manager().cli("service", "scale", "--plan", "app=2").out())
                 .contains("write volume uploads at the same time");
 
-        assertThat(cluster.hosts().sh(1, "echo n | script -qec '" + Distribution.launcher() + " --socket " + cluster.manager().stateDir()
-                + "/osmia.sock service scale app=2' /dev/null || true")).contains("Go on?", "was not changed");
+        assertThat(
+                cluster.hosts().sh(1,
+                        "echo n | script -qec '" + Distribution.launcher() + " --socket " + cluster.manager().stateDir()
+                                + "/osmia.sock service scale app=2' /dev/null || true"))
+                .contains("Go on?", "was not changed");
 
         int source = cluster.hostOf(app);
         assertThat(hosts.refusal("volume move app.1 n3")).contains("for reader.1, which shares its data");

@@ -1,7 +1,6 @@
 package io.osmia.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
@@ -29,7 +28,8 @@ class VolumeWritersTest {
     @Test
     void onlyANewSecondWriterGetsAWarning() {
         assertThat(writers("data", 2).secondWriter(spec("data", 1)).orElseThrow()).contains("replicas", "volume data");
-        assertThat(writers("data", 1, "osmia.update.order", "blue-green").secondWriter(NEW).orElseThrow()).contains("blue-green");
+        assertThat(writers("data", 1, "osmia.update.order", "blue-green").secondWriter(NEW).orElseThrow())
+                .contains("blue-green");
         assertThat(writers("data", 3).secondWriter(spec("data", 2))).isEmpty();
         assertThat(writers("data-{{.Task.Slot}}", 2).secondWriter(NEW)).isEmpty();
         assertThat(writers("data", 2, "osmia.volumes.writers", "several").secondWriter(NEW)).isEmpty();

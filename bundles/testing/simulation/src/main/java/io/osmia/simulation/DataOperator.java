@@ -119,7 +119,8 @@ final class DataOperator {
         if (chance.in(2)) {
             old.disk.files.keySet().forEach(name -> next.disk.copy(old.disk, name));
         }
-        cluster.history().add("node %s is removed, and %s joins with %s", old.id(), next.id(), next.disk.files);
+        cluster.history().add("node %s is removed, and %s joins with %s", old.id(), next.id(),
+                next.disk.files.toString());
         users.removeNode(old.id());
         next.describe(machine -> machine.setResources(old.resources()));
         users.join(next.id());

@@ -53,6 +53,9 @@ final class DataRules {
     /** The ids of the tasks on lost nodes that a user has given up by a release or a restore. */
     private final Set<String> givenUp = new HashSet<>();
 
+    /** The slots that have left their data before their service got the policy stay. They need a problem all the same. */
+    private final Set<String> strayed = new HashSet<>();
+
     boolean isGivenUp(Task task) {
         return givenUp.contains(task.getId());
     }
@@ -97,7 +100,8 @@ final class DataRules {
         Set<String> lacking = new TreeSet<>(expected.getOrDefault(writer, Set.of()));
         lacking.removeAll(files);
         if (!lacking.isEmpty()) {
-            require(!DataUse.of(cluster.view(), task).stays(), "a task that stays starts on all its data",
+            require(!DataClaims.of(task).getStay() || strayed.contains(Rules.slot(task)),
+                    "a task that stays starts on all its data",
                     what(task) + " lacks " + lacking);
             if (hasProblem(cluster, task)) {
                 return;
@@ -178,6 +182,9 @@ final class DataRules {
                 .noneMatch(slot -> slot.getOperation().getStep() == Step.STOPPED),
                 "no task starts during the last pass of a copy", what(task));
         String left = DataClaims.of(task).getMissedNodeId();
+        if (!left.isEmpty() && !DataUse.of(view, task).stays()) {
+            strayed.add(Rules.slot(task));
+        }
         require(!(view.get(Table.NODES, left) instanceof Node node) || !Rules.isWell(node)
                 || !Outcome.suits(cluster, node, task),
                 "no slot leaves a node that could take it and has its volume", what(task));

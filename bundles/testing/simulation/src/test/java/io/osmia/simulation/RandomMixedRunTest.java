@@ -11,6 +11,13 @@ class RandomMixedRunTest {
         Seeds.check(50, RandomMixedRun::new);
     }
 
+    /** In this order: both sets of a new slot on different nodes, and the policy stay for a slot that has left its data (three seeds). */
+    @ParameterizedTest
+    @ValueSource(longs = {98, 2_370, 2_408, 2_476})
+    void localDataStayWhole(long seed) {
+        new RandomMixedRun(seed).check();
+    }
+
     /**
      * In this order: autoscaling below the minimum (two seeds), a failure without a trace, a rollback without a target, an update
      * that stopped both tasks of a slot (two seeds), labels that did not suit the kept spec, old tasks after a completed update (two),

@@ -191,7 +191,9 @@ final class HomeChoice {
         Task task = use.task();
         Node node = view.get(Table.NODES, nodeId);
         List<Objection> found =
-                node == null ? List.of(new Objection("", "restore a backup, or name a node with its files in a release")) : objections.apply(task, nodeId);
+                node == null
+                        ? List.of(new Objection("", "restore a backup, or name a node with its files in a release"))
+                        : objections.apply(task, nodeId);
         if (found.isEmpty()) {
             return Optional.of(new Home(nodeId, use.stays() ? scattered(use, nodeId) : "", ""));
         }
