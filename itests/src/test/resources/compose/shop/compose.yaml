@@ -46,7 +46,6 @@ services:
   tune:
     image: localhost/osmia-test:1
     network_mode: host
-    privileged: true
     command: echo tuned for ${RELEASE}
 
 networks:

@@ -44,7 +44,7 @@ class ComposeMoveIT {
         Wanted.command("restic", "restic");
         try (VolumeHosts machines = new VolumeHosts(dir, 3)) {
             hosts = machines;
-            cluster = machines.allowing("privileged, /dev/zero").start();
+            cluster = machines.allowing("/dev/zero").start();
             prepareMachines();
             underCompose();
             move();
@@ -71,8 +71,9 @@ class ComposeMoveIT {
             cluster.hosts().sh(host, "cp -r %s %s; chmod 755 %2$s/scripts/migrate".formatted(project, folder(host)));
         }
         hosts.osmia("cluster certificate --role operator admin " + dir.resolve("me"));
-        Files.writeString(dir.resolve("restic.env"), "RESTIC_REPOSITORY=" + dir.resolve("repository")
-                + "\nRESTIC_PASSWORD=shop\nRESTIC_CACHE_DIR=" + dir.resolve("cache") + "\n");
+        Files.writeString(dir.resolve("restic.env"),
+                "RESTIC_REPOSITORY=" + Files.createDirectory(dir.resolve("repository"))
+                        + "\nRESTIC_PASSWORD=shop\nRESTIC_CACHE_DIR=" + dir.resolve("cache") + "\n");
         hosts.osmia("secret create backups " + dir.resolve("restic.env"));
         hosts.osmia("cluster update --backup-restic backups --backup-age "
                 + sh(LAPTOP, "age-keygen -o ../key 2>/dev/null; age-keygen -y ../key"));

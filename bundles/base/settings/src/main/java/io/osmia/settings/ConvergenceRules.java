@@ -106,7 +106,7 @@ public final class ConvergenceRules {
             state = State.AWAITING_PROMOTION;
         } else if (!updating && waiting.isEmpty() && done == desired) {
             state = State.CONVERGED;
-        } else if (desired != 0 && !tasks.isEmpty() && tasks.stream().noneMatch(TaskFacts::isWanted)) {
+        } else if (done != desired && !tasks.isEmpty() && tasks.stream().noneMatch(TaskFacts::isWanted)) {
             return result(State.ENDED, tasks, tasks, reasons).setDesired(desired).build();
         }
         return result(state, wanted, waiting, reasons).setDone(done).setDesired(desired).build();

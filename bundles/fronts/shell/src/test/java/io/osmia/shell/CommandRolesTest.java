@@ -62,7 +62,7 @@ class CommandRolesTest {
                 "service inspect", "service logs", "service ls", "service ps", "service runs",
                 "service top",
                 "sort",
-                "stack export", "stack history", "stack ls", "stack ps", "stack services",
+                "stack export", "stack history", "stack logs", "stack ls", "stack ps", "stack services",
                 "status",
                 "strategy diff", "strategy inspect", "strategy ls",
                 "task inspect", "task logs", "task ls", "task why",

@@ -68,9 +68,10 @@ class ComposeTest {
 
     @Test
     void anUnsetVariableIsEmptyAndNamed() {
-        assertThat(folder.container("user: a$NONE").getUser()).isEqualTo("a");
+        assertThat(folder.container("user: a$NONE\nhostname: $NONE$OTHER").getUser()).isEqualTo("a");
         assertThat(folder.warnings).singleElement().asString()
-                .startsWith("a.yml, line 4: the variable NONE is not set");
+                .startsWith(
+                        "a.yml, line 4: variables that are not set and count as empty: NONE (line 4), OTHER (line 5);");
     }
 
     @Test

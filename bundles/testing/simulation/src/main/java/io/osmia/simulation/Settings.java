@@ -86,7 +86,6 @@ final class Settings {
                 spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
                         .setSource(DockerSocket.PATH).setTarget(DockerSocket.PATH);
             }
-            case "compose" -> label(spec, ServiceSettings.COMPOSE.key(), "true");
             case "autoscale" -> label(spec, ServiceSettings.AUTOSCALE.key(), value);
             case "every" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key(), "@every " + value);
             case "overlap", "missed", "timeout", "suspended" ->

@@ -18,6 +18,8 @@ final class Mounts {
 
     private static final List<String> READ_ONLY_FILE = List.of("bind", "rprivate", "ro", "z");
 
+    /** Without the option exec, Podman takes noexec over from the folder of the files, whatever their mode. */
+    private static final List<String> TASK_FILE = List.of("bind", "rprivate", "ro", "z", "exec");
     private static final String VOLUME_NAME = "[a-zA-Z0-9][a-zA-Z0-9_.-]*";
 
     private Mounts() {}
@@ -65,7 +67,7 @@ final class Mounts {
         if (!files.isEmpty()) {
             JsonArray mounts = Json.array(request, "mounts");
             for (Mount file : files) {
-                mounts.add(mount("bind", file.source(), file.target(), READ_ONLY_FILE));
+                mounts.add(mount("bind", file.source(), file.target(), TASK_FILE));
             }
             request.add("mounts", mounts);
         }

@@ -79,7 +79,7 @@ class TaskFilesTest {
         Mounts.addFiles(request, List.of(Mount.bind("/run/osmia/files/t/0", "/run/secrets/pw", true)));
         assertThat(request.get("mounts")).isEqualTo(JsonParser.parseString("""
                 [{type:'tmpfs'},{type:'bind',source:'/run/osmia/files/t/0',destination:'/run/secrets/pw',
-                  options:['bind','rprivate','ro','z']}]"""));
+                  options:['bind','rprivate','ro','z','exec']}]"""));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.osmia.stack.ImageBuild;
 import io.osmia.text.VisibleText;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -75,8 +76,7 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         List<ImageCopy.Outcome> outcomes;
         try {
             outcomes = ImageCopy.copy(NodeEngines.of(session.client()), image, inspect(image),
-                    () -> command("save", image).redirectError(ProcessBuilder.Redirect.DISCARD).start()
-                            .getInputStream());
+                    () -> save(image));
         } catch (IOException e) {
             throw failure(build, "image " + image + " cannot be read: " + e.getMessage());
         } catch (StatusRuntimeException e) {
@@ -98,6 +98,12 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
             throw failure(build,
                     "no node can take the image; see 'osmia executor ls', or give the service the 'platform' of the nodes");
         }
+    }
+
+    private InputStream save(String image) throws IOException {
+        progress.println("copying " + image + " to the nodes");
+        progress.flush();
+        return command("save", image).redirectError(ProcessBuilder.Redirect.DISCARD).start().getInputStream();
     }
 
     private JsonElement inspect(String image) throws IOException {

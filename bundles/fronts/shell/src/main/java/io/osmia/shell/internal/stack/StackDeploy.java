@@ -163,6 +163,7 @@ final class StackDeploy extends SessionCommand {
                 steps()::warn));
         changes.mounts().stream().map(VisibleText::line)
                 .forEach((preview.isJson() ? session.err() : session.out())::println);
+        session.out().flush();
         return changes;
     }
 

@@ -117,7 +117,7 @@ public final class Variables {
     private String value(String name, Value at) {
         String value = values.get(name);
         if (value == null) {
-            findings.warn(at, "the variable " + name + " is not set and counts as empty; write $$ for a dollar sign");
+            findings.unsetVariable(at, name);
             return "";
         }
         inserted += value.length();

@@ -17,6 +17,7 @@ public final class Findings {
 
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> warned = new HashSet<>();
+    private final Map<String, Value> unset = new LinkedHashMap<>();
     private final Map<String, Value> harmless = new LinkedHashMap<>();
     private final Map<String, Value> unlikeCompose = new LinkedHashMap<>();
     private final Consumer<String> warnings;
@@ -45,8 +46,13 @@ public final class Findings {
         unlikeCompose.putIfAbsent(subject, at);
     }
 
+    public void unsetVariable(Value at, String name) {
+        unset.putIfAbsent(name, at);
+    }
+
     /** Gives one warning for each kind of notes. */
     public void summarize() {
+        summarize(unset, "variables that are not set and count as empty: ", "; write $$ for a dollar sign");
         summarize(harmless, "without effect in a cluster: ", "");
         summarize(unlikeCompose, "ignored, or not read as Compose reads it: ",
                 "; if this file is written for Compose, use --compose");
