@@ -111,7 +111,8 @@ class JoinIT {
             node.environment("OSMIA_JOIN_TOKEN", tokens.getManager()).inJvm(false).launch();
 
             assertThat(node.awaitEnd(Node.SOON)).isNotZero();
-            assertThat(node.logText()).contains("has no effect", "that manager is in another one");
+            // The agent may reach that manager before the check of the flags does.
+            assertThat(node.logText()).containsAnyOf("that manager is in another one", "does not trust the manager");
             assertThat(node.stateDir().resolve("raft")).isNotEmptyDirectory();
         }
     }

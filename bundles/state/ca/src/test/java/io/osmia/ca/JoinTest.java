@@ -103,6 +103,18 @@ class JoinTest {
         assertThat(ca.callers).containsExactly("issue ");
     }
 
+    @Test
+    void flagsLeadToAnotherClusterOnlyIfItsManagerHasTheRootOfTheToken() {
+        byte[] otherRoot = RootCa.create(Instant.now()).certificatePem();
+        Join join = new Join(ca.address(), Optional.of(ca.token()), "active");
+        assertThat(join.leadsAwayFrom(ca.root, new KnownRemotes(), Instant::now)).isFalse();
+        assertThat(join.leadsAwayFrom(otherRoot, new KnownRemotes(), Instant::now)).isTrue();
+
+        ca.root = otherRoot; // as after a rotation
+        assertThatThrownBy(() -> join.leadsAwayFrom(otherRoot, new KnownRemotes(), Instant::now))
+                .isInstanceOf(CaException.class);
+    }
+
     private String mode(String file) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(file)));
     }
