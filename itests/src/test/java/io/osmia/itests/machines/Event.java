@@ -73,7 +73,7 @@ enum Event {
             cluster.awaitServiceWithout(machine, "disk-full", "no new tasks");
             machine.sh("systemctl stop osmia\n" + FILL + "systemctl start osmia");
             Site.await("a start on the full disk",
-                    () -> machine.sh("[ $(systemctl show -P NRestarts osmia) -gt 0 ] || osmia node ls"));
+                    () -> machine.sh("[ $(systemctl show -P NRestarts osmia) -gt 0 ] || ss -ltn | grep :4242"));
             machine.sh("rm /var/filler");
         }
     },
