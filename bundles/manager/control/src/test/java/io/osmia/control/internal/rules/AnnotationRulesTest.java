@@ -2,6 +2,7 @@ package io.osmia.control.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.control.Refusal;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AnnotationRulesTest {
+
+    private static final Refusal INVALID_NAME =
+            Refusal.invalid("name must be valid as a DNS name component").because(RefusalCode.INVALID_NAME, "");
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "A", "0", "web", "Web-1", "a_b", "a--b", "a-_-b", "UPPER"})
@@ -19,7 +23,7 @@ class AnnotationRulesTest {
     @ParameterizedTest
     @ValueSource(strings = {"-a", "a-", "_a", "a_", "a.b", ".", "a b", "a/b", "ä", "a\n"})
     void otherNamesAreRefused(String name) {
-        assertThat(check(name)).contains(Refusal.invalid("name must be valid as a DNS name component"));
+        assertThat(check(name)).contains(INVALID_NAME);
     }
 
     @Test
@@ -32,7 +36,7 @@ class AnnotationRulesTest {
         assertThat(check("a".repeat(63))).isEmpty();
         assertThat(check("a".repeat(64))).contains(Refusal.invalid("name must be 63 characters or fewer"));
         assertThat(check("-".repeat(64)))
-                .contains(Refusal.invalid("name must be valid as a DNS name component"));
+                .contains(INVALID_NAME);
     }
 
     /** A name that is crafted to cause backtracking must not keep a thread busy. */
