@@ -566,6 +566,10 @@
       <activation>
         <property><name>skipTests</name></property>
       </activation>
+      <properties>
+        <!-- Failsafe does not read skipTests. -->
+        <skipITs>true</skipITs>
+      </properties>
       <build>
         <plugins>
           <plugin>
