@@ -3,6 +3,7 @@ package io.osmia.localdata.internal;
 import static io.osmia.localdata.internal.VolumeNodes.order;
 import io.grpc.BindableService;
 import io.grpc.Context;
+import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
 import io.osmia.backups.ClusterRepository;
 import io.osmia.control.Refusal;
@@ -38,15 +39,18 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -85,7 +89,9 @@ public final class LocalVolumeService extends UnaryService {
         serve(LocalVolumesGrpc.getBackUpVolumesMethod(), this::backUp);
         serve(LocalVolumesGrpc.getRestoreVolumesMethod(), this::restore);
         serve(LocalVolumesGrpc.getListVolumeBackupsMethod(), _ -> listBackups());
-        VolumeProblems problems = new VolumeProblems(reports);
+        // Stored problems name one source for data and backups, and a report with only one part would end the others.
+        AtomicReference<@Nullable Collection<Problem>> ofBackups = new AtomicReference<>();
+        VolumeProblems problems = new VolumeProblems((_, found) -> ofBackups.set(found));
         BackupTimer timer = new BackupTimer(access.clock(), threads, access.store()::view,
                 (slot, duringCommand) -> {
                     SlotVolumes begun = beginBackup(slot);
@@ -96,8 +102,10 @@ public final class LocalVolumeService extends UnaryService {
                         SlotBackupProblems.overdue(access.store().view(), timer.overdue())));
         AtomicBoolean changed = new AtomicBoolean(true);
         survey = new Ticker("data-problems", Duration.ofSeconds(2), () -> {
-            if (changed.getAndSet(false)) {
-                reports.report("local-data", new DataProblems(access.store().view()).all());
+            if (changed.getAndSet(false) && ofBackups.get() instanceof Collection<Problem> backupProblems) {
+                List<Problem> all = new ArrayList<>(new DataProblems(access.store().view()).all());
+                all.addAll(backupProblems);
+                reports.report("local-volumes", all);
             }
         });
         HomeTracker tracker = new HomeTracker(leadership, (view, slots) -> {
