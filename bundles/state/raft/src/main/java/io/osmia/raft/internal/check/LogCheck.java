@@ -2,7 +2,7 @@ package io.osmia.raft.internal.check;
 
 import io.osmia.raft.StateException;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -137,9 +137,14 @@ public final class LogCheck {
         if (!Files.exists(file)) {
             throw new StateException(file, "is missing, though there are other files beside it");
         }
-        try (InputStream in = Files.newInputStream(file)) {
+        try {
+            String text = Files.readString(file);
             Properties values = new Properties();
-            values.load(in);
+            values.load(new StringReader(text));
+            // A file that is cut after its term would allow a second vote.
+            if (!text.endsWith("\n") || !values.containsKey("votedFor")) {
+                throw new StateException(file, "is damaged: the vote is incomplete");
+            }
             return Long.parseLong(values.getProperty("term", ""));
         } catch (IOException | IllegalArgumentException e) {
             throw new StateException(file, "is damaged: " + e.getMessage(), e);
