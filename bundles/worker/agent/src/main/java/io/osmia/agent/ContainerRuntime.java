@@ -22,4 +22,9 @@ public interface ContainerRuntime {
 
     /** @throws ExecutorException temporary, until the networks of this node have started */
     TaskNetworks networks(Task task) throws ExecutorException;
+
+    /** Whether the task's executor is present, and uses no container engine. */
+    default boolean runsWithoutEngine(Task task) {
+        return false;
+    }
 }

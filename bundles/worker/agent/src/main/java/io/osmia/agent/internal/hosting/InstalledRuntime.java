@@ -2,6 +2,7 @@ package io.osmia.agent.internal.hosting;
 
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.agent.TaskNetworks;
+import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;
@@ -29,6 +30,11 @@ public final class InstalledRuntime implements ContainerRuntime {
     @Override
     public Optional<Choice> executor() {
         return executors.forTask(ANY_CONTAINER).map(offer -> new Choice(offer.executor(), offer.description()));
+    }
+
+    @Override
+    public boolean runsWithoutEngine(Task task) {
+        return executors.forTask(task).filter(offer -> !(offer.executor() instanceof EngineSocket)).isPresent();
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.osmia.agent.ContainerRuntime;
 import io.osmia.agent.DataGuard;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.model.DataClaims;
-import io.osmia.model.ExecutorNeed;
 import io.osmia.proxy.internal.NodeEngine;
 import io.osmia.roles.WorkerRole;
 import io.osmia.settings.DataChecks;
@@ -41,6 +40,7 @@ public final class NodeData implements DataGuard {
     private static final Logger LOG = LoggerFactory.getLogger(NodeData.class);
     private static final String COMPOSE_PROJECT = "com.docker.compose.project";
 
+    private final ContainerRuntime runtime;
     private final NodeEngine engine;
     private final DataChecks checks = new DataChecks();
 
@@ -49,6 +49,7 @@ public final class NodeData implements DataGuard {
 
     @Activate
     public NodeData(@Reference WorkerRole role, @Reference NodeSettings settings, @Reference ContainerRuntime runtime) {
+        this.runtime = runtime;
         engine = new NodeEngine(role.nodeId(), settings.hostname(), runtime);
     }
 
@@ -70,6 +71,10 @@ public final class NodeData implements DataGuard {
     private Optional<MachineDisk> check(Task task) throws ExecutorException {
         try {
             List<LocalData> copies = DataClaims.of(task).getCopiesList();
+            if (runtime.runsWithoutEngine(task)
+                    && !copies.stream().map(LocalData::getName).allMatch(NamedVolumes::isFolder)) {
+                return Optional.empty(); // only its executor knows the place of its volumes
+            }
             Optional<MachineDisk> disk = disk(copies);
             if (disk.isPresent() && copies.stream().anyMatch(copy -> disk.get().read(copy).isMissing(copy))) {
                 // A running container may have emptied it, as the consumer of a queue does.
@@ -101,9 +106,9 @@ public final class NodeData implements DataGuard {
         }
     }
 
-    /** The running ones. The node of a plain process need not have an engine. */
+    /** The running ones. The node of a plain process or of a vendor's executor need not have an engine. */
     private List<JsonElement> containers(Task task) throws IOException {
-        Optional<EngineVolumes> volumes = ExecutorNeed.of(task.getSpec()).hostProcess() ? Optional.empty() : volumes();
+        Optional<EngineVolumes> volumes = runtime.runsWithoutEngine(task) ? Optional.empty() : volumes();
         return volumes.isPresent() ? volumes.get().running() : List.of();
     }
 
