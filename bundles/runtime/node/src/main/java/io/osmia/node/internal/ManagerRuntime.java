@@ -9,16 +9,17 @@ import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
-import io.osmia.roles.Membership.Member;
 import io.osmia.roles.MembershipException;
 import io.osmia.roles.ReadBarrier;
 import io.osmia.roles.Readiness;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.RootKeyMaterial;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.transport.Endpoints;
 import io.osmia.wire.osmia.JoinRequest;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,11 @@ final class ManagerRuntime implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManagerRuntime.class);
 
+    private static final Duration DISK_CHECK = Duration.ofSeconds(5);
+
+    /** If all disks are full, the leadership must not keep circling. */
+    private static final Duration AFTER_YIELDING = Duration.ofMinutes(10);
+
     private record Role(String nodeId, String clusterId) implements ManagerRole {}
 
     private record Lead(long term) implements Leadership {}
@@ -45,6 +51,7 @@ final class ManagerRuntime implements AutoCloseable {
     private final Remotes remotes;
     private final RoleServices roles;
     private final RoleServices leadership;
+    private final Ticker diskCheck;
     private @Nullable RaftGroupJoin joining;
 
     private ManagerRuntime(
@@ -61,6 +68,7 @@ final class ManagerRuntime implements AutoCloseable {
         this.remotes = remotes;
         this.roles = new RoleServices(context);
         this.leadership = new RoleServices(context);
+        this.diskCheck = new Ticker("leader-disk", DISK_CHECK, this::yieldIfFull);
     }
 
     /** Takes ownership of the raft node and closes it in the end. */
@@ -137,10 +145,26 @@ final class ManagerRuntime implements AutoCloseable {
         return raft.view().count(Table.CLUSTERS) == 0;
     }
 
+    /** A leader with a full disk refuses the changes of the whole cluster, and replaces no task. Runs on the ticker's thread. */
+    private void yieldIfFull() throws InterruptedException {
+        if (leadsOthers() && raft.trouble().orElse(null) instanceof String trouble) {
+            try {
+                raft.transferLeadership(OptionalLong.empty());
+                LOG.warn("node: has handed over the leadership: {}", trouble);
+                Thread.sleep(AFTER_YIELDING);
+            } catch (MembershipException e) {
+                LOG.debug("node: keeps the leadership for now: {}", e.getMessage());
+            }
+        }
+    }
+
+    private boolean leadsOthers() {
+        return raft.leader().filter(leader -> leader.raftId() == raftId).isPresent() && raft.members().size() > 1;
+    }
+
     /** Transfers leadership first, so that the other managers need no election. */
     private void handOver() {
-        boolean leads = raft.leader().map(Member::raftId).filter(id -> id == raftId).isPresent();
-        if (!leads || raft.members().size() < 2) {
+        if (!leadsOthers()) {
             return;
         }
         try {
@@ -161,6 +185,7 @@ final class ManagerRuntime implements AutoCloseable {
 
     @Override
     public void close() {
+        diskCheck.close();
         stopJoining();
         handOver();
         leadership.close();
