@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 
@@ -21,6 +22,11 @@ public enum RatisField {
     WORKER_QUEUE("server.raftlog.segmented.SegmentedRaftLogWorker", "queue", Object.class),
     QUEUE_LOCK("util.DataBlockingQueue", "lock", Lock.class),
     QUEUE_NOT_EMPTY("util.DataBlockingQueue", "notEmpty", Condition.class),
+
+    // Needed to end the thread that applies the log after a failure: see LogApplier.
+    SERVER_STATE("server.impl.RaftServerImpl", "state", Object.class),
+    UPDATER("server.impl.ServerState", "stateMachineUpdater", Supplier.class),
+    UPDATER_STATE("server.impl.StateMachineUpdater", "state", Enum.class),
 
     // Needed to write the term and the vote safely: see VoteFile.
     VOTE_HOLDER("server.storage.RaftStorageImpl", "metaFile", Object.class),

@@ -339,7 +339,7 @@ public final class RatisServer {
     }
 
     private void closeServer() {
-        endLogWriter(Thread.currentThread());
+        endLogThreads(Thread.currentThread());
         try {
             if (peers != null) {
                 peers.close();
@@ -355,9 +355,11 @@ public final class RatisServer {
         }
     }
 
-    private void endLogWriter(Thread closer) {
+    private void endLogThreads(Thread closer) {
         try {
-            LogWriter writer = new LogWriter(server.getDivision(group).getRaftLog());
+            RaftServer.Division division = server.getDivision(group);
+            LogWriter writer = new LogWriter(division.getRaftLog());
+            Thread.ofVirtual().name("raft-apply-end").start(() -> LogApplier.endWith(division, closer));
             Thread.ofVirtual().name("raft-log-end").start(() -> writer.endWith(closer));
         } catch (IOException | IllegalStateException e) {
             LOG.debug("raft: there is no log to close", e);

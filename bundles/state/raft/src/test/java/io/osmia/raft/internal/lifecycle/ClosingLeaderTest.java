@@ -17,8 +17,10 @@ import io.osmia.raft.internal.ratis.LogWriter;
 import io.osmia.raft.internal.ratis.RatisServer;
 import io.osmia.raft.internal.recovery.GroupStorage;
 import io.osmia.raft.internal.seal.Sealer;
+import io.osmia.raft.internal.write.PendingEntry;
 import io.osmia.roles.LogTimings;
 import io.osmia.store.StoreMachine;
+import io.osmia.wire.osmia.LogEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +107,26 @@ class ClosingLeaderTest {
         ratis.close(LONG);
         assertThatThrownBy(() -> machine.notifyLeaderChanged(division.getMemberId(), division.getId()))
                 .hasMessageContaining("closes");
+    }
+
+    @Test
+    void anEntryThatFailsDuringTheCloseDoesNotHoldItUp() throws IOException {
+        long term = ratis.term();
+        soon().until(() -> ratis.leadsIn(term));
+        synchronized (machine) {
+            ratis.append(PendingEntry.of(term, LogEntry.getDefaultInstance()), new byte[1]);
+            soon().until(() -> isInside("applyTransaction", Thread.State.BLOCKED));
+            machine.detach();
+            ratis.close(Duration.ZERO);
+            soon().until(() -> isInside("stopAndJoin", Thread.State.WAITING));
+        }
+        soon().until(ratis::closed);
+    }
+
+    private static boolean isInside(String method, Thread.State state) {
+        return Thread.getAllStackTraces().entrySet().stream().filter(thread -> thread.getKey().getState() == state)
+                .flatMap(thread -> Stream.of(thread.getValue()))
+                .anyMatch(frame -> frame.getMethodName().equals(method));
     }
 
     @Test
