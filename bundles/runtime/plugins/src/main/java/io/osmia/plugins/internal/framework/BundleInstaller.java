@@ -7,6 +7,7 @@ import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.plugins.internal.jar.PluginKind;
 import io.osmia.roles.ExecutorExchange;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -130,7 +131,9 @@ public final class BundleInstaller {
         } catch (NotAPlugin e) {
             return definite(String.valueOf(e.getMessage()));
         } catch (BundleException e) {
-            return definite("the framework refuses it: " + TimeLimit.oneLine(e));
+            // The jar has been read before, so an I/O error comes from the framework's cache, as on a full disk.
+            return Optional.of(new Failure("the framework refuses it: " + TimeLimit.oneLine(e),
+                    e.getCause() instanceof IOException));
         }
         Optional<Failure> refusal = resolve(candidate)
                 .or(() -> check ? check(candidate, objection) : Optional.empty())
@@ -236,7 +239,7 @@ public final class BundleInstaller {
     }
 
     private static Optional<Failure> named(String what, Optional<Failure> failure) {
-        return failure.map(why -> new Failure(what + why.failure(), why.late()));
+        return failure.map(why -> new Failure(what + why.failure(), why.temporary()));
     }
 
     /** Starts the bundle. Only after a successful start is it marked to start with the framework. */
@@ -274,7 +277,7 @@ public final class BundleInstaller {
                 stuck.remove(bundle);
             }
         });
-        if (failure.isPresent() && failure.get().late()) {
+        if (failure.isPresent() && failure.get().temporary()) {
             stuck.add(bundle);
             if (over.get()) {
                 stuck.remove(bundle); // the call returned just as its time ran out

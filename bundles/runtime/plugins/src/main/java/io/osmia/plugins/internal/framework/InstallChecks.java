@@ -60,7 +60,7 @@ final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook,
     Optional<Failure> failure(TimeLimit timeLimit) {
         AtomicReference<@Nullable Flaw> flaw = new AtomicReference<>();
         Optional<String> why = timeLimit.run("finish", () -> flaw().ifPresent(flaw::set))
-                .map(failure -> failure.failure() + (failure.late() ? LEFT_BEHIND : ""))
+                .map(failure -> failure.failure() + (failure.temporary() ? LEFT_BEHIND : ""))
                 .or(() -> Optional.ofNullable(flaw.get()).map(Flaw::summary));
         if (why.isEmpty()) {
             LOG.info("plugin bundle {} {} has passed its checks (services: {})", candidate.getSymbolicName(),

@@ -26,9 +26,9 @@ public final class TimeLimit {
 
     /**
      * @param failure why it failed
-     * @param late whether the time limit was exceeded; the operation may still be running
+     * @param temporary whether another attempt may succeed. Here that means a timeout: the operation may still be running.
      */
-    public record Failure(String failure, boolean late) {}
+    public record Failure(String failure, boolean temporary) {}
 
     /** Runs the action and waits up to the time limit. Empty when it succeeded. */
     Optional<Failure> run(String what, Action action) {

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules retries of installations that timed out, with growing pauses: on a busy machine the next attempt may
- * succeed. Used by one thread at a time.
+ * Schedules retries of installations that timed out or met a full disk, with growing pauses.
+ * Used by one thread at a time.
  */
 final class InstallRetries {
 
@@ -32,13 +32,13 @@ final class InstallRetries {
     private record Next(long at, Duration pause, int attempt, boolean taken) {}
 
     /**
-     * Records that the installation of a jar timed out.
+     * Records that the installation of a jar has failed for now.
      *
      * @param replaces whether the jar would replace a working plugin
      * @return the pause before the retry; null when there is none
      */
     @Nullable
-    Duration late(Path file, boolean replaces) {
+    Duration failed(Path file, boolean replaces) {
         @Nullable Next former = next.get(file);
         int attempt = former == null ? 1 : former.attempt() + 1;
         if (replaces && attempt > IN_PLACE_OF_ANOTHER) {
@@ -56,7 +56,7 @@ final class InstallRetries {
         next.remove(file);
     }
 
-    /** Returns the jars whose pause is over, each only once for each timeout. */
+    /** Returns the jars whose pause is over, each only once for each failure. */
     List<Path> takeDue() {
         long now = nanos.getAsLong();
         List<Path> due = next.entrySet().stream()

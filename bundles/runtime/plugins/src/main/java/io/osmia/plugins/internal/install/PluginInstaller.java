@@ -75,7 +75,7 @@ public final class PluginInstaller {
         this(folders, gate, installer, origins, kept, new InstallRetries(System::nanoTime));
     }
 
-    /** @param retries schedules retries of installations that timed out */
+    /** @param retries schedules retries of installations after a temporary failure */
     public PluginInstaller(
             JarFolders folders, InstallGate gate, BundleInstaller installer, JarOrigins origins, RollbackCopies kept,
             InstallRetries retries) {
@@ -310,9 +310,9 @@ public final class PluginInstaller {
         }
     }
 
-    /** Schedules a retry after a timeout, and returns the text that announces it. */
+    /** Schedules a retry after a temporary failure, and returns the text that announces it. */
     private String again(PluginJar jar, Failure refusal, boolean replaces) {
-        @Nullable Duration pause = refusal.late() ? retries.late(jar.file(), replaces) : null;
+        @Nullable Duration pause = refusal.temporary() ? retries.failed(jar.file(), replaces) : null;
         if (pause == null) {
             retries.forget(jar.file());
             return "";

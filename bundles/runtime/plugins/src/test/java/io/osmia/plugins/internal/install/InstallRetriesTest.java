@@ -15,7 +15,7 @@ class InstallRetriesTest {
 
     @Test
     void thePausesGrowToFiveMinutesAndItIsNeverGivenUpWhileNothingWorksInItsPlace() {
-        Duration pause = retries.late(JAR, false);
+        Duration pause = retries.failed(JAR, false);
         assertThat(pause).isEqualTo(Duration.ofSeconds(10));
         for (int i = 0; i < 20; i++) {
             nanos.addAndGet(pause.toNanos() - 1);
@@ -23,7 +23,7 @@ class InstallRetriesTest {
             nanos.incrementAndGet();
             assertThat(retries.takeDue()).containsExactly(JAR);
             assertThat(retries.takeDue()).as("once").isEmpty();
-            pause = retries.late(JAR, false);
+            pause = retries.failed(JAR, false);
         }
         assertThat(pause).isEqualTo(Duration.ofMinutes(5));
     }
@@ -31,18 +31,18 @@ class InstallRetriesTest {
     @Test
     void whatWorksIsNotDisturbedForEver() {
         for (int i = 0; i < 5; i++) {
-            assertThat(retries.late(JAR, true)).isNotNull();
+            assertThat(retries.failed(JAR, true)).isNotNull();
         }
-        assertThat(retries.late(JAR, true)).isNull();
+        assertThat(retries.failed(JAR, true)).isNull();
         nanos.addAndGet(Duration.ofHours(1).toNanos());
         assertThat(retries.takeDue()).isEmpty();
     }
 
     @Test
     void whatIsForgottenBeginsAnew() {
-        retries.late(JAR, false);
-        retries.late(JAR, false);
+        retries.failed(JAR, false);
+        retries.failed(JAR, false);
         retries.forget(JAR);
-        assertThat(retries.late(JAR, false)).isEqualTo(Duration.ofSeconds(10));
+        assertThat(retries.failed(JAR, false)).isEqualTo(Duration.ofSeconds(10));
     }
 }
