@@ -1,5 +1,6 @@
 package io.osmia.overview.internal;
 
+import io.osmia.wire.Interruptions;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -7,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +44,14 @@ record CrashLoops(int fast, int slow, @Nullable Task latest) {
         int slow = 0;
         List<Task> ends = new ArrayList<>();
         for (List<Task> slot : slots) {
-            if (FAST.lasts(slot.stream().map(TaskIndex::end), now)) {
+            // Machines that reboot in turn may all end the same slot, so only the ends with one of them count.
+            String node = Collections.max(slot, TaskIndex.BY_END).getNodeId();
+            if (FAST.lasts(slot.stream().filter(task -> !Interruptions.is(task.getStatus())).map(TaskIndex::end),
+                    now)) {
                 fast++;
                 ends.addAll(slot);
             } else if (SLOW.lasts(slot.stream().filter(task -> server || TaskIndex.hasFailed(task))
+                    .filter(task -> !Interruptions.is(task.getStatus()) || task.getNodeId().equals(node))
                     .map(TaskIndex::end), now)) {
                 slow++;
                 ends.addAll(slot);

@@ -71,7 +71,7 @@ public final class RestartHistory {
             first--;
         }
         for (int i = first + 1; i < all.size(); i++) {
-            if (TaskStates.endedByItself(all.get(i - 1))) {
+            if (TaskStates.spendsAttempt(all.get(i - 1))) {
                 add(key, all.get(i), TaskStates.created(all.get(i)));
             }
         }

@@ -28,7 +28,7 @@ public final class RestartRules {
     /** Whether the ended task is to be replaced. Only a task that ended by itself needs a remaining attempt. */
     public boolean wants(Service service, Task task) {
         return conditionMet(service, task)
-                && (!TaskStates.endedByItself(task) || attemptsLeft(SlotKey.of(service, task), task));
+                && (!TaskStates.spendsAttempt(task) || attemptsLeft(SlotKey.of(service, task), task));
     }
 
     private static boolean conditionMet(Service service, Task task) {

@@ -66,7 +66,7 @@ public final class RestartSupervisor {
         if (TaskStates.isBesidePredecessor(view, old)) {
             replacement = Succession.linked(replacement, Succession.predecessorId(old));
         }
-        if (TaskStates.endedByItself(old)) {
+        if (TaskStates.spendsAttempt(old)) {
             history.add(key, replacement, TaskStates.reported(old));
         }
         starts.add(replacement, before(view, key, old), delay(view, old), now);

@@ -39,10 +39,7 @@ public final class TaskStates {
         return observed(task) > TaskState.RUNNING_VALUE;
     }
 
-    /**
-     * Whether the task ended without a drained, lost or unsuitable node being the cause. Only such ends count as
-     * attempts.
-     */
+    /** Whether the task ended without a drained, lost or unsuitable node being the cause. */
     public static boolean endedByItself(Task task) {
         return switch (task.getStatus().getState()) {
             case COMPLETE, FAILED -> true;
@@ -51,9 +48,14 @@ public final class TaskStates {
         };
     }
 
+    /** Whether the end of the task counts against {@code max_attempts} (rule 3.4.2). Reboots would otherwise use them up. */
+    public static boolean spendsAttempt(Task task) {
+        return endedByItself(task) && !Interruptions.is(task.getStatus());
+    }
+
     /** Whether the end of the task counts against its version in an update (rule 3.6.9). */
     public static boolean failsUpdate(Task task) {
-        return endedByItself(task) && !Interruptions.is(task.getStatus()) && !OneShots.hasSucceeded(task);
+        return spendsAttempt(task) && !OneShots.hasSucceeded(task);
     }
 
     /** Whether the task runs, is meant to, and its node is not DOWN. */
