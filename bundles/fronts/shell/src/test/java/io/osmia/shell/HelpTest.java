@@ -81,8 +81,10 @@ class HelpTest {
 
     @Test
     void theCommandsAreListedByTopic() {
-        assertThat(cli.run("help").out()).containsSubsequence("\nApplications:", "\n  stack", "\nCluster:", "\n  node")
-                .doesNotContain("Further commands");
+        assertThat(cli.run("help").out())
+                .containsSubsequence("\nCommands:\n Overview:", "\n Applications:", "\n  stack", "\n Cluster:",
+                        "\n  node")
+                .doesNotContain("Further commands", "\n\n Applications:");
         assertThat(cli.run("help", "node").out()).contains("Commands:\n  ls");
     }
 

@@ -32,7 +32,7 @@ final class HelpLayout {
         List<String> keys = new ArrayList<>(root.getHelpSectionKeys());
         keys.add(SECTION);
         root.setHelpSectionKeys(keys);
-        root.getCommandSpec().usageMessage().commandListHeading("").sectionMap()
+        root.getCommandSpec().usageMessage().sectionMap()
                 .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpLayout::commandsByTopic);
         abbreviate(root);
     }
@@ -42,12 +42,12 @@ final class HelpLayout {
         CommandTree.topics().forEach((topic, entries) -> entries.forEach(entry -> topics.put(entry.name(), topic)));
         StringBuilder text = new StringBuilder();
         Set<String> begun = new HashSet<>();
-        // The headings go into picocli's one list, so that all descriptions begin in the same column.
+        // The headings go into picocli's one list, without empty lines: scripts read it up to the first one.
         help.commandList().lines().forEach(line -> {
             String name = line.replaceAll("^  |\\e\\[\\d+m", "").split("[, ]", 2)[0];
             String topic = topics.getOrDefault(name, "Further commands");
             if (!name.isEmpty() && begun.add(topic)) {
-                text.append('\n').append(topic).append(":\n");
+                text.append(' ').append(topic).append(":\n");
             }
             text.append(line).append('\n');
         });

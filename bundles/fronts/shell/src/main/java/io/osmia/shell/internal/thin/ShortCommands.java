@@ -39,6 +39,11 @@ final class ShortCommands {
                 || (words.size() >= 2 && BY_GROUP.getOrDefault(words.get(0), Set.of()).contains(words.get(1)));
     }
 
+    /** Whether the command may ask a person before it gives a volume a second writer. A manager cannot read the answer. */
+    static boolean mayAsk(List<String> listed) {
+        return listed.getFirst().equals("service") && Set.of("create", "update", "scale").contains(listed.get(1));
+    }
+
     static boolean hasNoLocalFlag(ParseResult parsed) {
         for (ArgSpec given : parsed.matchedArgs()) {
             if (List.of(given.auxiliaryTypes()).contains(Path.class)

@@ -4,6 +4,7 @@ import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.ExitCode;
 import io.osmia.shell.internal.command.GlobalOptions;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.text.Terminal;
 import io.osmia.transport.UnixSockets;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -43,7 +44,8 @@ public final class ThinClient {
         boolean named = given.size() > 2 && Set.of("-s", "--socket").contains(given.getFirst());
         List<String> words = named ? given.subList(2, given.size()) : given;
         boolean remote = !named && !environment.getOrDefault(GlobalOptions.HOST_VARIABLE, "").isBlank();
-        if (remote || !ShortCommands.isListed(words) || namesAnotherNode(words)) {
+        if (remote || !ShortCommands.isListed(words) || namesAnotherNode(words)
+                || (AtTerminal.is(err) && ShortCommands.mayAsk(words) && Terminal.is(0))) {
             return OptionalInt.empty();
         }
         try {
