@@ -65,6 +65,12 @@ public final class Ticker implements AutoCloseable {
         }
     }
 
+    /** Closes the ticker, and returns whether its work has ended in that time. */
+    public boolean closeWithin(Duration time) throws InterruptedException {
+        close();
+        return thread.join(time);
+    }
+
     /** Interrupts the work, without waiting for it. */
     @Override
     public void close() {

@@ -2,6 +2,7 @@ package io.osmia.backups.internal;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.BackupSettings;
 import io.osmia.store.BackupOrigin;
 import io.osmia.store.Store;
@@ -34,7 +35,7 @@ public final class BackupProblems {
     private final BackupService backups;
     private final Store store;
     private final ProblemReports reports;
-    private final Thread thread;
+    private final Ticker ticker;
 
     // only the thread uses the following
     private List<ManagerBackups> others = List.of();
@@ -45,7 +46,7 @@ public final class BackupProblems {
         this.backups = backups;
         this.store = store;
         this.reports = reports;
-        this.thread = Thread.ofVirtual().name("backup-problems").start(() -> BackupService.repeat(this::report));
+        this.ticker = new Ticker("backup-problems", BackupService.PERIOD, this::report);
     }
 
     private void report() {
@@ -88,6 +89,6 @@ public final class BackupProblems {
 
     @Deactivate
     void stop() {
-        thread.interrupt();
+        ticker.close();
     }
 }

@@ -12,6 +12,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.Membership;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.wire.osmia.ClusterBackupsGrpc;
@@ -46,7 +47,7 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
 
-    private static final Duration PERIOD = Duration.ofSeconds(5);
+    static final Duration PERIOD = Duration.ofSeconds(5);
     private static final Duration LISTING = Duration.ofSeconds(5);
     private static final Duration WORKING = Duration.ofMinutes(9);
     private static final ClusterBackupsRequest LOCAL = ClusterBackupsRequest.newBuilder().setLocal(true).build();
@@ -63,9 +64,8 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
     private final ExecutorService threads =
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("backups").factory());
 
-    interface Chore {
-        void run() throws InterruptedException;
-    }
+    private final Ticker writing;
+    private final Ticker copying;
 
     @Activate
     public BackupService(@Reference ManagerRole role, @Reference Store store, @Reference Membership membership,
@@ -75,22 +75,8 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
         this.channels = channels;
         local = new LocalBackups(settings.stateDir(), role.clusterId(), store, () -> Optional.ofNullable(leadership),
                 clock);
-        threads.execute(() -> repeat(() -> local.write(false)));
-        threads.execute(() -> repeat(() -> local.copy(false)));
-    }
-
-    /** Returns when the thread is interrupted. */
-    static void repeat(Chore chore) {
-        while (true) {
-            try {
-                Thread.sleep(PERIOD);
-                chore.run();
-            } catch (RuntimeException e) {
-                LOG.warn("backups: {}", e.toString());
-            } catch (InterruptedException stopped) {
-                return;
-            }
-        }
+        writing = new Ticker(Thread.ofPlatform().daemon(), "backups", PERIOD, () -> local.write(false));
+        copying = new Ticker(Thread.ofPlatform().daemon(), "backup-copies", PERIOD, () -> local.copy(false));
     }
 
     @Override
@@ -165,7 +151,9 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
     @Deactivate
     void stop() throws InterruptedException {
         threads.shutdownNow();
-        if (!threads.awaitTermination(PERIOD.toSeconds(), TimeUnit.SECONDS)) {
+        copying.close();
+        if (!writing.closeWithin(PERIOD) || !copying.closeWithin(PERIOD)
+                || !threads.awaitTermination(PERIOD.toSeconds(), TimeUnit.SECONDS)) {
             LOG.warn("backups: a backup or a copy is still being written");
         }
     }
