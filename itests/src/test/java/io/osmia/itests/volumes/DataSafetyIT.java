@@ -129,10 +129,13 @@ class DataSafetyIT {
         hosts.osmia("cluster update --backup-restic backups --backup-age "
                 + cluster.hosts().sh(1, "age-keygen 2>/dev/null | age-keygen -y").strip());
         hosts.create("site",
-                STAY + "--bind " + folder + ":/data --bind " + Files.createFile(dir.resolve("single")) + ":/single",
+                STAY + "--bind " + folder + ":/data --bind " + Files.createFile(dir.resolve("single"))
+                        + ":/single --bind "
+                        + Files.createSymbolicLink(dir.resolve("link"), Files.createDirectory(dir.resolve("linked")))
+                        + ":/link",
                 WRITER);
         Task first = hosts.task("site");
-        hosts.osmia("volume backup site.1");
+        assertThat(hosts.osmia("volume backup site.1")).contains("in place of " + dir.resolve("link"));
         assertThat(hosts.task("site", first).getNodeId()).isEqualTo(first.getNodeId());
 
         hosts.osmia("service scale site=0");
@@ -142,6 +145,11 @@ class DataSafetyIT {
         awaitReason("lost the files of folder " + folder);
         hosts.osmia("volume restore site.1");
         assertThat(folder.resolve("log")).content().startsWith("begin\nend");
+
+        Task restored = hosts.task("site");
+        hosts.osmia("service update --volume-add later:/later site");
+        int other = cluster.hostOf(hosts.task("site", restored)) % 2 + 1;
+        assertThat(hosts.refusal("volume restore site.1 n" + other)).contains("would leave volume later behind");
     }
 
     @Test

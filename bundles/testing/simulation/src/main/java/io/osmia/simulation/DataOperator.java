@@ -175,17 +175,23 @@ final class DataOperator {
         } else if (operation.getStep() == Step.COPYING) {
             later(slot, edit(slot, edits -> edits.stop(begun)));
         } else if (DataGroup.of(cluster.view(), begun).tasksAgainst(operation.getKind()).isEmpty()) {
-            edit(slot, edits -> edits.arrive(begun, operation.getVolumesList()));
-            operation.getVolumesList().forEach(name -> copy(begun, name));
+            edit(slot, edits -> edits.arrive(begun, copied(begun)));
+            copied(begun).forEach(name -> copy(begun, name));
         } else {
             later(slot, begun);
         }
     }
 
+    /** A backup has only the volumes of its slot. */
+    private static List<String> copied(SlotVolumes begun) {
+        return begun.getOperation().getKind() == Kind.RESTORE ? begun.getVolumesList()
+                : begun.getOperation().getVolumesList();
+    }
+
     /** As the nodes check it; a restore in place has --overwrite. */
     private boolean canCopy(SlotVolumes begun) {
         VolumeOperation operation = begun.getOperation();
-        return operation.getVolumesList().stream()
+        return copied(begun).stream()
                 .allMatch(name -> machine(operation.getNodeId()).filter(Agent::isReachable)
                         .filter(target -> target.id().equals(begun.getNodeId())
                                 || HeldVolumes.isOutdated(cluster.view(), target.id(), name)

@@ -95,6 +95,27 @@ class LocalDataTest {
         assertThat(DataRecords.outdatedNodes(cluster.view(), "data")).containsExactly("b");
     }
 
+    @Test
+    void aNewServiceBeginsAnewOnlyWithoutItsFiles() {
+        users.create("same", "local-volume=data");
+        users.create("other", "local-volume=fresh");
+        settle();
+        assertThat(new VolumeSlot("same", 1).read(cluster.view()).getBeganAnew()).isFalse();
+        assertThat(new VolumeSlot("other", 1).read(cluster.view()).getBeganAnew()).isTrue();
+    }
+
+    @Test
+    void theRestoreOfASharedVolumeStartsNoOtherUserOnAnEmptyOne() {
+        users.create("worker", "local-volume=data,queue", "volume-policy=stay");
+        settle();
+        cluster.agent("a").killMachine();
+        settle();
+        cluster.agent("b").disk.volume("queue");
+        new DataOperator(cluster, users).begin(new VolumeSlot("db", 1), Kind.RESTORE, "b");
+        settle();
+        assertThat(cluster.workloads("b")).extracting(Task::getServiceId).containsExactly("db");
+    }
+
     private void moveToB() {
         new DataOperator(cluster, users).begin(new VolumeSlot("db", 1), Kind.MOVE, "b");
         settle();

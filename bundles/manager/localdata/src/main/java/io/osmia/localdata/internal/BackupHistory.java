@@ -69,6 +69,13 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
             throw refusal(
                     "the newest backup of " + slot + " is suspect, and the last good one is " + good.get().getId());
         }
+        // Either that backup had a wrong clock, or this leader has one.
+        if (inherited(slot).stream().takeWhile(other -> !other.equals(newest))
+                .anyMatch(other -> other.getOrigin().equals(newest.getOrigin())
+                        && Times.of(other.getTime()).isAfter(Times.of(newest.getTime())))) {
+            throw refusal(
+                    "a backup of " + slot + " has a later date than " + newest.getId() + "; check the leader's clock");
+        }
         for (VolumeBackup other : complete().reversed()) {
             if (!newest.getOrigin().equals(origin.name()) && other.getSlot().equals(slot) && other.getForeign()
                     && other.getOrigin().startsWith(origin.clusterId())

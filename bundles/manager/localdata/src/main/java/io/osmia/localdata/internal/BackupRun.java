@@ -26,7 +26,8 @@ record BackupRun(VolumeNodes orders, SlotVolumes begun, boolean accepted, Runnab
         View view = orders.access().view();
         VolumeSlot slot = VolumeSlot.of(begun);
         List<String> volumes = run.copyable();
-        slot.refuseIf(view, volumes.isEmpty(), "has no volume or folder that its node can save");
+        slot.refuseIf(view, volumes.isEmpty(),
+                "has no volume or folder that its node can save" + (run.unsaved().isEmpty() ? "" : ": " + gap(run)));
         BackupRepository repository = BackupRepository.of(orders.access());
         // Backups of the wrong data would displace the good ones.
         slot.refuseIf(view, !begun.getLeftOnNodeId().isEmpty(), "runs without its data");
@@ -70,9 +71,16 @@ record BackupRun(VolumeNodes orders, SlotVolumes begun, boolean accepted, Runnab
         String doubt = accepted ? "" : history.doubt(saved, begun.getBeganAnew(), repository::withSizes);
         VolumeBackup made = saved.toBuilder().setSuspect(!doubt.isEmpty()).build();
         repository.markComplete(made);
-        run.note(record -> record.setBackupBytes(BackupHistory.bytes(made)).setBackupDoubt(doubt)
+        run.note(record -> record.setBackupBytes(BackupHistory.bytes(made))
+                .setBackupDoubt(doubt.isEmpty() ? gap(run) : doubt)
                 .setBeganAnew(record.getBeganAnew() && made.getSuspect()));
         repository.forget(history.displacedBy(made, keep));
         run.edit(edits -> edits.end(begun, ""));
+    }
+
+    private static String gap(OperationRun run) {
+        return run.unsaved().isEmpty() ? ""
+                : "a link or a mount point is not saved, so bind a plain folder in place of "
+                        + String.join(", ", run.unsaved());
     }
 }

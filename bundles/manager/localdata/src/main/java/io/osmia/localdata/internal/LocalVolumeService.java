@@ -39,18 +39,15 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -89,9 +86,7 @@ public final class LocalVolumeService extends UnaryService {
         serve(LocalVolumesGrpc.getBackUpVolumesMethod(), this::backUp);
         serve(LocalVolumesGrpc.getRestoreVolumesMethod(), this::restore);
         serve(LocalVolumesGrpc.getListVolumeBackupsMethod(), _ -> listBackups());
-        // Stored problems name one source for data and backups, and a report with only one part would end the others.
-        AtomicReference<@Nullable Collection<Problem>> ofBackups = new AtomicReference<>();
-        VolumeProblems problems = new VolumeProblems((_, found) -> ofBackups.set(found));
+        VolumeProblems problems = new VolumeProblems();
         BackupTimer timer = new BackupTimer(access.clock(), threads, access.store()::view,
                 (slot, duringCommand) -> {
                     SlotVolumes begun = beginBackup(slot);
@@ -100,11 +95,12 @@ public final class LocalVolumeService extends UnaryService {
         overdue = new Ticker("overdue-backups", Duration.ofMinutes(1),
                 () -> reports.report("overdue-backups",
                         SlotBackupProblems.overdue(access.store().view(), timer.overdue())));
-        AtomicBoolean changed = new AtomicBoolean(true);
+        // A report before the first review would end the stored problems of backups.
+        AtomicBoolean changed = new AtomicBoolean();
         survey = new Ticker("data-problems", Duration.ofSeconds(2), () -> {
-            if (changed.getAndSet(false) && ofBackups.get() instanceof Collection<Problem> backupProblems) {
+            if (changed.getAndSet(false)) {
                 List<Problem> all = new ArrayList<>(new DataProblems(access.store().view()).all());
-                all.addAll(backupProblems);
+                all.addAll(problems.all());
                 reports.report("local-volumes", all);
             }
         });

@@ -19,6 +19,7 @@ import io.osmia.wire.osmia.VolumeOrder.Action;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,7 @@ final class OperationRun {
     /** The volumes with incoming files on the target, and whether their present files may be replaced. */
     private final Map<String, Boolean> prepared = new TreeMap<>();
 
+    private final List<String> unsaved = new ArrayList<>();
     private boolean keepsReplaced;
 
     OperationRun(VolumeNodes orders, SlotVolumes begun) {
@@ -124,7 +126,21 @@ final class OperationRun {
         }
         boolean folders = begun.getOperation().getKind() != Kind.BACKUP || !isOld(target);
         return names.stream().filter(name -> !NamedVolumes.isFolder(name) || (folders && !isInside(name, names)
-                && !orders.run(begun.getNodeId(), order(Action.PROBE, name), this::check).equals("file"))).toList();
+                && isCopyableFolder(name))).toList();
+    }
+
+    private boolean isCopyableFolder(String name) {
+        String kind = orders.run(begun.getNodeId(), order(Action.PROBE, name), this::check);
+        if (kind.equals("fixed") && begun.getOperation().getKind() == Kind.BACKUP) {
+            unsaved.add(name);
+            return false;
+        }
+        return !kind.equals("file");
+    }
+
+    /** The folders that {@link #copyable} has left out of a backup, since a restore could not replace them. */
+    List<String> unsaved() {
+        return List.copyOf(unsaved);
     }
 
     private static boolean isInside(String path, List<String> folders) {
@@ -153,6 +169,7 @@ final class OperationRun {
                         && DataRecords.outdatedNodes(access.view(), name).contains(target),
                 "would find an outdated copy of volume " + name
                         + " there, which the backup lacks; remove it, or choose another node"));
+        requireNothingLeftBehind(saved);
         prepare(saved, overwrite, saved.stream().mapToLong(repository.withSizes(backup)::getBytesOrThrow).sum());
         saved.forEach(
                 volume -> onTarget(repository.withRestic(incoming(Action.RESTORE, volume))
@@ -160,6 +177,19 @@ final class OperationRun {
         stopTask();
         commit();
         note(record -> record.setBeganAnew(backup.getSuspect()));
+    }
+
+    private void requireNothingLeftBehind(List<String> saved) {
+        if (target.equals(begun.getNodeId()) || SlotEdits.isDown(access.view(), begun.getNodeId())) {
+            return;
+        }
+        for (String name : begun.getVolumesList()) {
+            slot.refuseIf(access.view(), !saved.contains(name) && !isInside(name, saved)
+                    && (!NamedVolumes.isFolder(name)
+                            || (!isOld(target) && onTarget(order(Action.PROBE, name)).isEmpty())),
+                    "would leave " + NamedVolumes.text(List.of(name))
+                            + " behind, which the backup lacks; restore it on its node, or move it first");
+        }
     }
 
     private void prepare(List<String> names, boolean overwrite, long bytes) {
@@ -172,7 +202,8 @@ final class OperationRun {
                     .forEach(mount -> order.putAllLabels(mount.getVolumeOptions().getLabelsMap()));
             boolean empty = Boolean.parseBoolean(onTarget(order));
             prepared.put(volume, replace);
-            keepsReplaced |= overwrite && !empty && !isOld(target);
+            // Even an outdated copy can be newer than a backup.
+            keepsReplaced |= (overwrite || begun.getOperation().getKind() == Kind.RESTORE) && !empty && !isOld(target);
             if (empty) {
                 access.write(tx -> {
                     HeldVolumes.mark(tx, target, List.of(volume), true);

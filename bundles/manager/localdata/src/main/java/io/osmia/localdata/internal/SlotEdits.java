@@ -41,7 +41,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
             slot.requireNone(tx, new DataGroup(tx, operation.getNodeId(), names).tasks());
             slot.refuseIf(tx,
                     operation.getKind() == Kind.RESTORE && !record.getVolumesList().containsAll(names)
-                            && !isDown(record.getNodeId()),
+                            && !isDown(tx, record.getNodeId()),
                     "has to be on one node with " + NamedVolumes.text(names) + "; restore it there, or move it first");
         }
         return put(record.toBuilder()
@@ -126,9 +126,13 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
             HeldVolumes.mark(tx, source, List.copyOf(arrived), true);
             return put(record.setSourceNodeId(source));
         }
-        // A volume that the slot has got after its backup begins empty. Those of other slots wait for their own restore.
+        // A volume that the slot has got after its backup begins empty.
         before.getVolumesList().forEach(name -> DataRecords.settle(tx, target, name,
                 arrived.contains(name) ? Evidence.EXISTS : Evidence.NOTHING));
+        // Those of other slots wait for their own restore, also beside the empty volume that a refused one leaves.
+        names.stream().filter(name -> !before.getVolumesList().contains(name)).forEach(
+                name -> DataRecords.put(tx,
+                        DataRecords.ensure(tx, target, name).toBuilder().setEvidence(Evidence.MARKED)));
         put(record.clearSourceNodeId().clearLeftOnNodeId());
         new DataUpkeep(tx).giveUp(slot, before.getLeftOnNodeId(), List.copyOf(arrived));
         return slot.read(tx);
@@ -186,11 +190,11 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
     }
 
     boolean isLost(Task task) {
-        return Rejections.isOnNode(task) && isDown(task.getNodeId());
+        return Rejections.isOnNode(task) && isDown(tx, task.getNodeId());
     }
 
-    private boolean isDown(String nodeId) {
-        return !(tx.get(Table.NODES, nodeId) instanceof Node node)
+    static boolean isDown(View view, String nodeId) {
+        return !(view.get(Table.NODES, nodeId) instanceof Node node)
                 || node.getStatus().getState() == NodeStatus.State.DOWN;
     }
 

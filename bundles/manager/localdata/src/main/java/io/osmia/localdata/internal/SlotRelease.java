@@ -32,6 +32,11 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         SlotHomes.put(tx, SlotHomes.at(record, target).clearLeftOnNodeId().setReleased(target.isEmpty())
                 .setBeganAnew(true).build());
         edits().evict(slot.tasks(tx, task -> !task.getNodeId().equals(target)).stream());
+        if (target.equals(record.getNodeId())) {
+            // The other writers of the lost files start too.
+            new DataGroup(tx, target, record.getVolumesList()).slots().toList()
+                    .forEach(user -> SlotHomes.put(tx, user.toBuilder().setBeganAnew(true).build()));
+        }
         if (!target.isEmpty()) {
             record.getVolumesList().forEach(name -> DataRecords.settle(tx, target, name, Evidence.NOTHING));
             edits().evict(DataUse.tasks(tx, target, record.getVolumesList()).filter(SlotRelease::isUnstarted));

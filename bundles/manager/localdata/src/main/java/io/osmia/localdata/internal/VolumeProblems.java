@@ -1,36 +1,25 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.api.notification.Problem;
-import io.osmia.api.notification.ProblemReports;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.DataUse;
 import io.osmia.store.View;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the problems with the backups of slots. Used by one thread. */
+/** Keeps the problems with the backups of slots. Thread-safe. */
 final class VolumeProblems {
 
-    private final ProblemReports reports;
     private final SortedMap<VolumeSlot, Problem> problems = new TreeMap<>();
-    private boolean reported;
 
-    VolumeProblems(ProblemReports reports) {
-        this.reports = reports;
+    synchronized void review(View view, List<VolumeSlot> slots) {
+        slots.forEach(slot -> problems.compute(slot, (_, _) -> problem(view, slot)));
     }
 
-    void review(View view, List<VolumeSlot> slots) {
-        for (VolumeSlot slot : slots) {
-            Problem problem = problem(view, slot);
-            reported &= Objects.equals(problem, problem == null ? problems.remove(slot) : problems.put(slot, problem));
-        }
-        if (!reported) {
-            reports.report("local-volumes", List.copyOf(problems.values()));
-            reported = true;
-        }
+    synchronized List<Problem> all() {
+        return List.copyOf(problems.values());
     }
 
     private static @Nullable Problem problem(View view, VolumeSlot slot) {

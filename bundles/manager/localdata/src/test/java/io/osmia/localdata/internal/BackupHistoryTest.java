@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.store.BackupOrigin;
 import io.osmia.transport.ResticSnapshot;
 import io.osmia.wire.osmia.VolumeBackup;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,5 +116,16 @@ class BackupHistoryTest {
         assertThat(history("prod").displacedBy(backup("prod", "a", 1).build(), 1)).isEmpty();
         assertThatThrownBy(() -> restored("staging", "")).hasMessageContaining("--from");
         assertThat(restored("prod", "old")).isEqualTo("old");
+    }
+
+    @Test
+    void aBackupFromTheFutureLeavesTheChoiceToTheUser() {
+        now = now.plus(Duration.ofDays(3));
+        save("prod", "a", 1000);
+        now = now.minus(Duration.ofDays(3));
+        save("prod", "b", 1000);
+
+        assertThatThrownBy(() -> restored("prod", "")).hasMessageContaining("check the leader's clock");
+        assertThat(restored("prod", "a")).isEqualTo("a");
     }
 }

@@ -10,6 +10,7 @@ import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.DataRecords;
 import io.osmia.store.DataUse;
+import io.osmia.store.HeldVolumes;
 import io.osmia.store.RecordKind;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
@@ -100,7 +101,9 @@ record DataAssignment(Tx tx, DataUse use, String nodeId) {
     private void settle(Task task) {
         SlotVolumes slot = SlotHomes.current(tx, task.getServiceId(), task.getSlot());
         if (slot.getNodeId().isEmpty()) {
-            SlotHomes.put(tx, SlotHomes.following(tx, slot, task));
+            // A removed service of the same name may have left backups, which those of an empty volume must not displace.
+            boolean anew = slot.getBeganAnew() || !HeldVolumes.of(tx, nodeId).keySet().containsAll(use.written());
+            SlotHomes.put(tx, SlotHomes.following(tx, slot, task).toBuilder().setBeganAnew(anew).build());
         } else if (slot.getOperation().getStep() == Step.STARTING) {
             SlotHomes.put(tx,
                     slot.toBuilder().setOperation(slot.getOperation().toBuilder().setTaskId(task.getId())).build());

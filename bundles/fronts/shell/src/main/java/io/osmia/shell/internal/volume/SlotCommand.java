@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.volume;
 
+import io.osmia.model.FeatureLevel;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
@@ -64,6 +65,11 @@ abstract class SlotCommand extends SessionCommand {
 
         @Override
         protected void run() {
+            // An older leader would ignore the node, and start the task without files.
+            if (!node.isEmpty() && session.client().nodes().list().stream()
+                    .anyMatch(one -> one.hasManagerStatus() && FeatureLevel.isBelow(one, 5))) {
+                throw Failure.refused("a release to a node needs feature level 5 on all managers; upgrade them first");
+            }
             SlotVolumes slot = session.localVolumes().releaseVolumes(request(node).build());
             print(slot.getNodeId().isEmpty() ? "is released; its former node keeps the files"
                     : "is released, and goes on with the files on " + NodeNames.ask(session).get(slot.getNodeId()));
@@ -102,7 +108,7 @@ abstract class SlotCommand extends SessionCommand {
             print("is saved as backup " + slot.getOperation().getId());
             if (!slot.getBackupDoubt().isEmpty()) {
                 session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()
-                        + "; if the data are right, repeat this with --accept"));
+                        + (accept ? "" : "; if the data are right, repeat this with --accept")));
             }
         }
     }

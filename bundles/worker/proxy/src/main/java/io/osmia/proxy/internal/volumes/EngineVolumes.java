@@ -87,7 +87,7 @@ record EngineVolumes(LocalEngine engine) {
 
     void requireUnused(String name) throws IOException {
         for (JsonElement container : running()) {
-            if (mounted(container, false).anyMatch(name::equals)) {
+            if (mounted(container, false).anyMatch(used -> (used + "/").startsWith(name + "/"))) {
                 throw new IOException("container " + name(container) + " uses " + NamedVolumes.text(List.of(name))
                         + "; stop it first");
             }

@@ -55,7 +55,7 @@ public final class NodeData implements DataGuard {
 
     @Override
     public void beforePrepare(Task task) throws ExecutorException {
-        check(task);
+        check(checkable(task));
     }
 
     @Override
@@ -65,16 +65,22 @@ public final class NodeData implements DataGuard {
         if (claim.getExclusive() && !written.isEmpty()) {
             requireNoOtherWriter(task, written, id -> wanted.test(id) && !claim.getAfterTaskIdsList().contains(id));
         }
-        check(task).ifPresent(disk -> checks.starting(task, disk));
+        Task checked = checkable(task);
+        check(checked).ifPresent(disk -> checks.starting(checked, disk));
+    }
+
+    /** Only an executor without an engine knows the place of its named volumes, so its tasks claim just their folders here. */
+    private Task checkable(Task task) {
+        DataClaim claim = DataClaims.of(task);
+        return runtime.runsWithoutEngine(task) ? DataClaims.with(task, claim.toBuilder().clearCopies()
+                .addAllCopies(
+                        claim.getCopiesList().stream().filter(copy -> NamedVolumes.isFolder(copy.getName())).toList())
+                .build()) : task;
     }
 
     private Optional<MachineDisk> check(Task task) throws ExecutorException {
         try {
             List<LocalData> copies = DataClaims.of(task).getCopiesList();
-            if (runtime.runsWithoutEngine(task)
-                    && !copies.stream().map(LocalData::getName).allMatch(NamedVolumes::isFolder)) {
-                return Optional.empty(); // only its executor knows the place of its volumes
-            }
             Optional<MachineDisk> disk = disk(copies);
             if (disk.isPresent() && copies.stream().anyMatch(copy -> disk.get().read(copy).isMissing(copy))) {
                 // A running container may have emptied it, as the consumer of a queue does.
@@ -127,8 +133,8 @@ public final class NodeData implements DataGuard {
     @Override
     public void ended(Task task) {
         try {
-            disk(DataClaims.of(task).getCopiesList())
-                    .ifPresent(disk -> checks.used(DataClaims.of(task).getCopiesList(), disk));
+            List<LocalData> copies = DataClaims.of(checkable(task)).getCopiesList();
+            disk(copies).ifPresent(disk -> checks.used(copies, disk));
         } catch (IOException e) {
             LOG.debug("task {}: the marks of its volumes stay as they are: {}", task.getId(), e.toString());
         }

@@ -55,7 +55,7 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
                 return files().measure();
             }
             case PROBE -> {
-                return path().map(found -> Files.isDirectory(found) ? "folder" : "file").orElse("");
+                return path().orElse(null) instanceof Path found ? kind(found) : "";
             }
             case FLUSH -> {
                 return rsync().flush();
@@ -80,6 +80,13 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
             case CANCEL, MARK, UNRECOGNIZED -> throw new IOException("it does not know this order; upgrade it");
         }
         return "";
+    }
+
+    private static String kind(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return "file";
+        }
+        return Files.isSymbolicLink(path) || VolumeFiles.isMountPoint(path) ? "fixed" : "folder";
     }
 
     private void receive() throws IOException, InterruptedException, StatusException {

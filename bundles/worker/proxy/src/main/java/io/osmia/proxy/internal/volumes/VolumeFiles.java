@@ -37,6 +37,11 @@ record VolumeFiles(String name, Path files, String operationId) {
         }
     }
 
+    static boolean isMountPoint(Path folder) throws IOException {
+        return !(folder.getParent() instanceof Path parent
+                && Files.getFileStore(folder).equals(Files.getFileStore(parent)));
+    }
+
     Path parent() {
         return Objects.requireNonNull(files.getParent());
     }
@@ -57,7 +62,7 @@ record VolumeFiles(String name, Path files, String operationId) {
 
     /** Also deletes what interrupted operations have left. Returns whether the volume is empty. */
     boolean prepare(boolean overwrite) throws IOException, InterruptedException {
-        if (!Files.getFileStore(files).equals(Files.getFileStore(parent()))) {
+        if (isMountPoint(files)) {
             throw new IOException(files + " is a mount point, which cannot be replaced; use a folder inside it");
         }
         boolean empty = isEmpty(overwrite);
@@ -71,7 +76,7 @@ record VolumeFiles(String name, Path files, String operationId) {
         try (DirectoryStream<Path> former =
                 Files.newDirectoryStream(parent(), entry -> entry.getFileName().toString().startsWith(own(prefix)))) {
             for (Path folder : former) {
-                Program.run("rm", "-rf", folder.toString());
+                Program.run("rm", "-rf", "--one-file-system", folder.toString());
             }
         }
     }
@@ -130,6 +135,6 @@ record VolumeFiles(String name, Path files, String operationId) {
     }
 
     void clean() throws IOException, InterruptedException {
-        Program.run("rm", "-rf", staging().toString());
+        Program.run("rm", "-rf", "--one-file-system", staging().toString());
     }
 }
