@@ -57,7 +57,7 @@ class TeamMistakesIT {
               nginx:
                 content: |
                   daemon off; user root; events {}
-                  http { access_log off;
+                  http { access_log off; client_body_timeout 5m;
                     server { listen 80; listen 81 http2; location /upload { proxy_pass http://127.0.0.1/; }
                       location / { return 200 'TEAM $$http_x_forwarded_for\\n'; } } }
             services:
@@ -144,8 +144,13 @@ class TeamMistakesIT {
         Awaitility.await().atMost(Node.SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(assertion);
     }
 
+    /** Connections go to the proxies in turn, and each learns of a change at its own time. */
     private static void awaitAnswer(String request, String text) {
-        eventually(() -> assertThat(https.get(1, request)).as(request).contains(text).doesNotContain("curl:"));
+        eventually(() -> {
+            for (int i = 0; i < 3 * MACHINES; i++) {
+                assertThat(https.get(1, request)).as(request).contains(text).doesNotContain("curl:");
+            }
+        });
     }
 
     private static void awaitStatus(String... texts) {

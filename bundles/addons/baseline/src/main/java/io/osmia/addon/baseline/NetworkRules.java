@@ -70,11 +70,16 @@ final class NetworkRules {
 
     private static void name(Review review, Use network, String name, String key) {
         TeamFacts team = review.team();
-        boolean own = !name.contains("{") && (name.contains(".") ? team.ownsHost(name) : team.ownsName(name));
+        // No name of the public DNS has an underscore in its first part.
+        boolean internal = name.matches("[^.]*(_.*)?");
+        boolean own = !name.contains("{") && (team.ownsHost(name) || (internal && team.ownsName(name)));
+        // The proxy and other services of operators may join the team's own network.
         if (!own && (!team.ownsName(network.name()) || review.cluster().teams().stream()
-                .anyMatch(other -> !other.name().equals(team.name()) && other.networks().contains(network.name())))) {
+                .filter(other -> !other.name().equals(team.name()))
+                .anyMatch(other -> other.networks().contains(network.name()) || other.ownsHost(name)
+                        || (name.contains("_") && other.ownsName(name))))) {
             review.refuse("aliases",
-                    "in the shared network " + network.name() + ", the name " + name + " could be that of others", key);
+                    "in the network " + network.name() + ", the name " + name + " could be that of others", key);
         }
     }
 }

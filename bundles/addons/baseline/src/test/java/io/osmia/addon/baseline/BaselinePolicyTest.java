@@ -39,7 +39,7 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
             return List.of(
                     new TeamFacts("shop", List.of("shop_"), List.of("*.shop.org"),
                             List.of("/srv/shop", "/srv/shop/db/"), List.of()),
-                    new TeamFacts("blog", List.of("blog_"), List.of(), List.of(),
+                    new TeamFacts("blog", List.of("blog_"), List.of("*.blog.test"), List.of(),
                             List.of(new TeamFacts.PortRange(9000, 9009)), List.of("shop_api")));
         }
 
@@ -168,11 +168,11 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
     }
 
     @ParameterizedTest
-    @CsvSource({"proxy,blog_db,aliases", "proxy,pay.blog.org,aliases", "proxy,shop_.blog.org,aliases",
+    @CsvSource({"proxy,blog_db,aliases", "proxy,pay.blog.org,aliases", "proxy,shop_db.internal,ok",
         "shop_api,blog_db,aliases",
         "proxy,{{.Service.Labels.a}},aliases", "proxy,{{.Service.Name}}-{{.Task.Slot}},ok", "proxy,db-1,ok",
         "proxy,a.shop.org,ok",
-        "shop_default,pay.blog.org,ok"})
+        "shop_default,pay.blog.org,ok", "shop_default,pay.blog.test,aliases", "shop_default,blog_db,aliases"})
     void hostNames(String network, String name, String rule) {
         uses.add(new Use("network", network, List.of()));
         hostname = name;

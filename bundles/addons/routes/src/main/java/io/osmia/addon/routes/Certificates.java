@@ -8,6 +8,7 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -121,7 +122,10 @@ final class Certificates implements AutoCloseable {
                 .forEach(order -> order.thread().interrupt());
         long end = System.nanoTime() + LOCAL_ISSUE.toNanos();
         boolean waited = false;
-        for (List<String> names : wanted) {
+        // The longest wait comes first, so that names with slow checks keep no others from theirs.
+        Map<List<String>, Instant> reviews = Map.copyOf(nextReviews);
+        for (List<String> names : wanted.stream()
+                .sorted(Comparator.comparing(each -> reviews.getOrDefault(each, Instant.EPOCH))).toList()) {
             if (mayStart(names, now, ORDERS_AT_ONCE) && isDue(state(names), now)) {
                 Thread thread = start(names, () -> run(names, probes), changed);
                 waited |= LocalCa.serves(names) && thread.join(Duration.ofNanos(end - System.nanoTime()));

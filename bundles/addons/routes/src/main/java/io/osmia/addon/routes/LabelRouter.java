@@ -58,11 +58,13 @@ record LabelRouter(String name, Service service, TraefikRule rule, boolean guard
     boolean precedes(ServiceRoute other) {
         String host = other.route().host();
         String path = other.route().path();
+        boolean sameStack = ServiceRoute.owner(service).equals(ServiceRoute.owner(other.service()));
+        boolean related = service.getId().equals(other.service().getId()) || (sameStack && guards && rule.readable()
+                && rule.paths().stream().anyMatch(each -> !each.equals("/")));
         boolean named = host.startsWith("*")
-                ? ServiceRoute.owner(service).equals(ServiceRoute.owner(other.service()))
-                        && rule.hosts().stream().anyMatch(each -> Issued.covers(List.of(host), each))
+                ? sameStack && rule.hosts().stream().anyMatch(each -> Issued.covers(List.of(host), each))
                 : rule.hosts().contains(host) || rule.hosts().contains(host + ".");
-        return (named || (!rule.limited() && service.getId().equals(other.service().getId())))
+        return (named || (!rule.limited() && related))
                 && (guards || path.isEmpty() || rule.paths().stream().anyMatch(each -> each.startsWith(path)));
     }
 }

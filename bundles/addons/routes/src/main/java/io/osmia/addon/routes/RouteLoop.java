@@ -50,8 +50,18 @@ final class RouteLoop {
         statuses.all().forEach(part -> stored.put(part.part(), part));
     }
 
-    /** The proxies get their values before anything that can be refused. */
+    /** After a failure the last values stay in use, also for proxies that start meanwhile. */
     void pass(RouteTable table, AcmeProvider provider) throws InterruptedException {
+        try {
+            update(table, provider);
+        } catch (RuntimeException e) {
+            context.report(List.of(Problem.critical(ROUTES_DEGRADED, "plugin", "", "routes",
+                    "The proxies keep their last configuration: " + e)));
+        }
+    }
+
+    /** The proxies get their values before anything that can be refused. */
+    private void update(RouteTable table, AcmeProvider provider) throws InterruptedException {
         Probes probes =
                 new Probes(thumbprint, table.proxyPorts(), !table.proxy().trustedProxies().isEmpty(), this::isNode);
         ServedCertificates served = new ServedCertificates(table, ofUser.all(), certificates);

@@ -2,6 +2,7 @@ package io.osmia.addon.routes;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.wire.HttpRoute;
+import io.osmia.wire.Interruptions;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Network;
@@ -78,7 +79,8 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
         ListTasksRequest request = ListTasksRequest.newBuilder().setFilters(ListTasksRequest.Filters.newBuilder()
                 .addServiceIds(route.service().getId()).addDesiredStates(TaskState.RUNNING).setUpToDate(true)).build();
         return client.control().listTasks(request).getTasksList().stream()
-                .filter(task -> task.getStatus().getState() == TaskState.RUNNING)
+                .filter(task -> task.getStatus().getState() == TaskState.RUNNING
+                        && !Interruptions.isWithdrawn(task.getStatus()))
                 .flatMap(task -> task.getNetworksList().stream())
                 .filter(attachment -> attachment.getNetwork().getId().equals(ingress))
                 .flatMap(attachment -> attachment.getAddressesList().stream());

@@ -33,11 +33,11 @@ final class SecretValues {
         if (input.equals(lastInput)) {
             return Optional.empty();
         }
-        lastInput = input;
         omitted.clear();
         Map<String, SecretAnswer> values = new HashMap<>();
         table.secrets().forEach((secret, options) -> values.put(secret.getSpec().getAnnotations().getName(),
                 value(options, table, byHost)));
+        lastInput = input;
         return Optional.of(values);
     }
 

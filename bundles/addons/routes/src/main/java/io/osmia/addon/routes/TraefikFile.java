@@ -41,13 +41,19 @@ final class TraefikFile {
     private final Map<String, Object> middlewares = object(OWN, object("retry", object("attempts", 3)));
     private final boolean behindProxies;
 
-    private TraefikFile(boolean behindProxies) {
-        this.behindProxies = behindProxies;
+    /** The hosts whose route leaves requests to routers. A wildcard must not get those while such a router is broken. */
+    private final List<String> guardedHosts;
+
+    private TraefikFile(RouteTable table) {
+        behindProxies = !table.proxy().trustedProxies().isEmpty();
+        guardedHosts = table.backends().entrySet().stream()
+                .filter(route -> route.getKey().path().isEmpty() && !route.getValue().routers().isEmpty())
+                .map(route -> route.getKey().host()).filter(host -> !host.startsWith("*")).toList();
     }
 
     /** The text is in ASCII. */
     static String of(RouteTable table, List<ServiceRoute> routes, Map<String, Issued> byHost, String challenge) {
-        TraefikFile file = new TraefikFile(!table.proxy().trustedProxies().isEmpty());
+        TraefikFile file = new TraefikFile(table);
         for (ServiceRoute each : routes) {
             if (table.backends().get(each.route()) instanceof RouteTable.Backend backend) {
                 file.add(each, backend);
@@ -94,6 +100,10 @@ final class TraefikFile {
                 : "Host(`" + route.host() + "`)")
                 + (route.path().isEmpty() ? ""
                         : " && (Path(`" + route.path() + "`) || PathPrefix(`" + route.path() + "/`))");
+        if (wildcard) {
+            rule += guardedHosts.stream().filter(host -> Issued.covers(List.of(route.host()), host))
+                    .map(host -> " && !Host(`" + host + "`)").collect(Collectors.joining());
+        }
         String name = route.address().replaceAll("\\W", "-") + "-"
                 + UUID.nameUUIDFromBytes(route.address().getBytes(StandardCharsets.UTF_8));
         int priority = (wildcard ? 2 : EXACT_HOST) + route.path().length();

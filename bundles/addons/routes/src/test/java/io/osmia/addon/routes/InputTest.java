@@ -3,6 +3,7 @@ package io.osmia.addon.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.wire.HttpRoute;
+import io.osmia.wire.TraefikRule;
 import io.osmia.wire.swarmkit.Service;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,7 @@ class InputTest {
             Host(`a.org`); middlewares; https@swarm; false
             Host(`b.org`); middlewares; auth; false
             HostRegexp(`.+`); middlewares; errors; false
+            PathPrefix(`/admin`); middlewares; auth; true
             """)
     void aRouteLeavesItsHostToRoutersThatWorkOrGuard(String rule, String option, String value, boolean precedes) {
         Service.Builder other = Service.newBuilder().setId("other");
@@ -88,5 +90,20 @@ class InputTest {
 
         assertThat(LabelRouter.of(List.of(other.build())).stream().anyMatch(router -> router.precedes(route)))
                 .isEqualTo(precedes);
+    }
+
+    @Test
+    void aWildcardGetsNoRequestsOfAGuardedHost() {
+        ServiceRoute wildcard = new ServiceRoute(new HttpRoute("*.a.org", "", 80), Service.getDefaultInstance(),
+                ServiceRoute.Source.ROUTE);
+        LabelRouter guard =
+                new LabelRouter("admin", Service.getDefaultInstance(), TraefikRule.of("Host(`admin.a.org`)"), true);
+        RouteTable table = new RouteTable(List.of(wildcard),
+                Map.of(wildcard.route(), new RouteTable.Backend(List.of("10.0.0.2"), List.of()),
+                        new HttpRoute("admin.a.org", "", 80),
+                        new RouteTable.Backend(List.of("10.0.0.3"), List.of(guard))),
+                Map.of(), Map.of(), ProxyFlags.of(List.of()));
+
+        assertThat(TraefikFile.of(table, table.routes(), Map.of(), "")).contains("$`) && !Host(`admin.a.org`)");
     }
 }

@@ -54,6 +54,8 @@ record TeamShares(View view, Team team) {
             ofServices(stored, service, "tasks", limits.tasks(), this::tasks);
             ofServices(stored, service, "dynamic ports", DYNAMIC_PORTS, TeamShares::dynamicPorts);
             ofServices(stored, service, "routes", RouteLabels.MOST, TeamShares::routes);
+            ofServices(stored, service, "KiB of the cluster's state", limits.bytes() >> 10,
+                    spec -> bytes(Stream.of(Service.newBuilder().setSpec(spec).build())) >> 10);
             addresses(stored, service);
             before = Math.max(before, bytes(Stream.of(stored.toBuilder().setSpec(stored.getPreviousSpec()).build())));
         } else if (written instanceof Network network && former == null) {

@@ -45,12 +45,14 @@ public record NameDirectory(Map<String, DnsClient> askers) {
         }
     }
 
-    /** No other stack can hide a name of the task's own stack. Among networks, those with fewer stacks come first. */
+    /** No other stack can hide a name of the task's own stack, or a service without a stack. Among networks, those with fewer stacks come first. */
     private static List<Zone> searched(NetworkEndpoint task, List<Zones> networks) {
         List<Zones> ordered =
                 networks.stream().sorted(Comparator.comparingInt(zones -> zones.byStack().size())).toList();
         return Stream.concat(ordered.stream().flatMap(zones -> Stream.ofNullable(zones.byStack().get(task.getStack()))),
-                ordered.stream().map(Zones::whole)).toList();
+                ordered.stream().flatMap(
+                        zones -> Stream.concat(Stream.ofNullable(zones.byStack().get("")), Stream.of(zones.whole()))))
+                .toList();
     }
 
     /** The ingress network has no names: its tasks cannot reach each other there. */
