@@ -149,13 +149,19 @@ public final class Exporter {
     }
 
     private String own(String section, String name, Section definition) {
-        return define(section, name, definition.putIf(!name.equals(namespace.scoped(key(name))), "name", name));
+        return define(section, name,
+                definition.putIf(!name.equals(namespace.scoped(definitionKey(name))), "name", name));
+    }
+
+    /** A name may have a template, and a key may not. */
+    private String definitionKey(String name) {
+        return key(name).replaceAll("[^\\w.-]", "_");
     }
 
     /** Returns the key. Two objects can ask for the same one, such as {@code shop_db} and {@code db}. */
     private String define(String section, String name, Section definition) {
         Map<String, Object> defined = definitions.computeIfAbsent(section, _ -> new HashMap<>());
-        String key = key(name).replaceAll("[^\\w.-]", "_");
+        String key = definitionKey(name);
         while (!definition.entries.equals(defined.getOrDefault(key, definition.entries))) {
             key += "_";
             definition.put("name", name);
