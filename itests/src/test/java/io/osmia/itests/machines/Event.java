@@ -18,7 +18,9 @@ enum Event {
             // upgrades.md has this step for nodes of level 4, which cannot ask for time.
             founder.sh("osmia cluster update --heartbeat-period 40s");
             String containers = machine.sh("docker ps -q");
-            machine.sh("ln -sf /media/osmia.deb .\n" + cluster.commands("Upgrade", 1));
+            machine.sh("ln -sf /media/osmia.deb .\n"
+                    + cluster.commands("Upgrade", 1));
+            machine.awaitTraining();
             machine.sh("osmia cluster update --heartbeat-period 5s");
             cluster.awaitWhole();
             assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
@@ -90,6 +92,8 @@ enum Event {
                     osmia service rm after-java
                     """);
             assertThat(machine.sh("osmia node doctor || true")).contains("systemctl restart osmia");
+            machine.sh("dpkg-trigger --no-await /usr/lib/jvm; dpkg --triggers-only --pending");
+            machine.awaitTraining();
             cluster.clients.assertNoRequestFailed(cluster.machines);
         }
     },

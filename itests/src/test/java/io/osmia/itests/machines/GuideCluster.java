@@ -45,6 +45,7 @@ final class GuideCluster {
         }
         Machine first = machines.getFirst();
         follow("Install");
+        machines.forEach(Machine::awaitTraining);
         // With default flags the followers of the last release never catch up for reads, so the wait would not end on them.
         String join = firstPackage.equals(MachinesIT.PACKAGE) ? commands("Join", 0)
                 : commands("Join", 0).replaceFirst("until .*", "");

@@ -24,8 +24,9 @@ final class Machine {
 
     void boot() throws IOException, InterruptedException {
         site.start(name + "-console.log",
-                "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s".formatted(Site.SCRIPTS, name, address,
-                        System.getProperty("osmia.debian"), site.cgroup.getFileName()));
+                "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s '%s'".formatted(Site.SCRIPTS, name, address,
+                        System.getProperty("osmia.debian"), site.cgroup.getFileName(),
+                        Path.of("target", "machines", "caches").toAbsolutePath()));
         Site.await("the boot of " + name, () -> sh("systemctl is-active multi-user.target"));
         assertThat(sh("find /proc/sys/kernel /proc/sys/vm /proc/sys/fs /sys/kernel -maxdepth 2 -type f -writable"))
                 .as("writable settings of the host").isEmpty();
@@ -41,6 +42,13 @@ final class Machine {
     /** Kills all processes at once. Unlike at a power cut, unsynced writes survive. */
     void kill() throws IOException {
         Files.writeString(cgroup.resolve("cgroup.kill"), "1");
+    }
+
+    /** The package trains its class caches in the background. */
+    void awaitTraining() {
+        Site.await("the class caches of " + name,
+                () -> sh(
+                        "! pgrep -x train && cmp /usr/lib/osmia/lib/java.release $(OSMIA_PRINT_JAVA=1 osmia)/release"));
     }
 
     void awaitOff() {
