@@ -23,16 +23,20 @@ public enum StopReason {
     /** How much longer a node may take to stop at a shutdown. systemd kills it after 90 s. */
     public static final Duration WITHDRAWAL = Duration.ofMinutes(1);
 
-    /** Blocks for at most 3 s. */
+    /** Blocks for at most 15 s. */
     public static StopReason ofThisProcess() {
         if (System.getenv("INVOCATION_ID") == null) {
             return OTHER;
         }
         try {
-            Process jobs = new ProcessBuilder("timeout", "3", "systemctl", "list-jobs", "--no-legend", "--full")
+            Process jobs = new ProcessBuilder("timeout", "15", "systemctl", "list-jobs", "--no-legend", "--full")
                     .redirectErrorStream(true).start();
             try (BufferedReader lines = jobs.inputReader()) {
-                return of(lines.readAllLines(), Files.readString(Path.of("/proc/self/cgroup")));
+                List<String> rows = lines.readAllLines();
+                if (jobs.onExit().join().exitValue() != 0) {
+                    throw new IOException("systemctl has failed: " + rows);
+                }
+                return of(rows, Files.readString(Path.of("/proc/self/cgroup")));
             }
         } catch (IOException e) {
             LoggerFactory.getLogger(StopReason.class).warn("node: cannot ask systemd why it stops: {}", e.getMessage());

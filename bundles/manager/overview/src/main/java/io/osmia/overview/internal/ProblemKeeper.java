@@ -35,6 +35,7 @@ public final class ProblemKeeper {
     private static final String PLUGIN_SET_ASIDE = "plugin-set-aside";
 
     private static final String PLUGINS = "plugins-set-aside";
+    private static final Duration OUTDATED = Duration.ofMinutes(2);
     private static final int TICKS_PER_POLL = 5;
 
     /** After this many ticks, the problems of sources that have not reported to this leader end. */
@@ -54,6 +55,8 @@ public final class ProblemKeeper {
     private final ReportedProblems reported;
     private final Ticker ticker;
     private volatile @Nullable List<Concern> problems;
+
+    private volatile long listedAt;
 
     // only for the ticker's thread
     private final ProblemLedger ledger;
@@ -93,6 +96,7 @@ public final class ProblemKeeper {
         }
         ProblemLedger.Step step = ledger.step(present, store.view(), clock.now());
         // Before the write, so that a leader with a full disk still sends alerts.
+        listedAt = System.nanoTime();
         problems = step.problems();
         step.ended().forEach(flapping::ended);
         log.problems(step, store.view(), clock.now());
@@ -133,9 +137,9 @@ public final class ProblemKeeper {
                         .next("Replace the plugin, or roll it back.", "osmia plugin ls --all"));
     }
 
-    /** The problems of the last tick, each with {@code since}; empty before the first. */
+    /** The problems of the last tick, each with {@code since}; empty before the first, and when it is old, which stops the pings. */
     public Optional<List<Concern>> problems() {
-        return Optional.ofNullable(problems);
+        return Optional.ofNullable(problems).filter(_ -> System.nanoTime() - listedAt < OUTDATED.toNanos());
     }
 
     public long term() {

@@ -173,7 +173,8 @@ final class NodeStart {
                     clock)) {
                 return Optional.of(text
                         + ", and that manager is in another one. To stay, remove the flag and the token. To move, run"
-                        + " 'osmia node leave --force', but only if the present cluster is empty or has other managers");
+                        + " 'osmia node leave --force', which deletes this node's copy of the present cluster; unless that is empty,"
+                        + " first back it up and demote this node");
             }
             if (remotes.all().stream().map(Remote::nodeId).filter(id -> !id.isEmpty()).toList()
                     .equals(List.of(certificates.nodeId()))) {

@@ -272,9 +272,17 @@ final class PayloadCache {
 
     /** The value of a secret for a variable of the task. Does not wait. */
     synchronized ByteString value(SecretReference secret, String taskId) throws ExecutorException {
+        return require(secret, taskId).data();
+    }
+
+    synchronized boolean isRenewable(SecretReference secret, String taskId) throws ExecutorException {
+        return require(secret, taskId).renewable();
+    }
+
+    private Payload require(SecretReference secret, String taskId) throws ExecutorException {
         Reference reference =
                 new Reference(new Key(Key.SECRET, secret.getSecretId()), secret.getSecretName(), secret.getFile());
-        return find(reference, taskId).orElseThrow(() -> unsent(reference)).data();
+        return find(reference, taskId).orElseThrow(() -> unsent(reference));
     }
 
     /** @throws ExecutorException temporary, if a manager has sent a reason instead of the value */

@@ -105,7 +105,8 @@ public final class ProcessWatch {
             one.roundsWithoutEngine = 0;
         } else if (++one.roundsWithoutEngine == 1) {
             engineLost.run();
-        } else if (one.roundsWithoutEngine == PATIENCE) {
+        } else if (one.roundsWithoutEngine == PATIENCE && !runner.task().hasJobIteration()) {
+            // A job may have succeeded, and must not run twice then.
             runner.endWithEngine();
         }
     }

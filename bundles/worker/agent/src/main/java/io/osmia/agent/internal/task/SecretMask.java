@@ -46,17 +46,19 @@ final class SecretMask {
     synchronized String hide(Task task, String text) {
         learn(task);
         int output = text.indexOf(TaskExit.UNHEALTHY);
-        // After its restart, the node has no values until a manager sends them.
+        // After its restart, the node has no values until a manager sends them, and never the former ones of a renewed secret.
         String shown = complete || output < 0 ? text : text.substring(0, output + TaskExit.UNHEALTHY.length());
         return shown.isEmpty() ? shown : hide(shown, values.stream().map(ByteString::toStringUtf8));
     }
 
     private void learn(Task task) {
         try {
+            boolean fixed = true;
             for (SecretReference secret : TaskMapping.container(task).getSecretsList()) {
                 values.add(payloads.value(secret, task.getId()));
+                fixed &= !payloads.isRenewable(secret, task.getId());
             }
-            complete = true;
+            complete = fixed;
         } catch (ExecutorException unknown) {
             // The values of earlier calls stay.
         }
