@@ -56,6 +56,7 @@ class MountPlacesTest {
         folder.write("conf/empty", "");
         folder.write("db/rows", new byte[1]);
         folder.write("kept/.gitkeep", "");
+        Files.createDirectories(dir.resolve("shop/tree/empty"));
         folder.write("large/film", new byte[512_000]);
         Files.createSymbolicLink(folder.write("linked/a", "text").resolveSibling("b"), Path.of("../site.conf"));
     }
@@ -109,6 +110,9 @@ class MountPlacesTest {
             ./new:/a              | /shop/new, new on n1            | stays in the new volume s_folder-new
             ./kept:/etc/app       | /shop/kept, new on n1           | stays in the new volume s_folder-kept
             ./new:/a, ./new/b:/b  | /shop/new/b, new on n1          | ./new/b is within the mounted new
+            ./n:/a:ro, ./n/b:/b   | /shop/n, new on n1              | ./n/b is within the mounted n
+            ./db:/a:ro, ./db/b:/b | /shop/db, found on n1           | ./db travels with the stack
+            ./tree:/a             | /shop/tree, found on n1         | stays in the new volume s_folder-tree
             ./none.conf:/a        | ./none.conf does not exist      | ./none.conf does not exist
             /nonexistent/data:/a  | which creates it                | which creates it
             """)
@@ -153,6 +157,34 @@ class MountPlacesTest {
 
         assertThat(mount("./conf:/etc/app"))
                 .contains("line 4: ./conf has travelled with the stack, but here it is missing");
+        folder.write("conf/.gitkeep", "");
+        assertThat(mount("./conf:/etc/app")).contains("but here it is missing or empty");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"./new:/a", "./new/deep:/a"})
+    void aMountThatIsAddedElsewhereFindsItsDataInTheProjectOnTheNode(String earlier) {
+        mount(earlier);
+        enter("copy");
+
+        assertThat(mount(earlier + ", ./db:/b")).contains("./db stays in /shop/db, found on n1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ./none:/a:ro          | ./none has no files, so tasks see an empty folder
+            ./db:/a:ro, ./db/b:/b | does not show the files that tasks write below it
+            ./new:/etc/app        | after 'osmia config rm s_folder-new' they take its place
+            ./conf:/etc/app       | takes the place of s_folder-new
+            """)
+    void filesThatTasksWillNotSeeEarnAWarning(String mounts, String warning) {
+        first = _ -> NOTHING;
+        mount("./new:/etc/app");
+        folder.write("new/later", "text");
+
+        mount(mounts);
+
+        assertThat(warnings).singleElement().asString().contains(warning);
     }
 
     @Test

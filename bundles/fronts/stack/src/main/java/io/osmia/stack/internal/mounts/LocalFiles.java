@@ -43,7 +43,10 @@ record LocalFiles(PathState state, List<Entry> files, String obstacle) {
         }
         PathState state = PathState.of(path);
         try {
-            return new LocalFiles(state, state.hasContent() ? list(path.toRealPath()) : List.of(), "");
+            List<Entry> files = state.hasContent() ? list(path.toRealPath()) : List.of();
+            boolean onlyFolders = state.hasContent() && files.isEmpty();
+            return new LocalFiles(onlyFolders ? new PathState(PathState.Kind.EMPTY_FOLDER, state.identity()) : state,
+                    files, "");
         } catch (FileSystemException | UncheckedIOException e) {
             return new LocalFiles(state, List.of(), "you may not read all of it");
         } catch (IOException e) {

@@ -13,8 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Chooses the place of a mounted path for which the cluster remembers none. */
-record PlaceChoice(MountedPath path, ClusterFacts cluster, Findings findings) {
+/**
+ * Chooses the place of a mounted path for which the cluster remembers none.
+ *
+ * @param enclosesData whether tasks write below the path through another mount
+ */
+record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster, Findings findings) {
 
     /** An absolute path is one of the nodes. A deployed service keeps its mount as it is. */
     Place ofMachine() {
@@ -40,16 +44,20 @@ record PlaceChoice(MountedPath path, ClusterFacts cluster, Findings findings) {
         return new Place(created ? Kind.CREATED_FOLDER : Kind.FOLDER, "", path.key());
     }
 
-    /** @param project its folder; not absolute for uploaded files */
-    Place ofProject(LocalFiles local, Path project) {
-        if (local.canTravel() && path.isSettings(local)) {
+    /**
+     * @param project its folder; not absolute for uploaded files
+     * @param earlier see {@link StoredPlaces#projects}
+     */
+    Place ofProject(LocalFiles local, Path project, List<Path> earlier) {
+        if (local.canTravel() && path.isSettings(local) && !enclosesData) {
+            warnOfReplacedData();
             return new Place(Kind.TRAVELS);
         }
         // The stack may have been deployed without the Compose reading, from another folder.
         Optional<String> deployed = path.storedMounts().filter(mount -> mount.getType() == Mount.Type.BIND)
                 .map(Mount::getSource)
                 .filter(source -> source.endsWith("/" + path.key().replaceFirst("^(~/|(\\.\\./)+)", ""))).findFirst();
-        String source = deployed.orElse(path.source());
+        String source = deployed.orElseGet(() -> local.state().hasContent() ? path.source() : sourceAmong(earlier));
         NodePath found = cluster.paths().apply(source);
         if (!found.where(PathState::hasContent).isEmpty()) {
             return onOneOf(found.holders(), found, source, deployed.isPresent() ? "" : local.state().identity());
@@ -60,6 +68,12 @@ record PlaceChoice(MountedPath path, ClusterFacts cluster, Findings findings) {
         Place place = local.state().hasContent() ? onlyHere(local) : empty(local, project);
         warnOfEmptyStart(found);
         return place;
+    }
+
+    private String sourceAmong(List<Path> projects) {
+        return projects.stream().map(project -> project.resolve(path.key()).normalize().toString())
+                .filter(source -> !cluster.paths().apply(source).where(PathState::hasContent).isEmpty()).findFirst()
+                .orElse(path.source());
     }
 
     private Place onOneOf(List<Node> holders, NodePath found, String source, String identity) {
@@ -84,6 +98,11 @@ record PlaceChoice(MountedPath path, ClusterFacts cluster, Findings findings) {
     }
 
     private Place onlyHere(LocalFiles local) {
+        if (local.canTravel() && path.isSettings(local)) {
+            findings.warn(path.at(), path + " is on no node, so it does not show the files that tasks write below it;"
+                    + " if it has to, copy the project to a node and deploy from there");
+            return new Place(Kind.TRAVELS);
+        }
         if (local.isFile() ? !local.canTravel() || path.isDeclaredWritable() : !local.isAllText()) {
             throw path.at().problem(path + " is on no node, and cannot travel: "
                     + (local.canTravel() ? "it may hold data; add ':ro' if it does not"
@@ -104,7 +123,9 @@ record PlaceChoice(MountedPath path, ClusterFacts cluster, Findings findings) {
         if (path.mustExist() && local.state().kind() == PathState.Kind.ABSENT) {
             throw path.at().problem(path + " does not exist; create it, or remove the mount");
         }
-        if (path.isReadOnly()) {
+        if (path.isReadOnly() && !enclosesData) {
+            findings.warn(path.at(),
+                    path + " has no files, so tasks see an empty folder; deploy again after you have added some");
             return new Place(Kind.TRAVELS);
         }
         return cluster.paths().apply(project.toString()).where(state -> state.equals(PathState.of(project))).stream()
@@ -115,10 +136,14 @@ record PlaceChoice(MountedPath path, ClusterFacts cluster, Findings findings) {
     }
 
     private void warnOfEmptyStart(NodePath found) {
-        if (!found.silent().isEmpty() && !path.isReadOnly()) {
+        if (!found.silent().isEmpty()) {
             findings.warn(path.at(),
                     path + " is taken to be new; " + names(found.silent()) + " did not answer, and may have it");
         }
+        warnOfReplacedData();
+    }
+
+    private void warnOfReplacedData() {
         path.storedMounts()
                 .filter(mount -> !mount.getReadonly() && !mount.getSource().isEmpty()
                         && !mount.getSource().equals(path.source()))

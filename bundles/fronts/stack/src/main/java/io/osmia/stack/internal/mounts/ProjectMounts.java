@@ -32,6 +32,7 @@ public final class ProjectMounts {
     private final ClusterFacts cluster;
     private final Findings findings;
     private final StoredPlaces stored;
+    private final List<MountedPath> paths = new ArrayList<>();
     private final Map<String, Place> chosen = new TreeMap<>();
     private final List<String> report = new ArrayList<>();
     private Value document;
@@ -57,7 +58,8 @@ public final class ProjectMounts {
                             .computeIfAbsent(MountedPath.keyOf(mount), _ -> new ArrayList<>())
                             .add(new Use(service, mount, deployed)));
         }
-        uses.forEach((key, all) -> findings.attempt(() -> resolve(new MountedPath(key, all))));
+        uses.forEach((key, all) -> paths.add(new MountedPath(key, all)));
+        paths.forEach(path -> findings.attempt(() -> resolve(path)));
         findings.throwIfAny();
         document.get("services").map().values().stream().filter(service -> firstNode(service).isSet())
                 .forEach(this::spreadFirstNode);
@@ -82,26 +84,35 @@ public final class ProjectMounts {
 
     private void resolve(MountedPath path) {
         Optional<Place> known = stored.find(path);
-        LocalFiles local = path.isOfProject() && known.map(Place::hasFiles).orElse(true)
-                ? LocalFiles.read(input.source(), Path.of(path.source()))
-                : LocalFiles.ABSENT;
-        if (known.map(Place::hasFiles).orElse(local.equals(LocalFiles.ABSENT)) && !local.canTravel()
+        LocalFiles local = known.map(Place::isVolume).orElse(true) ? local(path) : LocalFiles.ABSENT;
+        if (known.map(Place::hasFiles).orElse(!local.state().hasContent()) && !local.canTravel()
                 && path.hasTravelled(namespace)) {
             throw path.at().problem(path + " has travelled with the stack, but here "
-                    + (local.obstacle().isEmpty() ? "it is missing" : local.obstacle())
+                    + (local.obstacle().isEmpty() ? "it is missing or empty" : local.obstacle())
                     + "; put its files there, or remove the mount");
         }
         Place place = known.or(() -> withinAnother(path, local)).orElseGet(() -> choose(path, local));
+        if (place.kind() == Kind.VOLUME && local.state().hasContent()) {
+            findings.warn(path.at(), "tasks do not see the files of " + path + " here, since it is a volume; after"
+                    + " 'osmia config rm " + stored.name(path, place) + "' they take its place");
+        }
         chosen.put(path.key(), place);
         stored.config(path, place).ifPresent(config -> define("configs", config));
         path.uses().forEach(use -> change(use.service().key(), service -> mounted(service, use, path, place, local)));
         report.add("mount " + path + " " + describe(path, place, local, known.isEmpty()));
     }
 
+    private LocalFiles local(MountedPath path) {
+        return path.isOfProject() ? LocalFiles.read(input.source(), Path.of(path.source())) : LocalFiles.ABSENT;
+    }
+
     private Place choose(MountedPath path, LocalFiles local) {
-        PlaceChoice choice = new PlaceChoice(path, cluster, findings);
+        boolean enclosesData = paths.stream()
+                .anyMatch(inner -> inner.source().startsWith(path.source() + "/") && !inner.isSettings(local(inner)));
+        PlaceChoice choice = new PlaceChoice(path, enclosesData, cluster, findings);
         return path.isOfProject()
-                ? choice.ofProject(local, input.source().workingFolder().resolve(input.folder()).normalize())
+                ? choice.ofProject(local, input.source().workingFolder().resolve(input.folder()).normalize(),
+                        stored.projects())
                 : choice.ofMachine();
     }
 
@@ -221,7 +232,8 @@ public final class ProjectMounts {
         String node = cluster.nodeName(place.nodeId());
         boolean created = place.kind() == Kind.CREATED_FOLDER;
         return switch (place.kind()) {
-            case TRAVELS -> "travels with the stack: " + files + ", read-only";
+            case TRAVELS -> "travels with the stack: " + files + ", read-only"
+                    + (path.isReadOnly() ? "" : "; add ':rw' if tasks write to it");
             case VOLUME -> "stays in " + volume;
             case VOLUME_WITH_FILES ->
                 "travels with the stack: " + files + ", read-only; further files stay in " + volume;

@@ -2,10 +2,13 @@ package io.osmia.stack.internal.mounts;
 
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Value;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +33,11 @@ final class StoredPlaces {
 
     /** The key of the config, and of the volume if there is one. */
     String key(MountedPath path) {
-        return namespace.keyFor("folder", path.key());
+        return key(path.key());
+    }
+
+    private String key(String path) {
+        return namespace.keyFor("folder", path);
     }
 
     String name(MountedPath path, Place place) {
@@ -45,6 +52,25 @@ final class StoredPlaces {
                 : Stream.of(Place.Kind.VOLUME, Place.Kind.VOLUME_WITH_FILES)
                         .filter(kind -> kind.name().equals(configs.get(name)))
                         .map(Place::new).findFirst();
+    }
+
+    /** The folders on nodes from which earlier deployments took data. */
+    List<Path> projects() {
+        return configs.entrySet().stream().flatMap(config -> project(config.getKey(), config.getValue())).distinct()
+                .sorted().toList();
+    }
+
+    /** The name of a config tells which end of its path is relative to the project. */
+    private Stream<Path> project(String name, String content) {
+        Matcher onNode = ON_NODE.matcher(content);
+        if (!name.startsWith(OF_OPERATORS) || !onNode.matches()) {
+            return Stream.empty();
+        }
+        String path = onNode.group(3);
+        return IntStream.range(1, path.length())
+                .filter(end -> path.charAt(end - 1) == '/'
+                        && name.equals(OF_OPERATORS + namespace.scoped(key(path.substring(end)))))
+                .mapToObj(end -> Path.of(path.substring(0, end)));
     }
 
     /** The definition of the config for a place that has to be remembered, and is not yet. */
