@@ -1,6 +1,7 @@
 package io.osmia.control.internal.watch;
 
 import com.google.protobuf.Message;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Change;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,10 @@ final class History {
 
     /** Estimated memory of a change, in bytes, without its object. */
     private static final int CHANGE = 512;
+
+    /** Only a burst needs the whole capacity. Older commits get less, since their objects take about three times the counted bytes. */
+    private static final long OF_OLD_COMMITS = 8 << 20;
+    private static final Duration OLD = Duration.ofMinutes(1);
 
     /** A commit without the states before and after it, which would take much more memory. */
     record Kept(long version, List<Change<?>> changes, long bytes, Instant added) {}
@@ -50,12 +55,23 @@ final class History {
             commits.put(version, kept);
             bytes += kept.bytes();
             end = version;
-            while (bytes > capacity && commits.size() > 1) {
+            trim(kept.added());
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void trim(Instant now) {
+        lock.lock();
+        try {
+            while (commits.size() > 1 && (bytes > capacity
+                    || (bytes > OF_OLD_COMMITS
+                            && Ticker.hasPassed(OLD, commits.firstEntry().getValue().added(), now)))) {
                 Map.Entry<Long, Kept> oldest = commits.pollFirstEntry();
                 bytes -= oldest.getValue().bytes();
                 start = oldest.getKey();
             }
-            changed.signalAll();
         } finally {
             lock.unlock();
         }

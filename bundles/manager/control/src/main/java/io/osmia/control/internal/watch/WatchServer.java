@@ -18,6 +18,7 @@ import io.osmia.wire.swarmkit.WatchGrpc;
 import io.osmia.wire.swarmkit.WatchMessage;
 import io.osmia.wire.swarmkit.WatchRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -76,9 +77,7 @@ public final class WatchServer extends WatchGrpc.WatchImplBase implements Recent
         try {
             while (true) {
                 switch (commits.poll(IDLE)) {
-                    case null -> {
-                        // nobody watches, or nothing happens
-                    }
+                    case null -> history.trim(Instant.now());
                     case Subscription.Committed(var commit) -> history.add(commit.version(), commit.changes());
                     case Subscription.Resync(var view) -> history.restart(view.version());
                     case Subscription.Closed() -> {
