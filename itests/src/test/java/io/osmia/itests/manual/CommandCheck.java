@@ -40,7 +40,7 @@ final class CommandCheck {
     }
 
     /** The command {@code osmia}, with the commands of the shipped plugins. */
-    static CommandSpec commands() {
+    private static CommandSpec commands() {
         Surroundings none = new Surroundings(InputStream.nullInputStream(), System.out, System.err, Map.of(), "",
                 InstantSource.system(), pause -> {}, place -> {
                     throw new NotReachableException("this test asks no node");

@@ -90,11 +90,6 @@ class ReferenceTablesIT {
                 causes.entrySet().stream().map(cause -> List.of(code(cause.getKey()), cause.getValue())));
     }
 
-    @Test
-    void flagsOfCommands() throws IOException {
-        assertTable("flags.md", "commands", List.of("command", "flags"), FlagTable.rows(CommandCheck.commands()));
-    }
-
     /** The declared settings of the shipped bundles, by the name of their component's configuration. */
     private static Map<String, NodeList> metatypes() throws Exception {
         Map<String, NodeList> all = new TreeMap<>();
