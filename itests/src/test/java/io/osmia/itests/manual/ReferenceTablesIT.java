@@ -40,7 +40,7 @@ class ReferenceTablesIT {
     void exitCodes() throws IOException {
         String source = Files.readString(BUNDLES.resolve("fronts/shell/src/main/java/io/osmia/shell/ExitCode.java"));
 
-        assertTable("exit-codes.md", "codes", List.of("code", "meaning"),
+        assertTable("commands.md", "codes", List.of("code", "meaning"),
                 Pattern.compile("(?:/\\*\\* (.*) \\*/\\s+)?public static final int \\w+ = (\\d+);").matcher(source)
                         .results()
                         .map(constant -> {
