@@ -193,7 +193,10 @@ public final class Dispatching implements Reactor {
     public void tick(Instant now) {
         discountOwnPause(now);
         for (Silent silent : states.expire(now)) {
-            down(silent, now);
+            writer.pending().node(NodeWrite.of(silent.nodeId(), silent.state(), silent.message()));
+            if (silent.state() == NodeStatus.State.DOWN) {
+                down(silent, now);
+            }
         }
         for (String nodeId : orphaning.expired(now)) {
             orphanTasks(nodeId);
@@ -222,7 +225,6 @@ public final class Dispatching implements Reactor {
                 node == null ? "" : node.getDescription().getHostname(), silent.nodeId(), silent.message());
         evidence.error(silent.nodeId(), silent.message());
         addresses.disconnected(silent.nodeId());
-        writer.pending().node(NodeWrite.of(silent.nodeId(), NodeStatus.State.DOWN, silent.message()));
         orphaning.arm(silent.nodeId(), now.plus(timing.orphanAfter()));
         streams.end(silent.nodeId(), NodeStates.NOT_REGISTERED);
     }
@@ -322,6 +324,9 @@ public final class Dispatching implements Reactor {
             return;
         }
         evidence.beat(caller.nodeId());
+        if (states.isSilentWithOthers(caller.nodeId())) {
+            writer.pending().node(NodeWrite.of(caller.nodeId(), NodeStatus.State.READY, ""));
+        }
         java.time.Duration period = states.beat(caller.nodeId(), now);
         answer.onNext(HeartbeatResponse.newBuilder()
                 .setPeriod(Duration.newBuilder()

@@ -1,9 +1,11 @@
 package io.osmia.dispatcher.internal;
 
 import io.grpc.Status;
+import io.osmia.model.MassSilence;
 import io.osmia.model.NodeRestart;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.NodeDescription;
+import io.osmia.wire.swarmkit.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeStates {
 
-    /** A node that has missed too many heartbeats, with the message for its DOWN status. */
-    record Silent(String nodeId, String message) {}
+    /** A node that has missed too many heartbeats, with its new status. */
+    record Silent(String nodeId, NodeStatus.State state, String message) {}
 
     static final Status NOT_REGISTERED =
             RefusalCode.NO_SESSION.on(Status.NOT_FOUND.withDescription("node not registered"));
@@ -38,6 +40,7 @@ final class NodeStates {
         String sessionId;
 
         Instant registered = Instant.EPOCH;
+        Instant heard = Instant.MIN;
         int attempts;
         /** Whether its next registration is part of a large cluster's return to a new leader. */
         boolean inWave;
@@ -49,6 +52,7 @@ final class NodeStates {
     private final Timing timing;
     private final Map<String, Entry> nodes = new HashMap<>();
     private final HeartbeatTimers timers = new HeartbeatTimers();
+    private final SilentMajority majority = new SilentMajority();
     private PeriodChooser periods;
     /** No node is DOWN before this time. */
     private Instant waveEnd = Instant.MIN;
@@ -129,6 +133,15 @@ final class NodeStates {
 
     private void rearm(String nodeId, Duration period, Instant now) {
         timers.arm(nodeId, now.plus(period.multipliedBy(timing.grace())));
+        majority.heard(nodeId, now);
+        if (nodes.get(nodeId) instanceof Entry entry) {
+            entry.heard = now;
+        }
+    }
+
+    /** Whether the node is UNKNOWN by rule 6.5.5. Its session stays valid, so its return needs no new connection. */
+    boolean isSilentWithOthers(String nodeId) {
+        return majority.contains(nodeId);
     }
 
     /** Rule 6.5.4. */
@@ -143,36 +156,53 @@ final class NodeStates {
         timers.postpone(time);
     }
 
-    /** Removes the nodes that have missed too many heartbeats (rule 6.5.2). */
+    /** The nodes that have missed too many heartbeats (rule 6.5.2). Those that are DOWN are removed. */
     List<Silent> expire(Instant now) {
         if (now.isBefore(waveEnd)) {
             return List.of();
         }
         List<Silent> silent = new ArrayList<>();
-        for (String nodeId : timers.expired(now)) {
+        List<String> expired = timers.expired(now);
+        boolean paced = !expired.isEmpty() && (!majority.isEmpty() || areMostLate(now));
+        for (String nodeId : expired) {
             if (nodes.get(nodeId) instanceof Entry waiting && waiting.restarts) {
                 waiting.restarts = false;
                 timers.arm(nodeId, now.plus(NodeRestart.TIME));
-                continue;
+            } else if (paced) {
+                majority.add(nodeId, nodes.size(), now);
+                silent.add(new Silent(nodeId, NodeStatus.State.UNKNOWN, MassSilence.MESSAGE));
+            } else {
+                silent.add(remove(nodeId));
             }
-            Entry entry = nodes.remove(nodeId);
-            boolean unknown = entry == null || entry.sessionId == null;
-            silent.add(new Silent(
-                    nodeId,
-                    unknown ? "heartbeat failure for node in \"unknown\" state" : "heartbeat failure"));
         }
+        majority.takeDue(now).forEach(nodeId -> silent.add(remove(nodeId)));
         return silent;
+    }
+
+    /** The timers of nodes that fall silent together end up to a period apart, so one missed heartbeat counts here. */
+    private boolean areMostLate(Instant now) {
+        Instant limit = now.minus(periods.period().multipliedBy(3).dividedBy(2));
+        return nodes.size() >= SilentMajority.SMALLEST_CLUSTER
+                && nodes.values().stream().filter(entry -> entry.heard.isBefore(limit)).count() > nodes.size() / 2;
+    }
+
+    private Silent remove(String nodeId) {
+        Entry entry = nodes.remove(nodeId);
+        return new Silent(nodeId, NodeStatus.State.DOWN,
+                entry == null || entry.sessionId == null ? "heartbeat failure for node in \"unknown\" state"
+                        : "heartbeat failure");
     }
 
     /** Forgets a node that was deleted. */
     void forget(String nodeId) {
         nodes.remove(nodeId);
         timers.cancel(nodeId);
+        majority.remove(nodeId);
     }
 
     @Nullable
     Instant next() {
-        Instant due = timers.next();
+        Instant due = Earliest.of(timers.next(), majority.next());
         return due != null && due.isBefore(waveEnd) ? waveEnd : due;
     }
 }

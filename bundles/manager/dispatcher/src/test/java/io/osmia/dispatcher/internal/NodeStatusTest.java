@@ -2,10 +2,10 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
+import io.osmia.model.MassSilence;
 import io.osmia.model.NodeRestart;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
-import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.SessionMessage;
 import io.osmia.wire.swarmkit.Task;
@@ -13,6 +13,7 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that stop sending heartbeats, and nodes that return (rules 6.2.2, 6.5 and 6.6). */
@@ -101,9 +102,28 @@ class NodeStatusTest extends DispatcherScene {
         register("n1"); // not its return, so the wave ends
         simulation.advance(Duration.ofMillis(1));
 
-        assertThat(node("n0").getStatus().getState()).isEqualTo(NodeStatus.State.DOWN);
+        assertThat(node("n0")).matches(MassSilence::includes);
         assertThat(node("n1").getStatus().getState()).isEqualTo(NodeStatus.State.READY);
-        assertThat(node("n3").getStatus().getState()).isEqualTo(NodeStatus.State.DOWN);
+        assertThat(node("n3")).matches(MassSilence::includes);
+    }
+
+    @Test // rule 6.5.5
+    void nodesThatFallSilentTogetherAreDownOneAfterTheOther() {
+        List<String> ids = IntStream.range(0, 10).mapToObj(i -> "n" + i).toList();
+        ids.forEach(id -> Objects.create(store, Objects.node(id, NodeStatus.State.READY)));
+        begin();
+        List<String> sessions = ids.stream().map(this::register).toList();
+        simulation.advance(PERIOD.multipliedBy(3).plusSeconds(20));
+        assertThat(ids).map(this::node).allMatch(MassSilence::includes);
+
+        beat("n9", sessions.getLast());
+        simulation.advance(Duration.ofSeconds(1));
+        assertThat(node("n9").getStatus().getState()).isEqualTo(NodeStatus.State.READY);
+        simulation.advance(Duration.ofSeconds(24));
+        for (int down = 0; down <= ids.size(); down++) {
+            assertThat(ids).filteredOn(id -> node(id).getStatus().getState() == NodeStatus.State.DOWN).hasSize(down);
+            simulation.advance(Duration.ofSeconds(10));
+        }
     }
 
     @Test

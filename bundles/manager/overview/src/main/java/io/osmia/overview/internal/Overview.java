@@ -1,5 +1,6 @@
 package io.osmia.overview.internal;
 
+import io.osmia.model.MassSilence;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
 import io.osmia.roles.loops.Ticker;
@@ -69,6 +70,7 @@ public final class Overview {
     private final Set<String> readyNodes = new HashSet<>();
 
     private final Set<String> activeNodes = new HashSet<>();
+    private final Set<String> silentNodes = new HashSet<>();
     private final ProblemList problems = new ProblemList();
     private final Duration patience;
 
@@ -237,6 +239,7 @@ public final class Overview {
                         .map(ProblemMessages::of)
                         .toList());
         NodeStatus.State state = node.map(NodeSummary::getState).orElse(NodeStatus.State.UNKNOWN);
+        mark(silentNodes, id, view.get(Table.NODES, id) instanceof Node stored && MassSilence.includes(stored));
         mark(readyNodes, id, state == NodeStatus.State.READY);
         mark(activeNodes, id, state != NodeStatus.State.DOWN
                 && node.filter(present -> present.getAvailability() == NodeSpec.Availability.ACTIVE).isPresent());
@@ -286,6 +289,9 @@ public final class Overview {
         ProblemRules.ofManagers(members, view).map(ProblemMessages::of).ifPresent(found::add);
         if (activeNodes.isEmpty() && view.count(Table.NODES) > 0) {
             found.add(ProblemMessages.of(ProblemRules.NO_ACTIVE_NODE));
+        }
+        if (!silentNodes.isEmpty()) {
+            found.add(ProblemMessages.of(ProblemRules.ofSilentNodes(silentNodes.size())));
         }
         problems.derive("cluster", found);
     }

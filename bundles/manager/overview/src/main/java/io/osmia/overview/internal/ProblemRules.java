@@ -24,6 +24,9 @@ public final class ProblemRules {
     private static final String MANAGER_UNREACHABLE = "manager-unreachable";
     /** Problem: a node sends no heartbeats. */
     private static final String NODE_DOWN = "node-down";
+    /** Problem: most nodes have fallen silent at once. */
+    private static final String NODES_SILENT = "nodes-silent";
+
     /** Problem: a node's container engine has stopped or hangs. */
     private static final String ENGINE_DOWN = "engine-down";
 
@@ -89,6 +92,12 @@ public final class ProblemRules {
                     .next("Start it again, or check its connection to the other managers.", command));
         }
         return Optional.empty();
+    }
+
+    static Problem ofSilentNodes(int count) {
+        return Problem.critical(NODES_SILENT, "cluster", "", "nodes", "Most nodes have fallen silent at once. " + count
+                + " of them keep their tasks for now, and are declared DOWN a few at a time.")
+                .next("Check the network and the load of the leader.", "osmia node ls");
     }
 
     /** A drained node may be without its engine on purpose. */
