@@ -41,7 +41,7 @@ public final class DataChecks {
                                 + " 'osmia volume release %2$s NODE' starts it on the files of that node")
                                 .formatted(data, slot));
             }
-            if (copy.isMissing(record) && claim.getStay()) {
+            if ((copy.isMissing(record) || DataCopy.showsLoss(copy.mark(), record)) && claim.getStay()) {
                 return Optional
                         .of(("its node has lost the files of %s; 'osmia volume restore %2$s' fetches a backup, and"
                                 + " 'osmia volume release %2$s' lets it start without them").formatted(data, slot));

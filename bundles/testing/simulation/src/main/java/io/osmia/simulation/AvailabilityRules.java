@@ -58,7 +58,7 @@ final class AvailabilityRules {
     }
 
     private static void startOrder(View view, Service service, @Nullable Task former, Task task) {
-        require(!Dependencies.isHeld(task)
+        require(!Dependencies.isHeld(task) || task.getStatus().getState() == TaskState.ORPHANED
                 || (task.getStatus().getState() == TaskState.NEW && !task.getStatus().getErr().isEmpty()),
                 "a held task is not placed, and has a reason", Rules.slot(task));
         boolean first = former == null

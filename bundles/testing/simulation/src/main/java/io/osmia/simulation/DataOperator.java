@@ -136,8 +136,10 @@ final class DataOperator {
         }
     }
 
+    /** Without the slots that only run there for lack of their own data. */
     private Stream<SlotVolumes> writers(String node, String name) {
-        return SlotHomes.onNode(cluster.view(), node).stream().filter(slot -> slot.getVolumesList().contains(name));
+        return SlotHomes.onNode(cluster.view(), node).stream().filter(
+                slot -> slot.getVolumesList().contains(name) && List.of("", node).contains(slot.getLeftOnNodeId()));
     }
 
     private void goBack(VolumeSlot slot) {

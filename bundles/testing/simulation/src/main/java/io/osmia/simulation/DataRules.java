@@ -99,13 +99,12 @@ final class DataRules {
     private void wholeData(SimulatedCluster cluster, Task task, Writer writer, Set<String> files) {
         Set<String> lacking = new TreeSet<>(expected.getOrDefault(writer, Set.of()));
         lacking.removeAll(files);
+        require(lacking.isEmpty() || !DataClaims.of(task).getStay() || strayed.contains(Rules.slot(task)),
+                "a task that stays starts on all its data", what(task) + " lacks " + lacking);
+        if (hasProblem(cluster, task)) {
+            return; // the user is told that these files are not its data
+        }
         if (!lacking.isEmpty()) {
-            require(!DataClaims.of(task).getStay() || strayed.contains(Rules.slot(task)),
-                    "a task that stays starts on all its data",
-                    what(task) + " lacks " + lacking);
-            if (hasProblem(cluster, task)) {
-                return;
-            }
             bereft.add(task);
         }
         expected.put(writer, Set.copyOf(files));

@@ -9,6 +9,7 @@ import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
+import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.StagedUpdate;
@@ -78,7 +79,7 @@ final class StagingRules {
                 "an update has no more canaries than it asks for", Rules.slot(task));
     }
 
-    /** Only scaling, its node, or the constraints or a successor of its set may end an old task before the promotion. */
+    /** Only scaling, its node, its data, or the constraints or a successor of its set may end an old task before the promotion. */
     private static void stopped(View view, Service service, Task task) {
         StagedUpdate update = STAGED_UPDATE.get(view, service.getId());
         if (Staging.isUnpromoted(update) && role(view, task) == TaskRole.LIVE
@@ -88,6 +89,8 @@ final class StagingRules {
             Predicate<Task> live = other -> role(view, other) == TaskRole.LIVE;
             require(service.getSpec().hasReplicated()
                     ? slots(view, service, live) >= service.getPreviousSpec().getReplicated().getReplicas()
+                            || (SlotHomes.isEvicted(view, task)
+                                    && slots(view, service, live.and(other -> Rules.sameSlot(other, task))) == 1)
                     : !task.getSpec().getPlacement().equals(service.getPreviousSpec().getTask().getPlacement())
                             || slots(view, service,
                                     live.and(other -> Rules.sameSlot(other, task) && TaskFacts.isRunning(other))) == 1,

@@ -19,6 +19,18 @@ class RandomMixedRunTest {
     }
 
     /**
+     * In this order: a machine that joins again during a restore (two seeds), the policy stay after a loss (two), a move onto the data of
+     * another slot, an old task that
+     * restarts at the end of an update, and slots that run away from their data.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {3_000_146, 3_002_880, 3_008_125, 3_008_907, 3_009_279, 3_009_634, 3_000_324, 3_005_543,
+        3_005_701, 3_009_168, 3_009_206, 3_009_442, 3_009_906, 4_101_721, 4_102_724, 4_101_207, 4_104_283, 4_105_175})
+    void rareOrdersOfEventsKeepTheRules(long seed) {
+        new RandomMixedRun(seed).check();
+    }
+
+    /**
      * In this order: autoscaling below the minimum (two seeds), a failure without a trace, a rollback without a target, an update
      * that stopped both tasks of a slot (two seeds), labels that did not suit the kept spec, old tasks after a completed update (two),
      * an old set without its dependency, and a slot without restarts that outlived a running one.

@@ -8,4 +8,9 @@ class RandomProblemRunTest {
     void theListOfProblemsMatchesTheMachines() {
         Seeds.check(25, RandomProblemRun::new);
     }
+
+    @Test
+    void aNewSpecEndsNoProblemOfATaskThatWaitsForItsEngine() {
+        new RandomProblemRun(4_006_649).check();
+    }
 }

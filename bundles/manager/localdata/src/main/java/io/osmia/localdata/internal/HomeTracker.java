@@ -6,6 +6,7 @@ import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.DataRecords;
+import io.osmia.store.DataUse;
 import io.osmia.store.HeldVolumes;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
@@ -165,8 +166,17 @@ public final class HomeTracker implements Reconciler {
     /** The records that slots wait for stay, since the machine may join again. */
     private static void forget(Tx tx, String nodeId) {
         HeldVolumes.RECORDS.remove(tx, nodeId);
-        DataRecords.onNode(tx, nodeId).stream().filter(data -> SlotHomes.users(tx, data).isEmpty())
+        DataRecords.onNode(tx, nodeId).stream()
+                .filter(data -> SlotHomes.users(tx, data).isEmpty() && !isAwaited(tx, data))
                 .forEach(data -> DataRecords.remove(tx, data));
+    }
+
+    /** Whether a new service would go to this copy. It has no slot yet that could hold the record. */
+    private static boolean isAwaited(View view, LocalData data) {
+        return data.getWritten() && !data.getFormer() && view.find(Table.SERVICES, By.ALL).stream()
+                .filter(service -> SlotHomes.ofService(view, service.getId()).isEmpty())
+                .map(service -> DataUse.of(view, service, 1))
+                .anyMatch(use -> use.hasHome() && use.written().contains(data.getName()));
     }
 
     /** The error with which the operation ends now, or an empty text for a success. */

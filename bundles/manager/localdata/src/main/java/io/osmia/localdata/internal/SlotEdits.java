@@ -39,6 +39,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         Stream.of(record.getNodeId(), operation.getNodeId()).forEach(node -> requireIdle(node, names));
         if (!inPlace) {
             slot.requireNone(tx, new DataGroup(tx, operation.getNodeId(), names).tasks());
+            requireNoOtherOwner(record.getNodeId(), operation.getNodeId(), names);
             slot.refuseIf(tx,
                     operation.getKind() == Kind.RESTORE && !record.getVolumesList().containsAll(names)
                             && !isDown(tx, record.getNodeId()),
@@ -46,6 +47,17 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         }
         return put(record.toBuilder()
                 .setOperation(operation.addAllVolumes(names).setStep(Step.COPYING).setBegan(tx.now())));
+    }
+
+    /** A stopped slot would take the arriving files for its own. */
+    private void requireNoOtherOwner(String source, String target, List<String> names) {
+        SlotHomes.onNode(tx, target).stream()
+                .filter(other -> !other.getNodeId().equals(source)
+                        && List.of("", target).contains(other.getLeftOnNodeId())
+                        && !Collections.disjoint(names, other.getVolumesList()))
+                .findFirst()
+                .ifPresent(other -> slot.refuseIf(tx, true, "would replace the data of " + SlotHomes.name(tx, other)
+                        + " there; choose another node, or give those up with 'osmia volume release'"));
     }
 
     SlotVolumes idle() {

@@ -5,6 +5,7 @@ import com.google.protobuf.Timestamp;
 import io.osmia.api.notification.Problem;
 import io.osmia.model.GoDuration;
 import io.osmia.model.ServiceDefaults;
+import io.osmia.model.TaskFacts;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.Schedule;
@@ -253,9 +254,10 @@ final class ServiceProblems {
                 && !Ticker.hasPassed(RESTART, TaskIndex.end(task), facts.now())) {
             return slowLoop();
         }
-        // A failure before the last change of the spec does not explain why tasks are missing now.
+        // A failure before the last change of the spec does not explain why tasks are missing now, unless it still holds its slot.
         return Stream.concat(Stream.ofNullable(loops.latest()),
-                tasks.knownFailures().filter(task -> task.getSpecVersion().equals(service.getSpecVersion())))
+                tasks.knownFailures().filter(
+                        task -> task.getSpecVersion().equals(service.getSpecVersion()) || TaskFacts.isWanted(task)))
                 .max(BY_END).flatMap(task -> withLogs(problem(TASKS_FAILING, steady == 0,
                         (looping > 0 ? "Crash loop: " : "") + steady + " of " + desired + " tasks run; "
                                 + failure(task)),

@@ -21,7 +21,9 @@ import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Task;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Writes the records of a task's local data in the transaction that gives it its node (rule 4.9.2). */
@@ -103,10 +105,22 @@ record DataAssignment(Tx tx, DataUse use, String nodeId) {
         if (slot.getNodeId().isEmpty()) {
             // A removed service of the same name may have left backups, which those of an empty volume must not displace.
             boolean anew = slot.getBeganAnew() || !HeldVolumes.of(tx, nodeId).keySet().containsAll(use.written());
-            SlotHomes.put(tx, SlotHomes.following(tx, slot, task).toBuilder().setBeganAnew(anew).build());
+            SlotVolumes.Builder home = SlotHomes.following(tx, slot, task).toBuilder().setBeganAnew(anew);
+            if (home.getLeftOnNodeId().isEmpty() && !slot.getReleased() && !use.spreads()) {
+                leftByPartner().ifPresent(home::setLeftOnNodeId);
+            }
+            SlotHomes.put(tx, home.build());
         } else if (slot.getOperation().getStep() == Step.STARTING) {
             SlotHomes.put(tx,
                     slot.toBuilder().setOperation(slot.getOperation().toBuilder().setTaskId(task.getId())).build());
         }
+    }
+
+    /** A slot that follows a writer which runs without the shared data lacks them too. */
+    private Optional<String> leftByPartner() {
+        return SlotHomes.onNode(tx, nodeId).stream()
+                .filter(other -> other.getNodeId().equals(nodeId)
+                        && !Collections.disjoint(use.written(), other.getVolumesList()))
+                .map(SlotVolumes::getLeftOnNodeId).filter(left -> !left.isEmpty()).findFirst();
     }
 }

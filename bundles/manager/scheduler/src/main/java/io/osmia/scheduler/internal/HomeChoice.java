@@ -99,7 +99,11 @@ final class HomeChoice {
         SlotVolumes own = SlotHomes.stored(view, use.task().getServiceId(), use.task().getSlot());
         boolean second = own.getOperation().getStep() == Step.STARTING
                 && !List.of("", use.task().getId()).contains(own.getOperation().getTaskId());
-        return Stream.concat(Stream.of(own), SlotHomes.operations(view, nodeId, use.names()))
+        // The machine of a removed node may have joined again as this one.
+        Stream<SlotVolumes> others = Stream.concat(SlotHomes.operations(view, nodeId, use.names()),
+                SlotHomes.operations(view, "", use.names())
+                        .filter(slot -> view.get(Table.NODES, slot.getNodeId()) == null));
+        return Stream.concat(Stream.of(own), others)
                 .filter(slot -> second || slot.getOperation().getStep() == Step.STOPPED).findFirst()
                 .map(slot -> "it is stopped for a " + slot.getOperation().getKind().name().toLowerCase(Locale.ROOT)
                         + " of its volumes; 'osmia volume return " + SlotHomes.name(view, slot) + "' cancels that");

@@ -89,7 +89,9 @@ public final class Evictions {
         SlotKey key = SlotKey.of(service, old);
         List<Task> wanted = SlotTasks.tasks(view, key).stream().filter(TaskStates::runnable)
                 .sorted(TaskStates.BY_CREATION).toList();
-        if (Jobs.is(service) || !wanted.getFirst().getId().equals(old.getId())) {
+        boolean replaced = wanted.stream().anyMatch(other -> TaskFacts.isRunning(other)
+                && !other.getNodeId().equals(old.getNodeId()) && !SlotHomes.isEvicted(view, other));
+        if (Jobs.is(service) || replaced || !wanted.getFirst().getId().equals(old.getId())) {
             return TaskEdits.desire(old.getId(), TaskState.SHUTDOWN);
         }
         Task replacement = tasks.make(view, versions.inPlaceOf(view, service, old), key, TaskState.READY);

@@ -196,8 +196,8 @@ final class RollingUpdate {
     /** Checks a changed task of the service for a failure. */
     void observe(View view, Task task, Instant now) {
         failures.observe(task, rules, now);
-        if ((isCancelled(task) || Successors.endsOldTask(view, task))
-                && task.getSpec().equals(service.getSpec().getTask())) {
+        if (task.getSpec().equals(service.getSpec().getTask()) ? isCancelled(task) || Successors.endsOldTask(view, task)
+                : TaskStates.desires(task, TaskState.READY)) {
             reviewed = false; // its slot may have an old task, although the update is done with it
         }
     }
