@@ -79,7 +79,7 @@ public final class Revision {
     public static boolean hasNeverRun(View view, Service service, DirtyCheck check) {
         UpdateState state = service.getUpdateStatus().getState();
         if (JobIteration.isJob(service.getSpec()) || state == UpdateState.ROLLBACK_STARTED
-                || Rebalance.isUnderWay(service)) {
+                || (Rebalance.isUnderWay(service) && hasRunItsImage(view, service))) {
             return false;
         }
         boolean unfinished = state == UpdateState.UPDATING || state == UpdateState.PAUSED;
@@ -96,6 +96,13 @@ public final class Revision {
         return own.stream().anyMatch(Dependencies::isHeld) || byDirty.getOrDefault(true, List.of()).stream()
                 .anyMatch(task -> TaskFacts.isRunning(task) || (unfinished && Rejections.byNode(task))
                         || ((unfinished || unstarted) && mayHaveRun(task)));
+    }
+
+    /** During a rebalance, the tasks to be moved count as outdated although they have the spec. */
+    private static boolean hasRunItsImage(View view, Service service) {
+        return view.find(Table.TASKS, By.service(service.getId())).stream()
+                .anyMatch(task -> mayHaveRun(task) && task.getSpec().getContainer().getImage()
+                        .equals(service.getSpec().getTask().getContainer().getImage()));
     }
 
     private static boolean mayHaveRun(Task task) {

@@ -42,7 +42,7 @@ final class AvailabilityRules {
                     && change.kind() != Change.Kind.REMOVE
                     && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service) {
                 Task former = change.former() instanceof Task before ? before : null;
-                startOrder(view, service, former, task);
+                startOrder(commit, service, former, task);
                 boolean single = !limits.apply(service).startsFirst();
                 if (single) {
                     singleTask(view, service, former, task);
@@ -57,7 +57,8 @@ final class AvailabilityRules {
         }
     }
 
-    private static void startOrder(View view, Service service, @Nullable Task former, Task task) {
+    private static void startOrder(Commit commit, Service service, @Nullable Task former, Task task) {
+        View view = commit.after();
         require(!Dependencies.isHeld(task) || task.getStatus().getState() == TaskState.ORPHANED
                 || (task.getStatus().getState() == TaskState.NEW && !task.getStatus().getErr().isEmpty()),
                 "a held task is not placed, and has a reason", Rules.slot(task));
@@ -69,7 +70,8 @@ final class AvailabilityRules {
                 .of(service.getSpec().toBuilder().setAnnotations(task.getServiceAnnotations()).build());
         for (String name : first ? ServiceSettings.DEPENDS_ON.of(service.getSpec()) : List.<String>of()) {
             require(!own.contains(name)
-                    || (view.get(Table.SERVICES, name) instanceof Service dependency && admits(view, dependency, task)),
+                    || (view.get(Table.SERVICES, name) instanceof Service dependency
+                            && (admits(commit.before(), dependency, task) || admits(view, dependency, task))),
                     "the first task of a slot waits for the dependencies", Rules.slot(task));
         }
     }

@@ -5,6 +5,7 @@ import io.osmia.localdata.internal.DataGroup;
 import io.osmia.localdata.internal.SlotEdits;
 import io.osmia.localdata.internal.SlotRelease;
 import io.osmia.localdata.internal.VolumeSlot;
+import io.osmia.model.DataClaims;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.DataRecords;
@@ -99,8 +100,14 @@ final class DataOperator {
         return cluster.agents().stream().filter(agent -> agent.id().equals(id)).findFirst();
     }
 
-    /** The loss of a volume of which the leader has never heard cannot be told from a first start. */
+    /** A loss before the leader has heard of the volume, or before the first start of a new service, cannot be told from a new beginning. */
     private void tidyUp(SlotVolumes slot) {
+        if (DataUse.tasks(cluster.view(), slot.getNodeId(), slot.getVolumesList())
+                .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task))
+                .flatMap(task -> DataClaims.of(task).getCopiesList().stream())
+                .anyMatch(copy -> copy.getEvidence() == Evidence.NOTHING)) {
+            return;
+        }
         for (String name : slot.getVolumesList()) {
             if (machine(slot.getNodeId()).orElse(null) instanceof Agent home
                     && DataRecords.current(cluster.view(), home.id(), name)

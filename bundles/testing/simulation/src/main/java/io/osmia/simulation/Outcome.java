@@ -130,7 +130,13 @@ final class Outcome {
                                 || tasks.stream().noneMatch(
                                         other -> Rules.sameSlot(other, task)
                                                 && StagingRules.role(view, other) == StagingRules.role(view, task)
-                                                && other.getId().compareTo(task.getId()) > 0));
+                                                && other.getId().compareTo(task.getId()) > 0
+                                                && !hasEndedBefore(other, task)));
+    }
+
+    private static boolean hasEndedBefore(Task one, Task other) {
+        return Rules.ended(one)
+                && Times.of(one.getStatus().getTimestamp()).isBefore(Times.of(other.getStatus().getTimestamp()));
     }
 
     /** Waits until each service has its desired tasks, no other workloads run, and no loop writes any more. */

@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,14 +19,12 @@ class RandomMixedRunTest {
         new RandomMixedRun(seed).check();
     }
 
-    /**
-     * In this order: a machine that joins again during a restore (two seeds), the policy stay after a loss (two), a move onto the data of
-     * another slot, an old task that
-     * restarts at the end of an update, and slots that run away from their data.
-     */
+    /** Restores and moves beside lost machines, slots away from their data, and updates beside restarts, rebalances and dependencies. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(longs = {3_000_146, 3_002_880, 3_008_125, 3_008_907, 3_009_279, 3_009_634, 3_000_324, 3_005_543,
-        3_005_701, 3_009_168, 3_009_206, 3_009_442, 3_009_906, 4_101_721, 4_102_724, 4_101_207, 4_104_283, 4_105_175})
+        3_005_701, 3_009_168, 3_009_206, 3_009_442, 3_009_906, 4_101_721, 4_102_724, 4_101_207, 4_104_283, 4_105_175,
+        4_109_913, 4_200_026, 4_203_446, 4_203_552, 4_206_188})
     void rareOrdersOfEventsKeepTheRules(long seed) {
         new RandomMixedRun(seed).check();
     }

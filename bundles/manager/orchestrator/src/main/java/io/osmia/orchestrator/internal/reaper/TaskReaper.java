@@ -65,7 +65,19 @@ public final class TaskReaper implements Reconciler {
             if (ReaperRules.useless(task)) {
                 cleanup.add(task.getId());
                 deadline = now;
+            } else if (TaskStates.reapable(task)
+                    && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service) {
+                dirty.add(SlotKey.of(service, task));
             }
+        }
+        // The former leader may have ended before it pruned a slot.
+        dirty.removeIf(slot -> {
+            List<Edit> edits = new ArrayList<>();
+            ReaperRules.prune(view, slot, most, edits);
+            return edits.isEmpty();
+        });
+        if (!dirty.isEmpty()) {
+            arm(now);
         }
     }
 

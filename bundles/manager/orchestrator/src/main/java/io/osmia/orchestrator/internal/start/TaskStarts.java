@@ -105,7 +105,8 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
         String reason = choice.reason();
         List<Edit> edits = new ArrayList<>();
         for (Task task : held) {
-            if (Jobs.is(service) ? !Jobs.current(service, task) : !staged && check.dirty(view, version, task)) {
+            if (Jobs.is(service) ? !Jobs.current(service, task)
+                    : (!staged || reason.isEmpty()) && check.dirty(view, version, task)) {
                 edits.add(TaskEdits.delete(task.getId()));
             } else if (!reason.equals(task.getStatus().getErr()) || reason.isEmpty()) {
                 edits.add(TaskEdits.hold(task.getId(), reason));
