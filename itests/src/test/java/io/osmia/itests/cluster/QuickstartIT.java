@@ -61,6 +61,25 @@ class QuickstartIT {
         assertThat(HostProcesses.live(state)).isEqualTo(processes);
     }
 
+    @Test
+    void theCommandsOfTheReadmeLeaveTheProcessesAsTheyAre() throws Exception {
+        started();
+        Path state = home.resolve("state/osmia-quickstart");
+        Map<String, HostProcesses.Identity> processes = HostProcesses.live(state);
+        String section = Files.readString(Path.of("../README.md")).split("On the node of `quickstart`", 2)[1]
+                .split("\n## ", 2)[0];
+
+        Distribution.Result result = run(List.of("env", "TMPDIR=" + home,
+                "PATH=" + Distribution.HOME.resolve("bin") + ":"
+                        + System.getProperty("java.home") + "/bin:" + System.getenv("PATH"),
+                "sh", "-ec", commands(section)));
+
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(result.lines()).contains("3").last().asString().matches("\\w+ hello");
+        assertThat(state.resolve("node.log")).content().contains("in place of another build");
+        assertThat(HostProcesses.live(state)).isEqualTo(processes);
+    }
+
     /** The suggested commands: the indented lines. */
     private static String commands(String out) {
         return out.lines().filter(line -> line.startsWith("  ")).collect(Collectors.joining("\n"));
