@@ -208,6 +208,10 @@ class TeamMistakesIT {
                 .contains("its share");
         assertThat(as("shop", create + "$(seq -f '--publish target=%g' 2768) localhost/nginx"))
                 .contains("dynamic ports");
+        Files.writeString(dir.resolve("large.env"), "A=" + "x".repeat(50_000));
+        assertThat(as("shop", create
+                + "--mode replicated-job --replicas 3500 --max-concurrent 1 --env-file large.env localhost/nginx"))
+                .contains("KiB of the cluster's state");
         assertThat(cluster.manager().cli("plugin", "install", SecretNodes.providerJar(dir, "acme").toString()).err())
                 .contains("is refused");
     }
