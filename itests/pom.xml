@@ -196,7 +196,7 @@
           <runOrder>reversealphabetical</runOrder>
           <!-- Without the profile full: Pax Exam, and one path with real nodes through each main part. -->
           <includes combine.children="append">
-            <include>**/framework/*IT.java</include>
+            <include>**/PluginServicesIT.java</include>
             <include>**/FirstClusterIT.java</include>
             <include>**/JoinIT.java</include>
             <include>**/FailoverIT.java</include>
