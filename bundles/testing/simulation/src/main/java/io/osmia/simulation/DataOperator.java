@@ -184,7 +184,12 @@ final class DataOperator {
         } else if (operation.getStep() == Step.COPYING) {
             later(slot, edit(slot, edits -> edits.stop(begun)));
         } else if (DataGroup.of(cluster.view(), begun).tasksAgainst(operation.getKind()).isEmpty()) {
+            // A move onto the data that slots have left is the user's choice of their present files.
+            List<SlotVolumes> returning = SlotHomes.onNode(cluster.view(), begun.getNodeId()).stream()
+                    .filter(user -> user.getLeftOnNodeId().equals(operation.getNodeId())).toList();
             edit(slot, edits -> edits.arrive(begun, copied(begun)));
+            returning.forEach(user -> copied(begun)
+                    .forEach(name -> cluster.rules().data.replaced(Stream.of(user), name, Set.of())));
             copied(begun).forEach(name -> copy(begun, name));
         } else {
             later(slot, begun);

@@ -87,13 +87,11 @@ final class StagingRules {
                 && node.getStatus().getState() != NodeStatus.State.DOWN
                 && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN) {
             Predicate<Task> live = other -> role(view, other) == TaskRole.LIVE;
-            require(service.getSpec().hasReplicated()
+            boolean succeeded = slots(view, service, live.and(other -> Rules.sameSlot(other, task)
+                    && (TaskFacts.isRunning(other) || SlotHomes.isEvicted(view, task)))) == 1;
+            require(succeeded || (service.getSpec().hasReplicated()
                     ? slots(view, service, live) >= service.getPreviousSpec().getReplicated().getReplicas()
-                            || (SlotHomes.isEvicted(view, task)
-                                    && slots(view, service, live.and(other -> Rules.sameSlot(other, task))) == 1)
-                    : !task.getSpec().getPlacement().equals(service.getPreviousSpec().getTask().getPlacement())
-                            || slots(view, service,
-                                    live.and(other -> Rules.sameSlot(other, task) && TaskFacts.isRunning(other))) == 1,
+                    : !task.getSpec().getPlacement().equals(service.getPreviousSpec().getTask().getPlacement())),
                     "no old task ends before the promotion", Rules.slot(task));
         }
     }

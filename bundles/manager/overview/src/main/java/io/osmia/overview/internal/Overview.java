@@ -128,7 +128,9 @@ public final class Overview {
             events.add(new EventLog.Item(commit.version(), change, now));
             switch (change.object()) {
                 case Task task when change.kind() == Change.Kind.REMOVE -> {
-                    if (hasShortHistory() && view.get(Table.SERVICES, task.getServiceId()) != null) {
+                    // Tasks that a lost node cannot stop take places of the history.
+                    if ((hasShortHistory() || !index.service(task.getServiceId()).stopping.isEmpty())
+                            && view.get(Table.SERVICES, task.getServiceId()) != null) {
                         index.keepReaped(task);
                     }
                     replace(task, null);
@@ -235,7 +237,8 @@ public final class Overview {
         boolean member = members.stream().anyMatch(one -> one.nodeId().equals(id));
         problems.derive(id,
                 Stream.concat(node.flatMap(present -> ProblemRules.ofNode(present, member)).stream(),
-                        Optional.ofNullable(view.get(Table.NODES, id)).flatMap(ProblemRules::ofEngine).stream())
+                        Optional.ofNullable(view.get(Table.NODES, id))
+                                .flatMap(stored -> ProblemRules.ofEngine(stored, view)).stream())
                         .map(ProblemMessages::of)
                         .toList());
         NodeStatus.State state = node.map(NodeSummary::getState).orElse(NodeStatus.State.UNKNOWN);

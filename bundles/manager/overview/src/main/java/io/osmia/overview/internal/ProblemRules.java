@@ -2,7 +2,9 @@ package io.osmia.overview.internal;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.model.ExecutorClaims;
+import io.osmia.model.Rejections;
 import io.osmia.roles.Membership;
+import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.NodeSummary;
@@ -100,10 +102,12 @@ public final class ProblemRules {
                 .next("Check the network and the load of the leader.", "osmia node ls");
     }
 
-    /** A drained node may be without its engine on purpose. */
-    static Optional<Problem> ofEngine(Node node) {
+    /** A drained node may be without its engine on purpose, once its tasks have stopped. */
+    static Optional<Problem> ofEngine(Node node, View view) {
         if (node.getStatus().getState() == NodeStatus.State.DOWN
-                || node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN) {
+                || (node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN
+                        && view.find(Table.TASKS, By.node(node.getId())).stream()
+                                .noneMatch(task -> !task.getServiceId().isEmpty() && Rejections.isOnNode(task)))) {
             return Optional.empty();
         }
         return ExecutorClaims.lostEngines(node.getDescription().getEngine()).entrySet().stream().findFirst()
