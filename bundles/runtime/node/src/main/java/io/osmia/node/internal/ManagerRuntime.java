@@ -16,6 +16,7 @@ import io.osmia.roles.Remotes;
 import io.osmia.roles.RootKeyMaterial;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
+import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.transport.Endpoints;
 import io.osmia.wire.osmia.JoinRequest;
@@ -147,7 +148,8 @@ final class ManagerRuntime implements AutoCloseable {
 
     /** A leader with a full disk refuses the changes of the whole cluster, and replaces no task. Runs on the ticker's thread. */
     private void yieldIfFull() throws InterruptedException {
-        if (leadsOthers() && raft.trouble().orElse(null) instanceof String trouble) {
+        if (leadsOthers() && raft.trouble().filter(StoreException.Reason.NO_SPACE.text()::equals)
+                .orElse(null) instanceof String trouble) {
             try {
                 raft.transferLeadership(OptionalLong.empty());
                 LOG.warn("node: has handed over the leadership: {}", trouble);
