@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Derives the certificates to keep, the values of secrets, the status and the problems from a {@link RouteTable}. For one thread. */
 final class RouteLoop {
@@ -55,8 +56,10 @@ final class RouteLoop {
         try {
             update(table, provider);
         } catch (RuntimeException e) {
+            // Without its message, which could quote a secret of the settings.
             context.report(List.of(Problem.critical(ROUTES_DEGRADED, "plugin", "", "routes",
-                    "The proxies keep their last configuration: " + e)));
+                    "The proxies keep their last configuration after " + e.getClass().getName() + " at "
+                            + Stream.of(e.getStackTrace()).limit(2).toList())));
         }
     }
 
