@@ -1,6 +1,8 @@
 package io.osmia.overview.internal;
 
 import io.osmia.model.MassSilence;
+import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
 import io.osmia.roles.loops.Ticker;
@@ -128,8 +130,7 @@ public final class Overview {
             events.add(new EventLog.Item(commit.version(), change, now));
             switch (change.object()) {
                 case Task task when change.kind() == Change.Kind.REMOVE -> {
-                    // Tasks that a lost node cannot stop take places of the history.
-                    if ((hasShortHistory() || !index.service(task.getServiceId()).stopping.isEmpty())
+                    if (hasShortHistory(stoppingBeside(task))
                             && view.get(Table.SERVICES, task.getServiceId()) != null) {
                         index.keepReaped(task);
                     }
@@ -160,11 +161,18 @@ public final class Overview {
         }
     }
 
-    /** Whether a slot keeps too few tasks for the failures of a crash loop and their successor. */
-    private boolean hasShortHistory() {
+    /** Whether a slot keeps too few tasks for the failures of a crash loop and their successor, beside so many others. */
+    private boolean hasShortHistory(long others) {
         return view.find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getSpec).filter(ClusterSpec::hasOrchestration)
                 .mapToLong(spec -> spec.getOrchestration().getTaskHistoryRetentionLimit())
-                .anyMatch(limit -> limit >= 0 && limit <= CrashLoops.ENDS);
+                .anyMatch(limit -> limit >= 0 && limit - others <= CrashLoops.ENDS);
+    }
+
+    /** Tasks that a lost node cannot stop take places in the history of their slot. */
+    private long stoppingBeside(Task task) {
+        return task.getSlot() == 0 || index.service(task.getServiceId()).stopping.isEmpty() ? 0
+                : view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
+                        .filter(other -> !TaskFacts.isWanted(other) && Rejections.isOnNode(other)).count();
     }
 
     /** The codes that a follower takes from the records: only the leader knows who answers it, and watches all the time. */
@@ -172,7 +180,7 @@ public final class Overview {
         if (members.stream().noneMatch(one -> one.leader() && !one.nodeId().equals(managerId))) {
             return Set.of();
         }
-        return hasShortHistory() ? Set.of("quorum-at-risk", "manager-unreachable", "tasks-missing", "tasks-failing")
+        return hasShortHistory(0) ? Set.of("quorum-at-risk", "manager-unreachable", "tasks-missing", "tasks-failing")
                 : Set.of("quorum-at-risk", "manager-unreachable", "tasks-missing");
     }
 
