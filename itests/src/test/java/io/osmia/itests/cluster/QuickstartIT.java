@@ -76,7 +76,7 @@ class QuickstartIT {
 
         assertThat(result.code()).as(result.err()).isZero();
         assertThat(result.lines()).contains("3").last().asString().matches("\\w+ hello");
-        assertThat(state.resolve("node.log")).content().contains("in place of another build");
+        assertThat(state.resolve("log/node.log")).content().contains("in place of another build");
         assertThat(HostProcesses.live(state)).isEqualTo(processes);
     }
 
