@@ -3,6 +3,7 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.harness.Distribution;
@@ -57,13 +58,14 @@ abstract class ContainerCases {
                 + cluster.running("traefik").stream().filter(task -> cluster.hostOf(task) == 1).findFirst()
                         .orElseThrow().getId()
                 + "%22%5D%7D";
-        assertThat(docker.get(pause)).contains("running");
+        assertThat(docker.get(pause).contains("running")).as("has a pause container").isEqualTo(!docker.hasCdi());
         cluster.osmia("service", "update", "traefik", "--constraint-add", "node.hostname!=n1");
         await("the pause container ends with its task", () -> docker.get(pause).strip().equals("[]"));
     }
 
     @Test
     void aTaskThatWaitsForItsStartIsConnectedAlready() throws Exception {
+        assumeFalse(docker.hasCdi(), "without a pause container, the namespace is made by the start");
         cluster.osmia("network", "create", "ahead");
         container("delayed", 80, "--network", "ahead", "--restart-delay", "1h", "--constraint", "node.hostname==n1");
         cluster.awaitRunning("delayed", 1);

@@ -85,6 +85,11 @@ public final class PrivateDocker extends PrivateEngine {
         return URI.create("unix://" + socket());
     }
 
+    /** Whether tasks with networks need no pause container on this engine. */
+    public boolean hasCdi() throws IOException {
+        return get("/info").contains("/var/run/cdi");
+    }
+
     @Override
     public void run() throws Exception {
         runWith();

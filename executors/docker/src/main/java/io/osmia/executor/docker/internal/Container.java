@@ -34,6 +34,7 @@ import java.util.Set;
  * @param health state of the health check; for a container that has ended or is paused, derived from the last results
  * @param healthOutput output of the last health check that failed
  * @param tty whether it has a terminal
+ * @param hooked whether it has the {@link NetworkHook}
  * @param memoryLimit memory limit in bytes; 0 for no limit
  * @param labels its labels
  * @param published its ports on the host, by {@code port/protocol}
@@ -51,6 +52,7 @@ record Container(
         Health health,
         String healthOutput,
         boolean tty,
+        boolean hooked,
         long memoryLimit,
         Map<String, String> labels,
         Map<String, Set<Integer>> published) {
@@ -81,6 +83,8 @@ record Container(
                 health(state.path("Health"), inspected.path("Config").path("Healthcheck")),
                 lastFailure(state.path("Health").path("Log")),
                 inspected.path("Config").path("Tty").asBoolean(),
+                inspected.at("/HostConfig/DeviceRequests").valueStream()
+                        .anyMatch(request -> request.at("/DeviceIDs/0").asText().equals(NetworkHook.DEVICE)),
                 inspected.path("HostConfig").path("Memory").asLong(),
                 labels(inspected.path("Config").path("Labels")),
                 ports(inspected.path("NetworkSettings").path("Ports")));
@@ -182,8 +186,7 @@ record Container(
     Container withUnseenEnd() {
         return new Container(
                 id, name, state, pid, startedAt, finishedAt, -1, error, outOfMemory, health, healthOutput, tty,
-                memoryLimit, labels,
-                published);
+                hooked, memoryLimit, labels, published);
     }
 
     boolean removing() {

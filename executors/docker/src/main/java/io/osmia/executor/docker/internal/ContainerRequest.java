@@ -64,6 +64,14 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         return new ContainerRequest(task.name(), image, body, needs.version(), needs.field());
     }
 
+    /** Gives the container of a task with networks its own namespace, in place of that of a pause container. */
+    void useHook(ExecutorTask task) {
+        ObjectNode host = body.withObjectProperty("HostConfig").put("NetworkMode", "none");
+        text(body, "Hostname", task.workload().hostname());
+        extraHosts(host, task);
+        HostAccessFields.request(host, "cdi", List.of(NetworkHook.DEVICE));
+    }
+
     private static void check(ExecutorTask task) throws ExecutorException {
         Workload workload = task.workload();
         if (!isName(task.name())) {

@@ -154,7 +154,16 @@ final class Containers {
      * container's state before trying again.
      */
     void start(String name) throws EngineException, InterruptedException {
-        heavily(() -> engine.postOnce(path(name, "/start"), engine.settings().work(), "start container " + name));
+        heavily(() -> sendStart(name));
+    }
+
+    /** The same for a container with the {@link NetworkHook}. */
+    void start(String name, HookPipes pipes) throws EngineException, InterruptedException {
+        heavily(() -> pipes.during(() -> sendStart(name)));
+    }
+
+    private Engine.Answer sendStart(String name) throws EngineException, InterruptedException {
+        return engine.postOnce(path(name, "/start"), engine.settings().work(), "start container " + name);
     }
 
     private Engine.Answer heavily(Verb verb) throws EngineException, InterruptedException {
@@ -210,7 +219,8 @@ final class Containers {
         return "/containers/" + Query.encode(name) + verb;
     }
 
-    private interface Verb {
+    /** A request to the engine. */
+    interface Verb {
         Engine.Answer run() throws EngineException, InterruptedException;
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Health;
-import io.osmia.api.executor.OwnNamespace;
+import io.osmia.api.executor.NamespaceAtStart;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.docker.internal.ContainerTracker.Entry;
@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /** Controls one task's container. The engine has all of its state, so a new object can replace this one at any time. */
-final class DockerController implements TaskController, OwnNamespace {
+final class DockerController implements TaskController, NamespaceAtStart {
 
     static final String UNHEALTHY = "dockerexec: " + TaskExit.UNHEALTHY;
     static final String DESTROYED = "dockerexec: container destroyed";
@@ -59,6 +59,9 @@ final class DockerController implements TaskController, OwnNamespace {
                 return;
             }
             check(request);
+            if (!task.network().isNone() && host.watch().hook().install()) {
+                request.useHook(task);
+            }
             host.labelFiles(request, task);
             for (ObjectNode volume : Mounts.toCreate(task)) {
                 host.containers().createVolume(volume);
@@ -138,9 +141,26 @@ final class DockerController implements TaskController, OwnNamespace {
     }
 
     @Override
+    public boolean connectsAtStart() throws ExecutorException, InterruptedException {
+        try {
+            return look().hooked();
+        } catch (EngineException e) {
+            throw e.ofTask(id, "inspect container " + name);
+        }
+    }
+
+    @Override
     public void start() throws ExecutorException, InterruptedException {
+        start(_ -> {
+            throw ExecutorException.temporary(
+                    "docker: task " + id + ": container " + name + " was created anew, and is not connected yet");
+        });
+    }
+
+    @Override
+    public void start(Connector connector) throws ExecutorException, InterruptedException {
         try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
-            if (startOnce()) {
+            if (startOnce(connector)) {
                 awaitHealthy(listener);
             }
         } catch (EngineException e) {
@@ -156,7 +176,7 @@ final class DockerController implements TaskController, OwnNamespace {
      * Starts the container unless it was started before. Returns whether it runs; the exit of a container that has
      * ended is reported by {@link #await}.
      */
-    private boolean startOnce() throws ExecutorException, InterruptedException {
+    private boolean startOnce(Connector connector) throws ExecutorException, InterruptedException {
         Entry entry = host.tracker().of(name);
         int stops = entry.stops();
         entry.starting.lockInterruptibly();
@@ -180,7 +200,7 @@ final class DockerController implements TaskController, OwnNamespace {
                             "docker: task " + id + ": container " + name + " was stopped before it was started");
                 }
                 try {
-                    if (send(entry, broken)) {
+                    if (send(container, connector, entry, broken)) {
                         return true;
                     }
                     broken = true;
@@ -205,9 +225,16 @@ final class DockerController implements TaskController, OwnNamespace {
      *     idle one; at the second it was new, so the failure is reported
      * @return false when the connection broke: the caller has to check the container's state
      */
-    private boolean send(Entry entry, boolean again) throws EngineException, InterruptedException {
+    private boolean send(Container container, Connector connector, Entry entry, boolean again)
+            throws ExecutorException, InterruptedException {
+        HookPipes pipes = new HookPipes(container.id(), connector);
         try {
-            host.containers().start(name);
+            if (container.hooked()) {
+                host.watch().hook().install(); // a reboot removes the device
+                host.containers().start(name, pipes);
+            } else {
+                host.containers().start(name);
+            }
             entry.startInDoubt = false;
             return true;
         } catch (EngineException e) {
@@ -215,7 +242,7 @@ final class DockerController implements TaskController, OwnNamespace {
                 entry.startInDoubt = false;
             }
             if (e.kind() != EngineException.Kind.UNREACHABLE || again) {
-                throw e;
+                throw pipes.failure().orElse(e);
             }
             return false;
         }

@@ -2,6 +2,7 @@ package io.osmia.executor.docker.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.osmia.api.executor.ExecutorDescription.EnginePlugin;
@@ -35,6 +36,7 @@ final class DockerWatch extends EngineWatch {
 
     private volatile EngineFacts facts = EngineFacts.NONE;
     private volatile LogBound logBound = new LogBound("");
+    private volatile NetworkHook hook;
 
     /** The engine's facts, with the plugins that were installed at the last check. */
     private volatile EngineFacts described = EngineFacts.NONE;
@@ -54,6 +56,7 @@ final class DockerWatch extends EngineWatch {
         this.containerEvents = containerEvents;
         this.changed = changed;
         this.look = look;
+        this.hook = new NetworkHook(engine, MissingNode.getInstance());
         start();
     }
 
@@ -64,6 +67,10 @@ final class DockerWatch extends EngineWatch {
 
     LogBound logBound() {
         return logBound;
+    }
+
+    NetworkHook hook() {
+        return hook;
     }
 
     List<EnginePlugin> plugins() {
@@ -77,6 +84,7 @@ final class DockerWatch extends EngineWatch {
             JsonNode info = engine.get("/info", "tell about itself");
             facts = EngineFacts.of(info);
             logBound = new LogBound(info.path("LoggingDriver").asText());
+            hook = new NetworkHook(engine, info);
             askForPlugins();
             follow("docker engine " + facts.version() + " at " + engine.settings().host(), () -> read(events),
                     this::check, events::close);

@@ -124,6 +124,11 @@ final class Engine implements AutoCloseable {
         return send(Request.Method.GET, path, null, bound, what).body();
     }
 
+    /** The answer in the engine's newest API version, which may have more fields. */
+    JsonNode getNewest(String path, String what) throws EngineException, InterruptedException {
+        return again(Request.Method.GET, path, null, settings.call(), what).body();
+    }
+
     /** An engine that stops accepts no new connection, but may still answer on the open ones. */
     JsonNode getOnNewConnection(String path, String what) throws EngineException, InterruptedException {
         Request request = request(Request.Method.GET, api().prefix() + path, null, Map.of());

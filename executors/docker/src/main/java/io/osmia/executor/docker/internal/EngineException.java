@@ -14,6 +14,7 @@ final class EngineException extends ExecutorException {
 
     /** Error messages that are due to the engine's current state, not to the task. */
     private static final List<String> PASSING = List.of(
+            NetworkHook.REFUSAL.toLowerCase(Locale.ROOT),
             "no space left",
             "shutting down",
             "is starting up",

@@ -36,7 +36,7 @@ final class HostAccessFields {
         }
     }
 
-    private static ObjectNode request(ObjectNode host, String driver, List<String> ids) {
+    static ObjectNode request(ObjectNode host, String driver, List<String> ids) {
         ObjectNode request = host.withArrayProperty("DeviceRequests").addObject().put("Driver", driver);
         ids.forEach(request.putArray("DeviceIDs")::add);
         return request;

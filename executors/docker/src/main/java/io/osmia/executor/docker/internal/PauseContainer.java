@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds the network namespace of a task with a network. The engine cannot put a container into a given namespace, only into
- * that of another container. So each such task has a second container, which only sleeps.
+ * Holds the network namespace of a task on an engine without the {@link NetworkHook}. The engine cannot put a container into a given
+ * namespace, only into that of another container. So each such task has a second container, which only sleeps.
  *
  * <p>The engine replaces the name of an existing pause container by its id when it creates the task's container. That would
  * tie the two together, so the pause container is created second.

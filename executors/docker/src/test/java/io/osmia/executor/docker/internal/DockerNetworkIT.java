@@ -1,11 +1,15 @@
 package io.osmia.executor.docker.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.osmia.api.executor.Dns;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.NamespaceAtStart;
 import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController;
@@ -18,10 +22,12 @@ import io.osmia.engines.PrivateDocker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -60,7 +66,11 @@ class DockerNetworkIT {
 
     @BeforeEach
     void attach() {
-        executor = new DockerExecutor(Settings.of(engine.host()), "1.0.0");
+        attach(engine);
+    }
+
+    private void attach(PrivateDocker to) {
+        executor = new DockerExecutor(Settings.of(to.host()), "1.0.0");
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> executor.describe().available());
     }
 
@@ -87,6 +97,13 @@ class DockerNetworkIT {
 
     /** Starts the task as a node does, with the network interface added between preparation and start. */
     private void start(ExecutorTask task, String address) throws Exception {
+        NamespaceAtStart controller = (NamespaceAtStart) controller(task);
+        assertThat(controller.connectsAtStart()).isEqualTo(engine.hasCdi());
+        if (engine.hasCdi()) {
+            controller.start(
+                    pid -> assertThatCode(() -> NetworkNamespace.of(pid, address).close()).doesNotThrowAnyException());
+            return;
+        }
         try (NetworkNamespace namespace = NetworkNamespace.of(holder(task), address)) {
             assertThat(namespace.path()).exists();
             controller(task).start();
@@ -126,6 +143,7 @@ class DockerNetworkIT {
         assertThat(output(task)).containsExactly(
                 "lo 127.0.0.1/8", "eth0 10.77.0.2/24", "nameserver 10.77.0.1", "options ndots:0", "read-only", "inside",
                 "10.1.2.3\ta", "77");
+        assertThat(containers(task)).hasSize(engine.hasCdi() ? 1 : 2);
         assertThat(executor.list(Tasks.NODE)).containsExactly(handle(task));
         controller(task).remove();
         assertThat(containers(task)).isEmpty();
@@ -133,6 +151,7 @@ class DockerNetworkIT {
 
     @Test
     void theNamespaceOutlivesExecutorAndEngineAndGoesWithTheTask() throws Exception {
+        assumeFalse(engine.hasCdi(), "this engine needs no pause container");
         ExecutorTask task = task("while [ ! -e /tmp/go ]; do sleep 0.05; done; " + TELL_ADDRESSES);
         controller(task).prepare();
         start(task, "10.77.0.3/24");
@@ -159,6 +178,7 @@ class DockerNetworkIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNamespaceThatIsLostBeforeTheStartIsMadeAnew(boolean deleted) throws Exception {
+        assumeFalse(engine.hasCdi(), "this engine needs no pause container");
         ExecutorTask task = task(TELL_ADDRESSES);
         controller(task).prepare();
         ProcessHandle first = ProcessHandle.of(holder(task)).orElseThrow();
@@ -180,6 +200,7 @@ class DockerNetworkIT {
 
     @Test
     void aRunningTaskGetsNoSecondNamespace() throws Exception {
+        assumeFalse(engine.hasCdi(), "this engine needs no pause container");
         ExecutorTask task = task("sleep 100");
         controller(task).prepare();
         start(task, "10.77.0.5/24");
@@ -209,5 +230,49 @@ class DockerNetworkIT {
         ExecutorTask task = task("sleep 100");
         assertThatThrownBy(() -> holder(task)).hasMessageContaining(DockerController.DESTROYED);
         assertThat(containers(task)).isEmpty();
+    }
+
+    @Test
+    void withTheHookNoInstructionRunsUnlessTheNodeHasConnectedIt() throws Exception {
+        assumeTrue(engine.hasCdi(), "the hook needs Docker 28.2");
+        ExecutorTask task = task(TELL_ADDRESSES);
+        controller(task).prepare();
+        NamespaceAtStart controller = (NamespaceAtStart) controller(task);
+
+        assertThatThrownBy(() -> engine.post("/containers/" + task.name() + "/start", ""))
+                .hasMessageContaining(NetworkHook.REFUSAL);
+        ExecutorException taken = ExecutorException.permanent("its port is taken");
+        assertThatThrownBy(() -> controller.start(_ -> {
+            throw taken;
+        })).isSameAs(taken);
+        // A swap of the executor interrupts the call. That closes the pipes, as the end of the node does.
+        Thread caller = Thread.currentThread();
+        assertThatThrownBy(() -> controller.start(_ -> {
+            caller.interrupt();
+            new CountDownLatch(1).await();
+        })).isInstanceOf(InterruptedException.class);
+        executor.detach();
+        attach();
+        assertThat(executor.recover(handle(task))).isEqualTo(new Recovery.Prepared());
+
+        start(task, "10.77.0.6/24");
+        assertThat(controller(task).await().code()).hasValue(0);
+        assertThat(output(task)).containsExactly("lo 127.0.0.1/8", "eth0 10.77.0.6/24");
+        controller(task).remove();
+    }
+
+    @Test
+    void theHookWorksWithUserNamespaces() throws Exception {
+        assumeTrue(engine.hasCdi(), "the hook needs Docker 28.2");
+        executor.detach();
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
+        try (PrivateDocker remapped = PrivateDocker.startRemapped()) {
+            attach(remapped);
+            ExecutorTask task = task(TELL_ADDRESSES);
+            controller(task).prepare();
+            start(task, "10.77.0.7/24");
+            assertThat(controller(task).await().code()).hasValue(0);
+            assertThat(output(task)).containsExactly("lo 127.0.0.1/8", "eth0 10.77.0.7/24");
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.osmia.agent.TaskNetworks;
 import io.osmia.api.executor.Dns;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.NamespaceAtStart;
 import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskNetwork;
@@ -126,20 +127,32 @@ public final class NodeNetworks {
         }
     }
 
-    /**
-     * Connects the task; call it before the controller starts the workload. Host ports open only now, since the task
-     * that it replaces may have had them until now.
-     */
+    /** Connects a prepared task that waits for its start, if its engine can make the namespace already. */
+    public void connectAhead(Task task, TaskController controller) throws ExecutorException, InterruptedException {
+        if (!(controller instanceof NamespaceAtStart late && late.connectsAtStart())) {
+            connect(task, controller, List.of());
+        }
+    }
+
+    /** Connects the task and starts its workload. Host ports open only now, since the task that it replaces may have had them. */
     public void start(Task task, TaskController controller, List<PortConfig> hostPorts)
             throws ExecutorException, InterruptedException {
-        if (needed(task)) {
-            get(task).connect(
-                    task,
-                    controller instanceof OwnNamespace own
-                            ? OptionalLong.of(own.namespaceHolder())
-                            : OptionalLong.empty(),
-                    hostPorts);
+        if (!needed(task)) {
+            controller.start();
+        } else if (controller instanceof NamespaceAtStart late && late.connectsAtStart()) {
+            TaskNetworks networks = get(task);
+            late.start(pid -> networks.connect(task, OptionalLong.of(pid), hostPorts));
+        } else {
+            connect(task, controller, hostPorts);
+            controller.start();
         }
+    }
+
+    private void connect(Task task, TaskController controller, List<PortConfig> hostPorts)
+            throws ExecutorException, InterruptedException {
+        get(task).connect(task,
+                controller instanceof OwnNamespace own ? OptionalLong.of(own.namespaceHolder()) : OptionalLong.empty(),
+                hostPorts);
     }
 
     /** The status of a running task with the ports in mode host that the node has opened for it. */

@@ -16,7 +16,6 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -263,7 +262,7 @@ final class TaskLifecycle {
         if (!connectedAhead && controller instanceof OwnNamespace && NodeNetworks.needed(known.task())) {
             connectedAhead = true;
             requests.perform(request.version(), true, "make namespace", lease, () -> {
-                networks().start(known.task(), controller, List.of());
+                networks().connectAhead(known.task(), controller);
                 return new StepOutcome.Done();
             });
         }
@@ -290,7 +289,6 @@ final class TaskLifecycle {
                 context.executors().volumes().prepare(known.task());
                 context.executors().sockets().prepare(known.task());
                 networks().start(known.task(), controller, TaskMapping.hostPorts(known.task()));
-                controller.start();
             }
             case AWAIT -> {
                 return new StepOutcome.Exited(controller.await());
