@@ -4,22 +4,26 @@ import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Jcmd;
 import io.osmia.itests.harness.Node;
 import io.osmia.wire.swarmkit.ListNodesRequest;
+import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /**
  * Large clusters of simulated workers. The part {@code sizes} grows one manager's cluster in steps, and prints the cost of each
- * step per worker and task, so that costs that grow with the cluster show. The part {@code leader} kills the leader of three, and
+ * step per worker and task, so that costs that grow with the cluster show. The part {@code outages} takes the leader away, and
  * {@code replicas} creates one large service.
  */
 public final class ScaleBench {
 
-    private static final List<String> PARTS = List.of("sizes", "replicas", "leader");
+    private static final List<String> PARTS = List.of("sizes", "replicas", "outages");
     private static final int WORKERS = Integer.getInteger("osmia.bench.agents", 10_000);
     private static final String HEAP = System.getProperty("osmia.bench.heap", "2g");
     private static final int TASKS_PER_WORKER = 30;
@@ -40,7 +44,7 @@ public final class ScaleBench {
                 switch (part) {
                     case "sizes" -> sizes(cluster, first);
                     case "replicas" -> replicas(cluster, first);
-                    case "leader" -> leader(cluster);
+                    case "outages" -> outages(cluster, first);
                     default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
                 }
             }
@@ -98,31 +102,48 @@ public final class ScaleBench {
         }
     }
 
-    private static void leader(Cluster cluster) throws Exception {
-        for (String name : List.of("m2", "m3")) {
-            Node manager = cluster.newcomer(name, cluster.tokens().getManager()).environment("OSMIA_HEAP", HEAP);
-            manager.launch();
-            cluster.awaitManager(manager);
-        }
-        int workers = WORKERS / 2;
+    private static void outages(Cluster cluster, Node first) throws Exception {
         try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
-            agents.join(workers);
-            Replicas.running(cluster.leader()::control, "everywhere", workers);
-            agents.renewSpares();
-            LockSupport.parkNanos(IDLE.toNanos());
-            agents.requireAlive();
-            long begin = System.nanoTime();
-            cluster.leader().kill();
-            Awaitility.await().atMost(Duration.ofMinutes(10)).until(() -> agents.returned() == workers);
-            Figures.print(workers + " workers have a new session", Figures.millisSince(begin) / 1e3, "s");
-            LockSupport.parkNanos(AFTER_RETURN.toNanos());
-            Figures.print("workers that are READY", agents.ready(nodes(cluster.leader())), "");
-            long down = 0;
-            for (Node manager : cluster.managers()) {
-                down += manager.logText().lines().filter(line -> line.matches(".*node simulated-.* is DOWN.*")).count();
+            Figures.cost("join a worker", first, WORKERS / 2, () -> agents.join(WORKERS / 2));
+            Replicas.running(first::control, "everywhere", WORKERS / 2);
+            outage("the only manager is killed and started", cluster, agents, () -> {
+                first.kill();
+                first.launch();
+            });
+            for (String name : List.of("m2", "m3")) {
+                cluster.newcomer(name, cluster.tokens().getManager()).environment("OSMIA_HEAP", HEAP)
+                        .start(cluster::awaitManager);
             }
-            Figures.print("workers that were declared DOWN", down, "");
+            agents.renewSpares();
+            // Like a pulled cable, a frozen process neither answers nor closes a connection.
+            outage("the leader of three freezes", cluster, agents, cluster.leader()::freeze);
         }
+    }
+
+    private static void outage(String what, Cluster cluster, SimulatedAgents agents, Figures.Work fault)
+            throws Exception {
+        System.out.println(what);
+        Node former = cluster.leader();
+        Set<String> tasks = taskIds(former);
+        long begin = System.nanoTime();
+        fault.run();
+        for (int workers : List.of(1, WORKERS / 4, WORKERS / 2)) {
+            Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> agents.returnedSince(begin) >= workers);
+            Figures.print("  new sessions: " + workers, Figures.millisSince(begin) / 1e3, "s");
+        }
+        LockSupport.parkNanos(AFTER_RETURN.toNanos());
+        if (cluster.nodes().size() > 1) {
+            former.kill();
+        }
+        Figures.print("  workers that are READY", agents.ready(nodes(cluster.leader())), "");
+        Figures.print("  tasks that were replaced",
+                taskIds(cluster.leader()).stream().filter(id -> !tasks.contains(id)).count(), "");
+    }
+
+    private static Set<String> taskIds(Node manager) {
+        return manager.control().withMaxInboundMessageSize(Integer.MAX_VALUE)
+                .listTasks(ListTasksRequest.getDefaultInstance())
+                .getTasksList().stream().map(Task::getId).collect(Collectors.toSet());
     }
 
     private static List<io.osmia.wire.swarmkit.Node> nodes(Node manager) {

@@ -1,6 +1,7 @@
 package io.osmia.itests.bench;
 
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.agent.internal.session.SpareConnections;
 import io.osmia.agent.internal.session.SpareConnections.Spare;
@@ -43,6 +44,7 @@ final class SimulatedAgent implements AutoCloseable {
             new Backoff(Duration.ofMillis(-100), Duration.ofMillis(200), Duration.ofSeconds(8), RANDOM);
 
     private static final Duration INITIATION = Duration.ofSeconds(5);
+    private static final Duration CALL = Duration.ofSeconds(5);
     private static final Duration LONG_INITIATION = Duration.ofSeconds(20);
 
     private final Channels channels;
@@ -55,7 +57,7 @@ final class SimulatedAgent implements AutoCloseable {
     // guarded by this
     private List<String> managers;
     private Session session;
-    private int sessions;
+    private long acceptedAt;
     private int failures;
     private boolean closed;
 
@@ -89,24 +91,36 @@ final class SimulatedAgent implements AutoCloseable {
                 .map(address -> new Remote("", address)).toList());
     }
 
-    /** Number of sessions that a manager has accepted. */
-    synchronized int sessions() {
-        return sessions;
+    /** Whether it has a session that a manager has accepted after this reading of {@link System#nanoTime}. */
+    synchronized boolean hasSessionSince(long time) {
+        return failures == 0 && acceptedAt - time > 0;
     }
 
-    private synchronized void accepted(SessionMessage message) {
-        sessions++;
+    private synchronized void accepted() {
+        acceptedAt = System.nanoTime();
         failures = 0;
-        managers = message.getManagersList().stream().map(manager -> manager.getPeer().getAddr()).toList();
         registered.complete(null);
+    }
+
+    private synchronized void heard(SessionMessage message) {
+        if (message.getManagersCount() > 0) {
+            managers = message.getManagersList().stream().map(manager -> manager.getPeer().getAddr()).toList();
+        }
     }
 
     private synchronized void failed(Session failed, Throwable cause) {
         if (!failed.channel.isShutdown()) {
             failed.channel.shutdownNow();
+            if (cause instanceof TimeoutException || isLate(cause)) {
+                spares.keepOne();
+            }
             lost.accept(cause);
             later(BACKOFF.after(++failures), this::reconnect);
         }
+    }
+
+    private static boolean isLate(Throwable cause) {
+        return Status.fromThrowable(cause).getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 
     private synchronized void reconnect() {
@@ -141,6 +155,7 @@ final class SimulatedAgent implements AutoCloseable {
         private final ManagedChannel channel;
         private final DispatcherGrpc.DispatcherStub dispatcher;
         private volatile String id = "";
+        private volatile boolean heardSinceBeat;
 
         Session(String manager) {
             this(manager, channels.open(manager, Credentials.MANAGER_NAME));
@@ -155,12 +170,13 @@ final class SimulatedAgent implements AutoCloseable {
         void open() {
 
             dispatcher.session(SessionRequest.newBuilder().setDescription(description).build(), answers(message -> {
+                heard(message);
                 if (id.isEmpty()) {
-                    accepted(message);
+                    accepted();
                     id = message.getSessionId();
                     dispatcher.assignments(
                             AssignmentsRequest.newBuilder().setSessionId(id).build(), answers(this::report));
-                    beat();
+                    beat(CALL);
                 }
             }));
         }
@@ -178,27 +194,41 @@ final class SimulatedAgent implements AutoCloseable {
                 }
             }
             if (request.getUpdatesCount() > 0) {
-                dispatcher.updateTaskStatus(request.build(), answers(answer -> {}));
+                dispatcher.withDeadlineAfter(CALL).updateTaskStatus(request.build(), answers(answer -> {}));
             }
         }
 
-        /** The answer has the time until the next heartbeat (rule 6.5.1). */
-        private void beat() {
-            dispatcher.heartbeat(
-                    HeartbeatRequest.newBuilder().setSessionId(id).build(),
-                    answers(answer -> later(Times.of(answer.getPeriod()), this::beat)));
+        /** The answer has the time until the next heartbeat (rule 6.5.1); half of it is the timeout, as in a real agent. */
+        private void beat(Duration timeout) {
+            heardSinceBeat = false;
+            dispatcher.withDeadlineAfter(timeout).heartbeat(HeartbeatRequest.newBuilder().setSessionId(id).build(),
+                    answers(answer -> {
+                        Duration period = Times.of(answer.getPeriod());
+                        later(period, () -> beat(period.dividedBy(2)));
+                    }, cause -> {
+                        if (heardSinceBeat && isLate(cause)) {
+                            beat(timeout);
+                        } else {
+                            failed(this, cause);
+                        }
+                    }));
         }
 
         private <T> StreamObserver<T> answers(Consumer<T> next) {
+            return answers(next, cause -> failed(this, cause));
+        }
+
+        private <T> StreamObserver<T> answers(Consumer<T> next, Consumer<Throwable> failure) {
             return new StreamObserver<>() {
                 @Override
                 public void onNext(T message) {
+                    heardSinceBeat = true;
                     next.accept(message);
                 }
 
                 @Override
                 public void onError(Throwable cause) {
-                    failed(Session.this, cause);
+                    failure.accept(cause);
                 }
 
                 @Override

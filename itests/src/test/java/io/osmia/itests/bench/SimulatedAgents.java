@@ -172,9 +172,9 @@ final class SimulatedAgents implements AutoCloseable {
         }
     }
 
-    /** Number of agents that have got a second session. */
-    long returned() {
-        return agents.stream().filter(agent -> agent.sessions() > 1).count();
+    /** Number of agents with a session that began after this reading of {@link System#nanoTime}. */
+    long returnedSince(long time) {
+        return agents.stream().filter(agent -> agent.hasSessionSince(time)).count();
     }
 
     /** Fails if an agent has lost a session. */

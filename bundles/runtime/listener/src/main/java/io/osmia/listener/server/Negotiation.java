@@ -11,12 +11,15 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerAdapter;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.AsciiString;
 import io.osmia.transport.Handshakes;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,7 @@ public final class Negotiation implements InternalProtocolNegotiator.ProtocolNeg
 
     private final Supplier<SslContext> tls;
     private final @Nullable Handshakes handshakes;
+    private final Map<EventLoop, HandshakeQueue> queues = new ConcurrentHashMap<>();
 
     private Negotiation(Supplier<SslContext> tls, @Nullable Handshakes handshakes) {
         this.tls = tls;
@@ -75,7 +79,7 @@ public final class Negotiation implements InternalProtocolNegotiator.ProtocolNeg
     }
 
     /** Refuses the connection, or replaces itself with the TLS handshake. */
-    private static final class Admission extends ChannelHandlerAdapter {
+    private final class Admission extends ChannelHandlerAdapter {
 
         private final Handshakes handshakes;
         private final Supplier<ChannelHandler> secure;
@@ -91,6 +95,8 @@ public final class Negotiation implements InternalProtocolNegotiator.ProtocolNeg
             SocketAddress remote = channel.remoteAddress();
             if (handshakes.admit(remote, channel::close)) {
                 channel.closeFuture().addListener(closed -> handshakes.finished(remote));
+                context.pipeline()
+                        .addFirst(queues.computeIfAbsent(channel.eventLoop(), HandshakeQueue::new).newHandler());
                 context.pipeline().addAfter(context.name(), null, new Failure(handshakes, remote));
                 context.pipeline().replace(this, null, secure.get());
             } else {

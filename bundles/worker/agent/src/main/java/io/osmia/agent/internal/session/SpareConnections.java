@@ -63,7 +63,7 @@ public final class SpareConnections implements AutoCloseable {
         return spares.isEmpty() ? Optional.empty() : Optional.of(spares.removeFirst());
     }
 
-    synchronized void keepOne() {
+    public synchronized void keepOne() {
         closeIf(spare -> !spare.equals(spares.getFirst()));
     }
 
