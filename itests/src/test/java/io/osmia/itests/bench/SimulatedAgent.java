@@ -24,13 +24,14 @@ import io.osmia.wire.swarmkit.UpdateTaskStatusRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * An agent that behaves like a real one towards the managers: a connection with mutual TLS, a session, assignments and
@@ -46,6 +47,10 @@ final class SimulatedAgent implements AutoCloseable {
     private static final Duration INITIATION = Duration.ofSeconds(5);
     private static final Duration CALL = Duration.ofSeconds(5);
     private static final Duration LONG_INITIATION = Duration.ofSeconds(20);
+
+    /** Real agents have their own processors. With more new connections, the simulated ones would delay each other beyond their timeouts. */
+    private static final long BETWEEN_CONNECTIONS = Duration.ofMillis(5).toNanos();
+    private static final AtomicLong LAST_CONNECTION = new AtomicLong(System.nanoTime());
 
     private final Channels channels;
     private final SpareConnections spares;
@@ -124,13 +129,23 @@ final class SimulatedAgent implements AutoCloseable {
     }
 
     private synchronized void reconnect() {
+        if (spares.take().orElse(null) instanceof Spare spare) {
+            open(() -> new Session(spare.remote().address(), spare.channel()),
+                    failures > 1 ? LONG_INITIATION : INITIATION);
+        } else {
+            long now = System.nanoTime();
+            long turn = LAST_CONNECTION.updateAndGet(last -> Math.max(last + BETWEEN_CONNECTIONS, now));
+            later(Duration.ofNanos(turn - now),
+                    () -> open(() -> new Session(managers.get(RANDOM.nextInt(managers.size()))), INITIATION));
+        }
+    }
+
+    private synchronized void open(Supplier<Session> next, Duration initiation) {
         if (!closed) {
-            Optional<Spare> spare = spares.take();
-            session = spare.map(found -> new Session(found.remote().address(), found.channel()))
-                    .orElseGet(() -> new Session(managers.get(RANDOM.nextInt(managers.size()))));
-            session.open();
-            Session opened = session;
-            later(spare.isPresent() && failures > 1 ? LONG_INITIATION : INITIATION, () -> {
+            Session opened = next.get();
+            session = opened;
+            opened.open();
+            later(initiation, () -> {
                 if (opened.id.isEmpty()) {
                     failed(opened, new TimeoutException("no session message"));
                 }

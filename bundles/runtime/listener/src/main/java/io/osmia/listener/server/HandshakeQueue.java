@@ -13,13 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets an event loop begin one TLS handshake at a time, and serve its other connections in between. Otherwise thousands of returning
- * workers would delay each other, and all heartbeats, beyond their timeouts. The newest connection goes first, since the clients of
- * the oldest ones are about to give up. Only the thread of the loop uses a queue.
+ * workers would delay each other, and all heartbeats, beyond their timeouts. In a long queue the newest connection goes first,
+ * since the clients of the oldest ones are about to give up. Only the thread of the loop uses a queue.
  */
 final class HandshakeQueue {
 
     /** The JDK's limit for one message of a handshake. */
     private static final int LARGEST_GREETING = 32 << 10;
+
+    /** The last connection of such a queue waits for about a second. */
+    static final int SHORT = 64;
 
     private final EventLoop loop;
     private final SequencedSet<Waiting> waiting = new LinkedHashSet<>();
@@ -36,11 +39,15 @@ final class HandshakeQueue {
 
     private void next() {
         busy = !waiting.isEmpty();
-        if (busy) {
+        if (waiting.size() > SHORT) {
             long begun = System.nanoTime();
             waiting.removeLast().proceed();
             // The rest of this handshake and the client's first calls need at least as much time.
             loop.schedule(this::next, System.nanoTime() - begun, TimeUnit.NANOSECONDS);
+        } else if (busy) {
+            waiting.removeFirst().proceed();
+            // Unlike execute, this lets the loop read its connections first.
+            loop.schedule(this::next, 1, TimeUnit.NANOSECONDS);
         }
     }
 

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HandshakeQueueTest {
@@ -19,9 +20,10 @@ class HandshakeQueueTest {
     }
 
     @Test
-    void theNewestOpenConnectionGoesFirstAndTheNextOneAfterAPause() {
+    void theNewestOpenConnectionGoesFirstUntilTheQueueIsShort() {
         loop.freezeTime();
         EmbeddedChannel oldest = client(1);
+        IntStream.range(1, HandshakeQueue.SHORT).forEach(_ -> client(1));
         EmbeddedChannel newer = client(2);
         client(3).close();
 
