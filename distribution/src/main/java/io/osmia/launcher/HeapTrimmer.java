@@ -16,11 +16,15 @@ final class HeapTrimmer {
     /** With more live objects, the pause comes near Raft's election timeout; such a heap is left to Java. */
     private static final long MOST_LIVE = 128L << 20;
 
+    /** Checks after which a heap that has stopped growing is collected once more: the history for watches has shrunk by then. */
+    private static final int SETTLING = 120;
+
     private final Runtime runtime = Runtime.getRuntime();
 
     // The lowest values since the last collection; Java may make a full collection of its own.
     private long size = runtime.totalMemory();
     private long live = used();
+    private long checksSinceGrowth;
 
     /** Runs on a thread of its own until the JVM ends. */
     static void start() {
@@ -41,7 +45,9 @@ final class HeapTrimmer {
     void check() {
         size = Math.min(size, runtime.totalMemory());
         live = Math.min(live, used());
-        if (live <= MOST_LIVE && runtime.totalMemory() >= size + GROWTH) {
+        boolean grown = runtime.totalMemory() >= size + GROWTH;
+        checksSinceGrowth = grown ? 0 : checksSinceGrowth + 1;
+        if (live <= MOST_LIVE && (grown || checksSinceGrowth == SETTLING)) {
             System.gc();
             size = runtime.totalMemory();
             live = used();

@@ -2,6 +2,7 @@ package io.osmia.itests.bench;
 
 import io.osmia.itests.docker.DockerHost;
 import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Jcmd;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.peers.Dockerd;
 import io.osmia.itests.peers.Namespace;
@@ -90,6 +91,10 @@ public final class DockerApiBench {
             osmia.sh("docker " + deploy + " && docker stack rm shop");
         }
         compare("docker stack deploy, warm", host -> host.sh("docker " + deploy), remove);
+        Figures.print("private memory after these deployments", Figures.privateMegabytes(node.process()), "MB");
+        Thread.sleep(Duration.ofSeconds(Integer.getInteger("osmia.bench.settle", 150)));
+        Figures.print("private memory after a pause", Figures.privateMegabytes(node.process()), "MB");
+        Figures.print("live heap", Jcmd.liveBytes(node.process()) / 1048576.0, "MB");
         List<Double> millis = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             long begin = System.nanoTime();

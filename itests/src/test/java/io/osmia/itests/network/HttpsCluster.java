@@ -129,6 +129,12 @@ public final class HttpsCluster implements AutoCloseable {
                 + Files.writeString(dir.resolve("routes.yml"), stack);
     }
 
+    /** The stack file of the README, with the test's image. */
+    static String exampleOfTheReadme() throws IOException {
+        return Files.readString(Path.of("../README.md")).split("```(yaml)?", -1)[1].replaceAll("image: .*",
+                "image: localhost/nginx");
+    }
+
     /** Runs a command that has to succeed. */
     public String osmia(String line) {
         Distribution.Result result = cluster.manager().cli(line.split(" "));

@@ -204,8 +204,7 @@ class HttpsIT {
     @Test
     @Order(5)
     void theExampleOfTheReadmeAnswersAndKeepsItsData() throws Exception {
-        String stack = Files.readString(Path.of("../README.md")).split("```(yaml)?", -1)[1].replaceAll("image: .*",
-                "image: localhost/nginx");
+        String stack = HttpsCluster.exampleOfTheReadme();
         https.osmia("secret create db-password " + Files.writeString(dir.resolve("password"), "x"));
         https.osmia("stack deploy --wait -c " + Files.writeString(dir.resolve("shop.yml"), stack) + " shop");
         awaitAnswer(1, "https://shop.localhost", "10.0.0.2");

@@ -55,13 +55,17 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     /** The record with this key, or the empty one. */
     public T get(View view, String key) {
         Resource resource = view.get(Table.RESOURCES, id(key));
-        return resource == null ? empty : read(resource);
+        if (resource == null) {
+            return empty;
+        }
+        // An Any keeps its unpacked message. The history for watches would hold that of each version that a transaction replaces.
+        return read(view instanceof Tx ? resource.getPayload().toBuilder().build() : resource.getPayload());
     }
 
     /** Clients may change resources, so the payload can be anything. */
-    private T read(Resource resource) {
+    private T read(Any payload) {
         try {
-            return resource.getPayload().unpackSameTypeAs(empty);
+            return payload.unpackSameTypeAs(empty);
         } catch (InvalidProtocolBufferException e) {
             return empty;
         }
@@ -120,7 +124,7 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     SortedMap<String, T> withTerm(View view, String term) {
         SortedMap<String, T> found = new TreeMap<>();
         view.find(Table.RESOURCES, new By.Custom(kind, term))
-                .forEach(resource -> key(resource).ifPresent(key -> found.put(key, read(resource))));
+                .forEach(resource -> key(resource).ifPresent(key -> found.put(key, read(resource.getPayload()))));
         return found;
     }
 
