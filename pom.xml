@@ -5,7 +5,7 @@
 
   <groupId>io.osmia</groupId>
   <artifactId>osmia</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Osmia</name>
   <description>A cluster orchestrator that speaks SwarmKit's protocol, on Java and OSGi.</description>
@@ -192,8 +192,9 @@
     <!-- Java keeps some classes in caches that it clears only when memory is short, such as a record whose equals was
          called. With this option every garbage collection clears them, so that tests can tell what is really held. -->
     <test.unload>-XX:SoftRefLRUPolicyMSPerMB=0</test.unload>
-    <!-- Tests end before the optimizing compiler pays off. The two sizes spare the full collections of a growing JVM. -->
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
+    <!-- Tests end before the optimizing compiler pays off. The two sizes spare the full collections of a growing JVM.
+         Only the processes of nodes verify their classes. -->
+    <test.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
     <!-- The same for the processes of nodes, in which that compiler takes half of the processor time of a start. -->
     <test.node>-XX:TieredStopAtLevel=1 -Xms160m -XX:MetaspaceSize=128m</test.node>
     <test.parameters>
@@ -525,6 +526,20 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- An installed POM needs the version in place of the property, which only .mvn/maven.config sets. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution><phase>verify</phase><goals><goal>flatten</goal></goals></execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
   <profiles>
@@ -535,7 +550,34 @@
         <module>itests/karaf</module>
       </modules>
     </profile>
-    <!-- For a release. The generated messages and the internal bundles would add minutes to every build. -->
+    <!-- Makes the files of a release in the phase verify. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <osmia.train>true</osmia.train>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <inherited>false</inherited>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <outputReactorProjects>false</outputReactorProjects>
+              <skipAttach>true</skipAttach>
+              <excludeArtifactId>osmia-engines,osmia-simulation,osmia-junit,osmia-tck,osmia-plugin-archetype,osmia-karaf,osmia-itests,osmia-consumer</excludeArtifactId>
+            </configuration>
+            <executions>
+              <execution><goals><goal>makeAggregateBom</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- For a public repository. The generated messages and the internal bundles would add minutes to every build. -->
     <profile>
       <id>javadoc</id>
       <properties>

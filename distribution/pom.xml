@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.osmia</groupId>
     <artifactId>osmia</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
@@ -170,6 +170,8 @@
             <goals><goal>resolve</goal></goals>
             <configuration>
               <bndruns><bndrun>osmia.bndrun</bndrun></bndruns>
+              <failOnChanges>false</failOnChanges>
+              <writeOnChanges>false</writeOnChanges>
               <includeDependencyManagement>false</includeDependencyManagement>
               <scopes><scope>compile</scope><scope>runtime</scope></scopes>
             </configuration>
@@ -246,7 +248,7 @@
               <dataSet>
                 <data>
                   <type>directory</type><src>${osmia.home}</src>
-                  <includes>lib/*.jar,system/**,plugins/**,VERSION</includes>
+                  <includes>lib/*.jar,system/**,plugins/**,VERSION,COMMIT</includes>
                   <mapper><type>perm</type><prefix>/usr/lib/osmia</prefix></mapper>
                 </data>
                 <data>
@@ -286,4 +288,34 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>release</id>
+                <phase>verify</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>src/main/sh/release</argument>
+                    <argument>${project.build.directory}</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/target/bom.json</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

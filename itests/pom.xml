@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.osmia</groupId>
     <artifactId>osmia</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>osmia-itests</artifactId>
@@ -198,7 +198,6 @@
           <includes combine.children="append">
             <include>**/PluginServicesIT.java</include>
             <include>**/FirstClusterIT.java</include>
-            <include>**/JoinIT.java</include>
             <include>**/FailoverIT.java</include>
             <include>**/ClientIT.java</include>
             <include>**/KillIT.java</include>

@@ -7,7 +7,7 @@
        version that a library names, which the other modules never download. -->
   <groupId>io.osmia</groupId>
   <artifactId>osmia-consumer</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>osmia-consumer</name>
   <description>Downloads the dependencies of the examples and of itests/vendor, which tests build offline.</description>

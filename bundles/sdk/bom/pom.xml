@@ -6,7 +6,7 @@
   <!-- It has no parent: a vendor's project would import the versions of all libraries of the core with it. -->
   <groupId>io.osmia</groupId>
   <artifactId>osmia-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>osmia-bom</name>
   <description>The versions of Osmia's artifacts, and of the annotations that plugins are built with.</description>
@@ -107,5 +107,21 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <!-- An installed POM needs the version in place of the property, which only .mvn/maven.config sets. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution><phase>verify</phase><goals><goal>flatten</goal></goals></execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -18,7 +18,7 @@
       <dependency>
         <groupId>io.osmia</groupId>
         <artifactId>osmia-bom</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -3,7 +3,7 @@
 #   podman build --build-arg BASE=docker.io/library/eclipse-temurin:25-jre --tag osmia .
 ARG BASE=docker.io/library/eclipse-temurin:25-jre
 FROM ${BASE}
-COPY VERSION LICENSE NOTICE /opt/osmia/
+COPY VERSION COMMIT LICENSE NOTICE /opt/osmia/
 COPY licenses /opt/osmia/licenses
 COPY bin /opt/osmia/bin
 COPY conf /opt/osmia/conf

@@ -67,4 +67,9 @@ public final class Distribution {
             Files.deleteIfExists(err);
         }
     }
+
+    /** The version of the distribution in this folder. */
+    public static String version(Path home) throws IOException {
+        return Files.readString(home.resolve("VERSION")).strip();
+    }
 }

@@ -21,15 +21,15 @@ final class MavenProject {
 
     /** Copies the project into the folder, runs the phase, and returns the copy. */
     static Path build(Path source, Path dir, String phase) throws IOException, InterruptedException {
-        return run(source, dir, "-o", phase);
+        return run(source, dir, Distribution.HOME, "-o", phase);
     }
 
-    /** For long tests: packages the project, and downloads what the local repository lacks. */
-    static Path buildOnline(Path source, Path dir) throws IOException, InterruptedException {
-        return run(source, dir, "--no-snapshot-updates", "package");
+    /** For long tests: packages the project with the artifacts of this distribution, and downloads what the local repository lacks. */
+    static Path buildOnline(Path source, Path dir, Path home) throws IOException, InterruptedException {
+        return run(source, dir, home, "--no-snapshot-updates", "package");
     }
 
-    private static Path run(Path source, Path dir, String network, String phase)
+    private static Path run(Path source, Path dir, Path home, String network, String phase)
             throws IOException, InterruptedException {
         Path project = copy(source, dir.resolve(source.getFileName()));
         Distribution.Result result = Distribution.run(
@@ -37,8 +37,9 @@ final class MavenProject {
                         "MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"),
                 List.of(Path.of("../mvnw").toAbsolutePath().normalize().toString(), network, "-q", "-B", "-T1",
                         "-f", project.resolve("pom.xml").toString(),
+                        "-Dosmia.version=" + Distribution.version(home),
                         "-Dmaven.repo.local=" + dir.resolve("repository"),
-                        "-Dmaven.repo.local.tail=" + Distribution.HOME.resolve("maven") + ","
+                        "-Dmaven.repo.local.tail=" + home.resolve("maven") + ","
                                 + System.getProperty("osmia.repository"),
                         phase),
                 BOUND);

@@ -18,8 +18,14 @@ public final class VendorProject {
      * expanded here, so that its paths in {@code /etc} move into the given folder.
      */
     public static Path buildArchetype(Path dir, List<String> modules) throws IOException, InterruptedException {
-        String version = Files.readString(Distribution.HOME.resolve("VERSION")).strip();
-        Path jar = Distribution.HOME.resolve(
+        return buildArchetype(dir, modules, Distribution.HOME, Distribution.HOME);
+    }
+
+    /** The same with the template of one distribution and the artifacts of another. */
+    public static Path buildArchetype(Path dir, List<String> modules, Path template, Path artifacts)
+            throws IOException, InterruptedException {
+        String version = Distribution.version(template);
+        Path jar = template.resolve(
                 "maven/io/osmia/osmia-plugin-archetype/" + version + "/osmia-plugin-archetype-" + version + ".jar");
         Path source = dir.resolve("expanded/archetype-resources");
         try (FileSystem zip = FileSystems.newFileSystem(jar);
@@ -30,12 +36,12 @@ public final class VendorProject {
                 Files.writeString(copy,
                         Files.readString(file).replace("${package}", "com.example").replace("${groupId}", "com.example")
                                 .replace("${artifactId}", "sample").replace("${version}", "1.0.0")
-                                .replace("${osmiaVersion}", version)
+                                .replace("${osmiaVersion}", Distribution.version(artifacts))
                                 .replace("/etc/", dir + "/etc/")
                                 .replaceAll("<module>(?!" + String.join("|", modules) + ").*", ""));
             }
         }
-        return MavenProject.buildOnline(source, dir);
+        return MavenProject.buildOnline(source, dir, artifacts);
     }
 
     /** Builds a copy of the project in this folder; returns the jar. */

@@ -31,7 +31,7 @@ class VendorsRepositoryIT {
     @CsvSource({"osmia-api, io/osmia/api/scheduling/RankingStrategy.html", "osmia-tck, io/osmia/tck/StrategyTck.html",
         "osmia-client, io/osmia/client/OsmiaClient.html", "osmia-embed, io/osmia/embed/Osmia.html"})
     void itHasJavadoc(String artifact, String page) throws Exception {
-        String version = Files.readString(Distribution.HOME.resolve("VERSION")).strip();
+        String version = Distribution.version(Distribution.HOME);
         Path folder = Distribution.HOME.resolve("maven/io/osmia").resolve(artifact).resolve(version);
         try (JarFile jar = new JarFile(folder.resolve(artifact + "-" + version + "-javadoc.jar").toFile())) {
             assertThat(jar.getEntry(page)).isNotNull();
@@ -40,7 +40,7 @@ class VendorsRepositoryIT {
 
     @Test
     void everyJarOfTheNodeIsThereWithItsSourcesAndIsInTheBom() throws Exception {
-        String version = Files.readString(Distribution.HOME.resolve("VERSION")).strip();
+        String version = Distribution.version(Distribution.HOME);
         Path group = Distribution.HOME.resolve("maven/io/osmia");
         String bom = Files.readString(group.resolve("osmia-bom/" + version + "/osmia-bom-" + version + ".pom"));
 

@@ -24,7 +24,8 @@ public final class VersionCommand extends SessionCommand {
     public static String[] text() throws IOException {
         try (InputStream in = VersionCommand.class.getResourceAsStream("version")) {
             String version = in == null ? "unknown" : new String(in.readAllBytes(), StandardCharsets.UTF_8).trim();
-            return new String[] {"osmia version " + version};
+            String commit = System.getProperty("osmia.commit");
+            return new String[] {"osmia version " + version + (commit == null ? "" : " (commit " + commit + ")")};
         }
     }
 }

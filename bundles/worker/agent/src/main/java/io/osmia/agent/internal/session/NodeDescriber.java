@@ -38,6 +38,8 @@ public final class NodeDescriber {
 
     private static final long NANO = 1_000_000_000L;
     private static final String EXECUTOR_LABEL = "osmia.executor.";
+    /** A property that the launcher sets, and the label with its value. */
+    private static final String COMMIT = "osmia.commit";
     private static final String NETWORK = "Network";
 
     private final String hostname;
@@ -144,6 +146,7 @@ public final class NodeDescriber {
         if (restarts) {
             labels.put(NodeRestart.LABEL, "true");
         }
+        labels.computeIfAbsent(COMMIT, System::getProperty);
         labels.put(FeatureLevel.LABEL, Integer.toString(FeatureLevel.CURRENT));
         return engine.addAllPlugins(plugins).putAllLabels(labels).build();
     }
