@@ -12,6 +12,7 @@ import io.osmia.roles.StopReason;
 import io.osmia.settings.node.NodeSetting;
 import io.osmia.shell.Pages;
 import io.osmia.transport.HttpsProxy;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.ProxySelector;
 import java.nio.file.Path;
@@ -40,10 +41,24 @@ public final class Launcher {
      *     installation folder
      */
     public static void main(String[] args) {
+        prepareProcesses();
         int code = run(List.of(args), System.err);
         // After a signal the JVM is shutting down already, and exit would block. Osmia's own components are closed at
         // this point.
         Runtime.getRuntime().halt(code);
+    }
+
+    /** Java would put five lines into the log that advise against the launcher's VFORK. The installation page explains that choice. */
+    private static void prepareProcesses() {
+        PrintStream err = System.err;
+        System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+        try {
+            Class.forName("java.lang.ProcessImpl");
+        } catch (ClassNotFoundException e) {
+            // Another implementation has no such advice.
+        } finally {
+            System.setErr(err);
+        }
     }
 
     private static int run(List<String> args, PrintStream err) {
