@@ -392,6 +392,8 @@
             </properties>
             <argLine>${test.unload} ${test.jvm}</argLine>
             <excludedGroups>${test.excluded}</excludedGroups>
+            <!-- Many tests provoke errors, whose traces would hide a failure. They go to target/surefire-reports. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <includes>
               <include>**/*Test.java</include>
             </includes>
@@ -568,7 +570,7 @@
               <outputFormat>json</outputFormat>
               <outputReactorProjects>false</outputReactorProjects>
               <skipAttach>true</skipAttach>
-              <excludeArtifactId>osmia-engines,osmia-simulation,osmia-junit,osmia-tck,osmia-plugin-archetype,osmia-karaf,osmia-itests,osmia-consumer</excludeArtifactId>
+              <excludeArtifactId>osmia-bom,osmia-engines,osmia-simulation,osmia-junit,osmia-tck,osmia-plugin-archetype,osmia-karaf,osmia-itests,osmia-consumer</excludeArtifactId>
             </configuration>
             <executions>
               <execution><goals><goal>makeAggregateBom</goal></goals></execution>
