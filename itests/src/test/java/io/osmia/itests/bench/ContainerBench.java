@@ -129,10 +129,12 @@ public final class ContainerBench {
         time("one task starts in a network", () -> create(one, 1, NETWORK));
         awaitRunning(one, 1);
         Map<String, Double> before = daemons.seconds();
+        Map<String, Double> threads = daemons.threadSeconds();
         time(TASKS + " tasks start in a network", () -> create(many, TASKS, NETWORK));
         awaitRunning(many, TASKS);
         if (round == ROUNDS) {
             printGrowth("processor time of a start", before, daemons.seconds(), 1e3 / TASKS, "ms");
+            printGrowth("of that, living threads of nodes", threads, daemons.threadSeconds(), 1e3 / TASKS, "ms");
             idle();
         }
         time("they are replaced, 10 at a time", () -> replace(many));

@@ -18,12 +18,12 @@ import org.awaitility.Awaitility;
 
 /**
  * Large clusters of simulated workers. The part {@code sizes} grows one manager's cluster in steps, and prints the cost of each
- * step per worker and task, so that costs that grow with the cluster show. The part {@code outages} takes the leader away, and
- * {@code replicas} creates one large service.
+ * step per worker and task, so that costs that grow with the cluster show. The parts {@code restart} and {@code leader} take
+ * the leader away, and {@code replicas} creates one large service.
  */
 public final class ScaleBench {
 
-    private static final List<String> PARTS = List.of("sizes", "replicas", "outages");
+    private static final List<String> PARTS = List.of("sizes", "replicas", "restart", "leader");
     private static final int WORKERS = Integer.getInteger("osmia.bench.agents", 10_000);
     private static final String HEAP = System.getProperty("osmia.bench.heap", "2g");
     private static final int TASKS_PER_WORKER = 30;
@@ -44,7 +44,8 @@ public final class ScaleBench {
                 switch (part) {
                     case "sizes" -> sizes(cluster, first);
                     case "replicas" -> replicas(cluster, first);
-                    case "outages" -> outages(cluster, first);
+                    case "restart" -> restart(cluster, first);
+                    case "leader" -> leader(cluster);
                     default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
                 }
             }
@@ -102,27 +103,36 @@ public final class ScaleBench {
         }
     }
 
-    private static void outages(Cluster cluster, Node first) throws Exception {
+    private static void restart(Cluster cluster, Node manager) throws Exception {
         try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
-            Figures.cost("join a worker", first, WORKERS / 2, () -> agents.join(WORKERS / 2));
-            Replicas.running(first::control, "everywhere", WORKERS / 2);
-            outage("the only manager is killed and started", cluster, agents, () -> {
-                first.kill();
-                first.launch();
+            populate(manager, agents);
+            outage(cluster, agents, () -> {
+                manager.kill();
+                manager.launch();
             });
-            for (String name : List.of("m2", "m3")) {
-                cluster.newcomer(name, cluster.tokens().getManager()).environment("OSMIA_HEAP", HEAP)
-                        .start(cluster::awaitManager);
-            }
-            agents.renewSpares();
-            // Like a pulled cable, a frozen process neither answers nor closes a connection.
-            outage("the leader of three freezes", cluster, agents, cluster.leader()::freeze);
         }
     }
 
-    private static void outage(String what, Cluster cluster, SimulatedAgents agents, Figures.Work fault)
+    private static void leader(Cluster cluster) throws Exception {
+        for (String name : List.of("m2", "m3")) {
+            cluster.newcomer(name, cluster.tokens().getManager()).environment("OSMIA_HEAP", HEAP)
+                    .start(cluster::awaitManager);
+        }
+        try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
+            populate(cluster.leader(), agents);
+            agents.renewSpares();
+            // Like a pulled cable, a frozen process neither answers nor closes a connection.
+            outage(cluster, agents, cluster.leader()::freeze);
+        }
+    }
+
+    private static void populate(Node leader, SimulatedAgents agents) throws Exception {
+        Figures.cost("join a worker", leader, WORKERS / 2, () -> agents.join(WORKERS / 2));
+        Replicas.running(leader::control, "everywhere", WORKERS / 2);
+    }
+
+    private static void outage(Cluster cluster, SimulatedAgents agents, Figures.Work fault)
             throws Exception {
-        System.out.println(what);
         Node former = cluster.leader();
         Set<String> tasks = taskIds(former);
         long begin = System.nanoTime();

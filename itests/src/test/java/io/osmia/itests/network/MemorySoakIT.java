@@ -28,7 +28,8 @@ class MemorySoakIT {
     private static final Path FIRST_VERSION = Path.of("/sys/fs/cgroup/memory");
 
     /** Of this many deployments, one replaces the web servers; the others change a label. */
-    private static final int PER_ROUND = 20;
+    private static final int PER_ROUND = 25;
+    private static final Duration ROUND = Duration.ofMinutes(1);
 
     private static final String LAUNCHER = """
             #!/bin/sh -e
@@ -57,7 +58,9 @@ class MemorySoakIT {
             Process manager = https.cluster.on(1).process();
             Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("osmia.soak.minutes")));
             for (int round = 1; Instant.now().isBefore(end); round++) {
+                Instant next = Instant.now().plus(ROUND);
                 deploy(https, round);
+                Thread.sleep(Duration.between(Instant.now(), next));
                 HostCluster.await("the site answers",
                         () -> https.get(1, "https://shop.localhost").contains("10.0.0.2"));
                 assertThat(https.cluster.ready()).isEqualTo(HttpsCluster.MACHINES);
