@@ -1,5 +1,7 @@
 package io.osmia.containment;
 
+import org.osgi.framework.Bundle;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.Version;
 
 /**
@@ -13,10 +15,27 @@ import org.osgi.framework.Version;
  */
 public record InstalledPlugin<T>(T plugin, String name, Version version, long serviceId) {
 
-    /** Whether this plugin replaces another of the same name: the higher version wins, then the later registration. */
+    private static final String OWN_BUNDLES = "io.osmia.";
+
+    /** Whether this plugin replaces another of the same name: by {@link #compare}, then the later registration wins. */
     public boolean supersedes(InstalledPlugin<T> other) {
-        int order = version.compareTo(other.version);
+        int order = compare(bundleName(), version, other.bundleName(), other.version);
         return order > 0 || (order == 0 && serviceId > other.serviceId);
+    }
+
+    /**
+     * Orders the bundles of two plugins with one name. A vendor's wins over Osmia's, so that no upgrade of Osmia displaces it; otherwise
+     * the higher version wins.
+     */
+    public static int compare(String bundle, Version version, String otherBundle, Version otherVersion) {
+        int order = Boolean.compare(otherBundle.startsWith(OWN_BUNDLES), bundle.startsWith(OWN_BUNDLES));
+        return order != 0 ? order : version.compareTo(otherVersion);
+    }
+
+    private String bundleName() {
+        return FrameworkUtil.getBundle(plugin.getClass()) instanceof Bundle bundle
+                ? String.valueOf(bundle.getSymbolicName())
+                : "";
     }
 
     /** Name and version, for people. */

@@ -1,5 +1,6 @@
 package io.osmia.plugins.internal.framework;
 
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.plugins.internal.jar.PluginKind;
 import java.io.IOException;
@@ -31,9 +32,10 @@ public final class PluginNames {
     /** A name of a jar that another one has too. */
     public record Clash(PluginKind kind, String name, PluginJar jar, PluginJar other) {
 
-        /** The higher version wins; among executors, the later one. */
+        /** Among executors, the later one wins. */
         public String text() {
-            boolean wins = kind == PluginKind.EXECUTOR || jar.version().compareTo(other.version()) >= 0;
+            boolean wins = kind == PluginKind.EXECUTOR || InstalledPlugin.compare(jar.symbolicName(), jar.version(),
+                    other.symbolicName(), other.version()) >= 0;
             return (wins ? "takes the " : "loses the ") + kind.label() + " '" + name + (wins ? "' from" : "' to")
                     + " plugin " + other.name();
         }
