@@ -87,7 +87,7 @@ public final class PrivateDocker extends PrivateEngine {
 
     /** Whether tasks with networks need no pause container on this engine. */
     public boolean hasCdi() throws IOException {
-        return get("/info").contains("/var/run/cdi");
+        return get("/info").contains("/run/cdi");
     }
 
     @Override

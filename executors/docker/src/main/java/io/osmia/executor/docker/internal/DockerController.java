@@ -205,7 +205,7 @@ final class DockerController implements TaskController, NamespaceAtStart {
                     }
                     broken = true;
                 } catch (EngineException e) {
-                    if (renewed || !container.hasRemains(e)) {
+                    if (renewed || !(container.hasRemains(e) || hasLostItsHook(container, e))) {
                         throw e;
                     }
                     renewed = true;
@@ -216,6 +216,12 @@ final class DockerController implements TaskController, NamespaceAtStart {
         } finally {
             entry.starting.unlock();
         }
+    }
+
+    /** The engine may have been replaced by one without CDI. */
+    private boolean hasLostItsHook(Container container, EngineException failure)
+            throws EngineException, InterruptedException {
+        return container.hooked() && failure.kind() == EngineException.Kind.REFUSED && !host.watch().hook().install();
     }
 
     /**

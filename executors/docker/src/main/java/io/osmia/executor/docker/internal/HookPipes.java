@@ -72,6 +72,8 @@ final class HookPipes {
             connected.write(StandardCharsets.UTF_8.encode("\n"));
         } catch (ExecutorException e) {
             failure = e;
+        } catch (RuntimeException e) {
+            failure = new ExecutorException("docker: the task's networks cannot be connected: " + e, false, e);
         } catch (IOException | InterruptedException e) {
             // The request has ended, or fails now that the pipe is closed.
         }

@@ -25,15 +25,15 @@ final class NetworkHook {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkHook.class);
 
-    /** The engine's default folder for devices that last until a reboot. */
+    /** The engine's default folder for devices that last until a reboot. Some engines report it as {@code /run/cdi}. */
     private static final Path SPECS = Path.of("/var/run/cdi");
 
     /** It is inside the engine's folder, so that a node in a container needs no further mount. */
     private static final Path PIPES = SPECS.resolve("osmia");
 
     private static final int TIMEOUT_SECONDS = 30;
-    private static final Duration DISCOVERY = Duration.ofSeconds(2);
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration DISCOVERY = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     /** Opening a pipe for both directions never blocks. Descriptor 4 reads the end of the file once the node has closed its side. */
     private static final String SCRIPT = """
@@ -52,7 +52,7 @@ final class NetworkHook {
     /** @param info the engine's answer to {@code /info} */
     NetworkHook(Engine engine, JsonNode info) {
         this.engine = engine;
-        this.possible = info.path("CDISpecDirs").valueStream().anyMatch(dir -> dir.asText().equals(SPECS.toString()));
+        this.possible = info.path("CDISpecDirs").valueStream().anyMatch(dir -> dir.asText().matches("(/var)?/run/cdi"));
     }
 
     /** The folder in which the hook looks for the pipes of a container. */

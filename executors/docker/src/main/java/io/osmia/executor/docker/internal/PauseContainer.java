@@ -145,6 +145,6 @@ final class PauseContainer {
     boolean isMissed(EngineException refusal) {
         String why = String.valueOf(refusal.getMessage());
         return why.matches("(?s).*cannot join network (namespace )?of a non running container.*")
-                || (refusal.notFound() && why.endsWith(": " + name));
+                || why.endsWith("No such container: " + name);
     }
 }

@@ -275,4 +275,26 @@ class DockerNetworkIT {
             assertThat(output(task)).containsExactly("lo 127.0.0.1/8", "eth0 10.77.0.7/24");
         }
     }
+
+    @Test
+    void aPreparedTaskGetsAPauseContainerWhenTheEngineHasLostCdi() throws Exception {
+        assumeTrue(engine.hasCdi(), "the hook needs Docker 28.2");
+        ExecutorTask task = task(TELL_ADDRESSES);
+        controller(task).prepare();
+        executor.detach();
+        engine.stop();
+        engine.runWith("--feature=cdi=false");
+        try {
+            attach();
+            assertThatThrownBy(() -> ((NamespaceAtStart) controller(task)).start(_ -> {}))
+                    .isInstanceOfSatisfying(ExecutorException.class, e -> assertThat(e.temporary()).isTrue());
+            start(task, "10.77.0.8/24");
+            assertThat(controller(task).await().code()).hasValue(0);
+            assertThat(output(task)).contains("eth0 10.77.0.8/24");
+            controller(task).remove();
+        } finally {
+            engine.stop();
+            engine.run();
+        }
+    }
 }

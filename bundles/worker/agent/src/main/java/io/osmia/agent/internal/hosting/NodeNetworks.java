@@ -141,6 +141,7 @@ public final class NodeNetworks {
             controller.start();
         } else if (controller instanceof NamespaceAtStart late && late.connectsAtStart()) {
             TaskNetworks networks = get(task);
+            networks.prepare(task); // waits for the leader's facts now, since the engine locks the container during its start
             late.start(pid -> networks.connect(task, OptionalLong.of(pid), hostPorts));
         } else {
             connect(task, controller, hostPorts);
