@@ -121,6 +121,8 @@ public final class ScaleBench {
         try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
             populate(cluster.leader(), agents);
             agents.renewSpares();
+            LockSupport.parkNanos(IDLE.toNanos());
+            agents.requireAlive();
             // Like a pulled cable, a frozen process neither answers nor closes a connection.
             outage(cluster, agents, cluster.leader()::freeze);
         }
