@@ -122,21 +122,25 @@ public final class ScaleBench {
             populate(cluster.leader(), agents);
             agents.renewSpares();
             LockSupport.parkNanos(IDLE.toNanos());
-            agents.requireAlive();
             // Like a pulled cable, a frozen process neither answers nor closes a connection.
             outage(cluster, agents, cluster.leader()::freeze);
         }
     }
 
     private static void populate(Node leader, SimulatedAgents agents) throws Exception {
+        long begin = System.nanoTime();
         Figures.cost("join a worker", leader, WORKERS / 2, () -> agents.join(WORKERS / 2));
-        Replicas.running(leader::control, "everywhere", WORKERS / 2);
+        Figures.cost("run a task on each", leader, 1,
+                () -> Replicas.running(leader::control, "everywhere", WORKERS / 2));
+        Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> agents.returnedSince(begin) == WORKERS / 2);
     }
 
     private static void outage(Cluster cluster, SimulatedAgents agents, Figures.Work fault)
             throws Exception {
         Node former = cluster.leader();
         Set<String> tasks = taskIds(former);
+        Figures.print("  failed sessions before the fault", agents.failures(), "");
+        Figures.print("  tasks replaced before the fault", tasks.size() - WORKERS / 2, "");
         long begin = System.nanoTime();
         fault.run();
         for (int workers : List.of(1, WORKERS / 4, WORKERS / 2)) {

@@ -1,12 +1,12 @@
 package io.osmia.itests.bench;
 
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.agent.internal.session.SpareConnections;
 import io.osmia.agent.internal.session.SpareConnections.Spare;
 import io.osmia.roles.Channels;
-import io.osmia.roles.Credentials;
 import io.osmia.roles.Remotes.Remote;
 import io.osmia.transport.Backoff;
 import io.osmia.wire.Times;
@@ -31,7 +31,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * An agent that behaves like a real one towards the managers: a connection with mutual TLS, a session, assignments and
@@ -52,7 +51,6 @@ final class SimulatedAgent implements AutoCloseable {
     private static final long BETWEEN_CONNECTIONS = Duration.ofMillis(5).toNanos();
     private static final AtomicLong LAST_CONNECTION = new AtomicLong(System.nanoTime());
 
-    private final Channels channels;
     private final SpareConnections spares;
     private final NodeDescription description;
     private final Consumer<Throwable> lost;
@@ -62,6 +60,7 @@ final class SimulatedAgent implements AutoCloseable {
     // guarded by this
     private List<String> managers;
     private Session session;
+    private String sessionId = "";
     private long acceptedAt;
     private int failures;
     private boolean closed;
@@ -73,26 +72,25 @@ final class SimulatedAgent implements AutoCloseable {
     SimulatedAgent(Channels channels, String manager, NodeDescription description, Consumer<Throwable> lost,
             Predicate<Task> reported) {
         this.reported = reported;
-        this.channels = channels;
         this.spares = new SpareConnections(channels);
         this.managers = List.of(manager);
         this.description = description;
         this.lost = lost;
-        this.session = new Session(manager);
+        this.session = new Session(spares.to(new Remote("", manager)));
     }
 
     /** Opens the first session; the result completes with the first message of a manager. */
     synchronized CompletableFuture<Void> start() {
-        session.open();
+        session.open(sessionId);
         return registered;
     }
 
     synchronized ManagedChannel channel() {
-        return session.channel;
+        return session.connection.channel();
     }
 
     synchronized void renewSpares() {
-        spares.renew(managers.stream().filter(address -> !address.equals(session.manager))
+        spares.renew(managers.stream().filter(address -> !address.equals(session.connection.remote().address()))
                 .map(address -> new Remote("", address)).toList());
     }
 
@@ -108,16 +106,17 @@ final class SimulatedAgent implements AutoCloseable {
     }
 
     private synchronized void heard(SessionMessage message) {
+        sessionId = message.getSessionId();
         if (message.getManagersCount() > 0) {
             managers = message.getManagersList().stream().map(manager -> manager.getPeer().getAddr()).toList();
         }
     }
 
     private synchronized void failed(Session failed, Throwable cause) {
-        if (!failed.channel.isShutdown()) {
-            failed.channel.shutdownNow();
-            if (cause instanceof TimeoutException || isLate(cause)) {
-                spares.keepOne();
+        if (!closed && failed.streams.cancel(null)) {
+            Context.ROOT.run(() -> spares.giveBack(failed.connection));
+            if (isLate(cause)) {
+                Context.ROOT.run(spares::doubtAllButOne);
             }
             lost.accept(cause);
             later(BACKOFF.after(++failures), this::reconnect);
@@ -129,22 +128,24 @@ final class SimulatedAgent implements AutoCloseable {
     }
 
     private synchronized void reconnect() {
-        if (spares.take().orElse(null) instanceof Spare spare) {
-            open(() -> new Session(spare.remote().address(), spare.channel()),
-                    failures > 1 ? LONG_INITIATION : INITIATION);
+        Spare next =
+                spares.take().orElseGet(() -> spares.to(new Remote("", managers.get(RANDOM.nextInt(managers.size())))));
+        if (next.isConnected()) {
+            open(next, failures > 1 ? LONG_INITIATION : INITIATION);
         } else {
             long now = System.nanoTime();
             long turn = LAST_CONNECTION.updateAndGet(last -> Math.max(last + BETWEEN_CONNECTIONS, now));
-            later(Duration.ofNanos(turn - now),
-                    () -> open(() -> new Session(managers.get(RANDOM.nextInt(managers.size()))), INITIATION));
+            later(Duration.ofNanos(turn - now), () -> open(next, INITIATION));
         }
     }
 
-    private synchronized void open(Supplier<Session> next, Duration initiation) {
-        if (!closed) {
-            Session opened = next.get();
+    private synchronized void open(Spare next, Duration initiation) {
+        if (closed) {
+            spares.giveBack(next);
+        } else {
+            Session opened = new Session(next);
             session = opened;
-            opened.open();
+            opened.open(sessionId);
             later(initiation, () -> {
                 if (opened.id.isEmpty()) {
                     failed(opened, new TimeoutException("no session message"));
@@ -161,30 +162,27 @@ final class SimulatedAgent implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         spares.close();
-        session.channel.shutdownNow();
+        spares.giveBack(session.connection);
     }
 
     private final class Session {
 
-        private final String manager;
-        private final ManagedChannel channel;
+        private final Spare connection;
+        private final Context.CancellableContext streams = Context.ROOT.withCancellation();
         private final DispatcherGrpc.DispatcherStub dispatcher;
         private volatile String id = "";
         private volatile boolean heardSinceBeat;
 
-        Session(String manager) {
-            this(manager, channels.open(manager, Credentials.MANAGER_NAME));
+        Session(Spare connection) {
+            this.connection = connection;
+            dispatcher = DispatcherGrpc.newStub(connection.channel());
         }
 
-        Session(String manager, ManagedChannel channel) {
-            this.manager = manager;
-            this.channel = channel;
-            dispatcher = DispatcherGrpc.newStub(channel);
-        }
-
-        void open() {
-
-            dispatcher.session(SessionRequest.newBuilder().setDescription(description).build(), answers(message -> {
+        /** The calls that the answers begin inherit the context. */
+        void open(String formerId) {
+            SessionRequest request =
+                    SessionRequest.newBuilder().setSessionId(formerId).setDescription(description).build();
+            streams.run(() -> dispatcher.session(request, answers(message -> {
                 heard(message);
                 if (id.isEmpty()) {
                     accepted();
@@ -193,7 +191,7 @@ final class SimulatedAgent implements AutoCloseable {
                             AssignmentsRequest.newBuilder().setSessionId(id).build(), answers(this::report));
                     beat(CALL);
                 }
-            }));
+            })));
         }
 
         private void report(AssignmentsMessage assignments) {
@@ -219,7 +217,7 @@ final class SimulatedAgent implements AutoCloseable {
             dispatcher.withDeadlineAfter(timeout).heartbeat(HeartbeatRequest.newBuilder().setSessionId(id).build(),
                     answers(answer -> {
                         Duration period = Times.of(answer.getPeriod());
-                        later(period, () -> beat(period.dividedBy(2)));
+                        later(period, streams.wrap(() -> beat(period.dividedBy(2))));
                     }, cause -> {
                         if (heardSinceBeat && isLate(cause)) {
                             beat(timeout);

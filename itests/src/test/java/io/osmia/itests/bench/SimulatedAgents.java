@@ -177,6 +177,11 @@ final class SimulatedAgents implements AutoCloseable {
         return agents.stream().filter(agent -> agent.hasSessionSince(time)).count();
     }
 
+    /** Number of sessions and attempts that have failed. */
+    int failures() {
+        return failures.size();
+    }
+
     /** Fails if an agent has lost a session. */
     void requireAlive() {
         if (!failures.isEmpty()) {

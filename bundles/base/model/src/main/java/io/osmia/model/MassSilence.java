@@ -3,10 +3,10 @@ package io.osmia.model;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 
-/** The status of a node that has fallen silent together with most others, and is not yet DOWN (rule 6.5.5). */
+/** The status of a node that has fallen silent together with many others, and is not yet DOWN (rule 6.5.5). */
 public final class MassSilence {
 
-    public static final String MESSAGE = "silent together with most other nodes";
+    public static final String MESSAGE = "silent together with many other nodes";
 
     private MassSilence() {}
 

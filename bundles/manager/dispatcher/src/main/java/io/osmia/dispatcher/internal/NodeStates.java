@@ -40,7 +40,10 @@ final class NodeStates {
         String sessionId;
 
         Instant registered = Instant.EPOCH;
-        Instant heard = Instant.MIN;
+        /** From this time on it has missed a heartbeat. */
+        Instant late = Instant.MIN;
+        /** The last time at which it was heard after a missed heartbeat. */
+        Instant heardLate = Instant.MIN;
         int attempts;
         /** Whether its next registration is part of a large cluster's return to a new leader. */
         boolean inWave;
@@ -126,7 +129,8 @@ final class NodeStates {
 
     /** Records a heartbeat of a valid session. Returns the time until the next one is due. */
     Duration beat(String nodeId, Instant now) {
-        Duration period = periods.pick();
+        // No node is DOWN during a wave, and fewer heartbeats leave more time for the returns.
+        Duration period = periods.pick().multipliedBy(now.isBefore(waveEnd) ? 2 : 1);
         rearm(nodeId, period, now);
         return period;
     }
@@ -135,7 +139,10 @@ final class NodeStates {
         timers.arm(nodeId, now.plus(period.multipliedBy(timing.grace())));
         majority.heard(nodeId, now);
         if (nodes.get(nodeId) instanceof Entry entry) {
-            entry.heard = now;
+            if (entry.late.isAfter(Instant.MIN) && entry.late.isBefore(now)) {
+                entry.heardLate = now;
+            }
+            entry.late = now.plus(period.multipliedBy(3).dividedBy(2));
         }
     }
 
@@ -163,7 +170,7 @@ final class NodeStates {
         }
         List<Silent> silent = new ArrayList<>();
         List<String> expired = timers.expired(now);
-        boolean paced = !expired.isEmpty() && (!majority.isEmpty() || areMostLate(now));
+        boolean paced = !expired.isEmpty() && (!majority.isEmpty() || areMostLate(now) || wereManyHeardLate(now));
         for (String nodeId : expired) {
             if (nodes.get(nodeId) instanceof Entry waiting && waiting.restarts) {
                 waiting.restarts = false;
@@ -181,9 +188,15 @@ final class NodeStates {
 
     /** The timers of nodes that fall silent together end up to a period apart, so one missed heartbeat counts here. */
     private boolean areMostLate(Instant now) {
-        Instant limit = now.minus(periods.period().multipliedBy(3).dividedBy(2));
         return nodes.size() >= SilentMajority.SMALLEST_CLUSTER
-                && nodes.values().stream().filter(entry -> entry.heard.isBefore(limit)).count() > nodes.size() / 2;
+                && nodes.values().stream().filter(entry -> entry.late.isBefore(now)).count() > nodes.size() / 2;
+    }
+
+    /** If many living nodes miss heartbeats, the managers or their network are overloaded. Broken machines do not return. */
+    private boolean wereManyHeardLate(Instant now) {
+        Instant since = now.minus(periods.period().multipliedBy(timing.grace()));
+        return nodes.values().stream().filter(entry -> entry.heardLate.isAfter(since)).count() >= Math
+                .max(SilentMajority.SMALLEST_CLUSTER, nodes.size() / 100);
     }
 
     private Silent remove(String nodeId) {

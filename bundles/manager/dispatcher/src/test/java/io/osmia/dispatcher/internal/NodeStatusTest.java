@@ -15,6 +15,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes that stop sending heartbeats, and nodes that return (rules 6.2.2, 6.5 and 6.6). */
 class NodeStatusTest extends DispatcherScene {
@@ -124,6 +126,23 @@ class NodeStatusTest extends DispatcherScene {
             assertThat(ids).filteredOn(id -> node(id).getStatus().getState() == NodeStatus.State.DOWN).hasSize(down);
             simulation.advance(Duration.ofSeconds(10));
         }
+    }
+
+    @ParameterizedTest // rule 6.5.5
+    @CsvSource({"9, DOWN", "10, UNKNOWN"})
+    void aSilentNodeGetsMoreTimeIfManyOthersAreHeardLate(int late, NodeStatus.State state) {
+        List<String> ids = IntStream.range(0, 30).mapToObj(i -> "n" + i).toList();
+        ids.forEach(id -> Objects.create(store, Objects.node(id, NodeStatus.State.READY)));
+        begin();
+        List<String> sessions = ids.stream().map(this::register).toList();
+
+        for (int first : new int[] {1 + late, 1}) {
+            simulation.advance(PERIOD);
+            IntStream.range(first, ids.size()).forEach(i -> beat(ids.get(i), sessions.get(i)));
+        }
+        simulation.advance(PERIOD.plusSeconds(1));
+
+        assertThat(node("n0").getStatus().getState()).isEqualTo(state);
     }
 
     @Test

@@ -26,7 +26,7 @@ public final class ProblemRules {
     private static final String MANAGER_UNREACHABLE = "manager-unreachable";
     /** Problem: a node sends no heartbeats. */
     private static final String NODE_DOWN = "node-down";
-    /** Problem: most nodes have fallen silent at once. */
+    /** Problem: many nodes have fallen silent at once. */
     private static final String NODES_SILENT = "nodes-silent";
 
     /** Problem: a node's container engine has stopped or hangs. */
@@ -97,7 +97,7 @@ public final class ProblemRules {
     }
 
     static Problem ofSilentNodes(int count) {
-        return Problem.critical(NODES_SILENT, "cluster", "", "nodes", "Most nodes have fallen silent at once. " + count
+        return Problem.critical(NODES_SILENT, "cluster", "", "nodes", "Many nodes have fallen silent at once. " + count
                 + " of them keep their tasks for now, and are declared DOWN a few at a time.")
                 .next("Check the network and the load of the leader.", "osmia node ls");
     }

@@ -116,7 +116,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         agent.start();
         sockets.resume();
         volumes.start();
-        credentialChanges = credentials.onChange(agent::descriptionMayDiffer);
+        credentialChanges = credentials.onChange(agent::credentialsChanged);
     }
 
     private void driversChanged() {

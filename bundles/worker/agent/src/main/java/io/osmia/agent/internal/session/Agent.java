@@ -102,10 +102,12 @@ public final class Agent implements AutoCloseable {
         sessions.managerGone();
     }
 
-    /**
-     * Reports that a part of the node's description may have changed, such as the certificate (rule 6.11.9). Does not
-     * block.
-     */
+    /** Reports a new certificate or trusted root (rule 6.11.9). Does not block. */
+    public void credentialsChanged() {
+        sessions.credentialsChanged();
+    }
+
+    /** Reports that a part of the node's description may have changed. Does not block. */
     public void descriptionMayDiffer() {
         sessions.descriptionMayDiffer();
     }

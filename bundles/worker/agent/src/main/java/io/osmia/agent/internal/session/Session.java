@@ -127,6 +127,16 @@ final class Session {
         }
     }
 
+    /** Call it after {@link #run}, since the connection can outlast the session. */
+    void cancelStreams() {
+        if (sessionStream != null) {
+            sessionStream.cancel();
+        }
+        if (assignmentStream != null) {
+            assignmentStream.cancel();
+        }
+    }
+
     private long untilNext() {
         long now = System.nanoTime();
         if (!open) {

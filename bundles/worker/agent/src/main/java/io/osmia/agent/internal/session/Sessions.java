@@ -6,7 +6,6 @@ import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.session.SpareConnections.Spare;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.roles.Channels;
-import io.osmia.roles.Credentials;
 import io.osmia.roles.Remotes.Remote;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.transport.Backoff;
@@ -31,7 +30,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     private static final Duration CLOSING = Duration.ofSeconds(2);
     private static final Duration INITIATION = Duration.ofSeconds(5);
 
-    /** For the second spare connection: the managers are probably busy with other workers, and a new connection would add to that. */
+    /** For later attempts on an existing connection: the managers are probably busy with other workers. */
     private static final Duration LONG_INITIATION = Duration.ofSeconds(20);
 
     /**
@@ -43,6 +42,9 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
     /** Longest time between two renewals of the spare connections. The shortest is half of it, and lets the other workers return first. */
     private static final Duration RENEWAL = Duration.ofMinutes(1);
+
+    /** Failures after which all connections are replaced: an address may lead to another manager by now. */
+    private static final int REUSES = 10;
 
     private static final int TROUBLES = 100;
     private static final String REMOVED = "removed";
@@ -61,7 +63,6 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     private final Worker worker;
     private final Reporter reporter;
     private final NodeDescriber describer;
-    private final Channels channels;
     private final SpareConnections spares;
     private final Receivers receivers;
     private final Backoff backoff;
@@ -97,7 +98,6 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         this.worker = worker;
         this.reporter = reporter;
         this.describer = describer;
-        this.channels = channels;
         this.spares = new SpareConnections(channels);
         this.receivers = receivers;
         this.backoff = new Backoff(STEP.negated(), STEP.multipliedBy(2), LONGEST_PAUSE, random);
@@ -114,8 +114,12 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     }
 
     /** The node's certificate or trusted root changed; its description contains both (rule 6.11.9). */
-    void descriptionMayDiffer() {
+    void credentialsChanged() {
         spares.clear();
+        descriptionMayDiffer();
+    }
+
+    void descriptionMayDiffer() {
         post(new SessionEvent.DescriptionMayDiffer());
     }
 
@@ -179,9 +183,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         }
         Remote remote = selected.get();
         try {
-            with(remote, spare.map(Spare::channel)
-                    .orElseGet(() -> channels.open(remote.address(), Credentials.MANAGER_NAME)),
-                    spare.isPresent() && failures > 1 ? LONG_INITIATION : INITIATION);
+            with(spare.orElseGet(() -> spares.to(remote)));
         } catch (SessionEndedException e) {
             failed(remote, e);
         } catch (RuntimeException e) {
@@ -190,14 +192,15 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         }
     }
 
-    private void with(Remote remote, ManagedChannel channel, Duration initiation)
-            throws SessionEndedException, InterruptedException {
+    private void with(Spare connection) throws SessionEndedException, InterruptedException {
+        Remote remote = connection.remote();
+        ManagedChannel channel = connection.channel();
         Session session = new Session(
                 channel, sessionId, worker, reporter, describer, this::heard, () -> registered(remote, channel));
         try {
             current = new Running(session, remote);
             if (!closed && managers.serves(remote)) {
-                session.run(initiation);
+                session.run(connection.isConnected() && failures > 1 ? LONG_INITIATION : INITIATION);
             }
         } finally {
             current = null;
@@ -207,8 +210,9 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
             receivers.links().down(channel);
             sessionId = session.sessionId();
             managers.ended(remote);
-            channel.shutdownNow();
-            if (!channel.awaitTermination(1, TimeUnit.SECONDS)) {
+            session.cancelStreams();
+            spares.giveBack(connection);
+            if (channel.isShutdown() && !channel.awaitTermination(1, TimeUnit.SECONDS)) {
                 LOG.warn("the connection to {} is still closing", remote.address());
             }
         }
@@ -238,9 +242,10 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
 
     private void failed(Remote remote, SessionEndedException e) {
         failures++;
-        if (e.timedOut()) {
-            // This node's address may have changed, and each attempt on an old connection would take until its timeout.
-            spares.keepOne();
+        if (failures % REUSES == 0) {
+            spares.clear();
+        } else if (e.timedOut()) {
+            spares.doubtAllButOne();
         }
         @Nullable String distrust = e.distrust();
         if (distrust != null && !everRegistered && remote.nodeId().isEmpty()) {

@@ -2,35 +2,52 @@ package io.osmia.agent.internal.session;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthGrpc;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Remotes.Remote;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Idle connections to managers other than that of the session (rule 6.11.15). Without them, all workers would need a TLS handshake
- * at the same moment after the loss of a leader. Thread-safe.
+ * The connections to managers, which are kept beyond their sessions (rule 6.11.15). Otherwise all workers would need a TLS handshake
+ * at the same moment after the loss of a leader, and again after each timeout that these handshakes cause. Thread-safe.
  */
 public final class SpareConnections implements AutoCloseable {
 
     /** One of them may lead to the leader that is lost. */
     private static final int COUNT = 2;
 
-    public record Spare(Remote remote, ManagedChannel channel) {
+    private static final Duration PROBE = Duration.ofSeconds(20);
 
-        boolean isConnected() {
+    public record Spare(Remote remote, ManagedChannel channel) {
+        public boolean isConnected() {
             return channel.getState(false) == ConnectivityState.READY;
         }
     }
 
+    private enum State {
+        UNTRIED,
+        PROBED,
+        ANSWERED
+    }
+
     private final Channels channels;
 
-    // both guarded by this
-    private final List<Spare> spares = new ArrayList<>();
+    // all guarded by this
+    private final Map<Spare, State> idle = new LinkedHashMap<>();
+    /** The connection of the session, unless it is from before the last {@link #clear}. */
+    private @Nullable Spare taken;
     private boolean closed;
 
     public SpareConnections(Channels channels) {
@@ -39,41 +56,96 @@ public final class SpareConnections implements AutoCloseable {
 
     /** Replaces the connections that are broken or do not lead to one of these managers. May wait for a name server. */
     public void renew(List<Remote> managers) {
-        missing(managers)
-                .forEach(remote -> add(new Spare(remote, channels.open(remote.address(), Credentials.MANAGER_NAME))));
+        missing(managers).forEach(remote -> add(open(remote)));
+    }
+
+    private Spare open(Remote remote) {
+        return new Spare(remote, channels.open(remote.address(), Credentials.MANAGER_NAME));
     }
 
     private synchronized List<Remote> missing(List<Remote> managers) {
-        closeIf(spare -> !spare.isConnected() || !managers.contains(spare.remote()));
         List<Remote> others = new ArrayList<>(managers);
-        spares.forEach(spare -> others.remove(spare.remote()));
+        closeIf(spare -> !spare.isConnected() || !others.remove(spare.remote()));
+        closeIf(_ -> idle.size() > COUNT);
+        idle.replaceAll((_, state) -> state == State.ANSWERED ? State.UNTRIED : state);
         Collections.shuffle(others);
-        return others.subList(0, Math.clamp(COUNT - spares.size(), 0, others.size()));
+        return others.subList(0, Math.min(COUNT - idle.size(), others.size()));
     }
 
     private synchronized void add(Spare spare) {
-        spares.add(spare);
+        idle.put(spare, State.UNTRIED);
         closeIf(_ -> closed);
         spare.channel().getState(true);
     }
 
-    /** The caller shuts the channel down. */
-    public synchronized Optional<Spare> take() {
+    /** A connection on which no session has failed since the last renewal. The caller gives it back. */
+    public Optional<Spare> take() {
+        return take(State.UNTRIED, _ -> true);
+    }
+
+    /** An earlier connection to that manager if it still works, or else a new one. The caller gives it back. */
+    public Spare to(Remote manager) {
+        Spare spare = take(State.ANSWERED, remote -> remote.address().equals(manager.address()))
+                .map(earlier -> new Spare(manager, earlier.channel())).orElseGet(() -> open(manager));
+        synchronized (this) {
+            taken = spare;
+        }
+        return spare;
+    }
+
+    private synchronized Optional<Spare> take(State state, Predicate<Remote> wanted) {
         closeIf(spare -> !spare.isConnected());
-        return spares.isEmpty() ? Optional.empty() : Optional.of(spares.removeFirst());
+        taken = in(state).stream().filter(spare -> wanted.test(spare.remote())).findFirst().orElse(null);
+        idle.remove(taken);
+        return Optional.ofNullable(taken);
     }
 
-    public synchronized void keepOne() {
-        closeIf(spare -> !spare.equals(spares.getFirst()));
+    private List<Spare> in(State state) {
+        return idle.keySet().stream().filter(spare -> idle.get(spare) == state).toList();
     }
 
+    /** Call it after the end of the session's calls. */
+    public synchronized void giveBack(Spare spare) {
+        if (spare.equals(taken) && spare.isConnected() && !closed) {
+            probe(spare);
+        } else {
+            spare.channel().shutdownNow();
+        }
+    }
+
+    /** After a timeout: this node's address may have changed, and each attempt on an old connection would take until its timeout. */
+    public synchronized void doubtAllButOne() {
+        in(State.ANSWERED).forEach(this::probe);
+        in(State.UNTRIED).stream().skip(1).forEach(this::probe);
+    }
+
+    /** Each manager answers this call without the leader. An error is an answer, too. */
+    private void probe(Spare spare) {
+        idle.put(spare, State.PROBED);
+        HealthGrpc.newStub(spare.channel()).withDeadlineAfter(PROBE).check(HealthCheckRequest.getDefaultInstance(),
+                new ResponseObserver<HealthCheckRequest, HealthCheckResponse>(_ -> {}, end -> probed(spare, end)));
+    }
+
+    private synchronized void probed(Spare spare, Status end) {
+        idle.replace(spare, State.ANSWERED);
+        if (end.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            closeIf(spare::equals);
+        }
+    }
+
+    /** Later sessions get new connections. */
     synchronized void clear() {
+        taken = null;
         closeIf(_ -> true);
     }
 
     private void closeIf(Predicate<Spare> unwanted) {
-        spares.stream().filter(unwanted).forEach(spare -> spare.channel().shutdownNow());
-        spares.removeIf(spare -> spare.channel().isShutdown());
+        for (Spare spare : List.copyOf(idle.keySet())) {
+            if (unwanted.test(spare)) {
+                idle.remove(spare);
+                spare.channel().shutdownNow();
+            }
+        }
     }
 
     @Override

@@ -184,6 +184,20 @@ class SessionsTest {
         assertThat(links.poll(10, TimeUnit.SECONDS)).isEqualTo("down");
     }
 
+    @Test // rule 6.11.15
+    void aConnectionOutlastsItsSessionsButNotItsCertificate() throws Exception {
+        ScriptedManager manager = manager("a").refuseSessions(Status.UNAVAILABLE, Status.DEADLINE_EXCEEDED);
+        known("a", 10);
+        make().start();
+        assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
+        assertThat(tried.availablePermits()).as("connections").isEqualTo(1);
+
+        agent.credentialsChanged();
+        manager.endSession(Status.UNAVAILABLE);
+        manager.awaitSessions(4);
+        assertThat(tried.availablePermits()).as("connections").isEqualTo(2);
+    }
+
     @Test // rule 6.11.4
     void theSessionIsTakenAlongToTheNextManager() throws Exception {
         ScriptedManager first = manager("a");

@@ -3,7 +3,13 @@ package io.osmia.agent.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthGrpc;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.StreamObserver;
 import io.osmia.roles.Remotes.Remote;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -67,6 +73,27 @@ class SpareConnectionsTest {
 
         assertThat(spares.take().orElseThrow().remote()).isEqualTo(other);
         assertThat(spares.take()).isEmpty();
+    }
+
+    @Test
+    void aConnectionWithoutAnAnswerIsNotUsedAgain() throws IOException {
+        Remote silent = new Remote("silent", UUID.randomUUID().toString());
+        Server server = InProcessServerBuilder.forName(silent.address()).directExecutor()
+                .addService(new HealthGrpc.HealthImplBase() {
+                    @Override
+                    public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> never) {}
+                }).build().start();
+        try {
+            spares.renew(List.of(silent));
+            awaitConnected(1);
+
+            spares.giveBack(spares.take().orElseThrow());
+
+            assertThat(spares.take()).isEmpty();
+            assertThat(spares.to(silent).channel()).isNotSameAs(opened.getFirst());
+        } finally {
+            server.shutdownNow();
+        }
     }
 
     @Test
