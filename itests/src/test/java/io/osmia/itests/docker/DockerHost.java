@@ -6,9 +6,9 @@ import com.google.gson.JsonParser;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Wanted;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -77,10 +77,12 @@ public record DockerHost(Path socket) {
     /** The response with its head. It is HTTP/1.0, so the body has no chunks and ends with the connection. */
     public InputStream open(String method, String path, byte[] body) throws IOException {
         SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
-        OutputStream out = Channels.newOutputStream(channel);
+        // In one write: a server that refuses the head and closes with an unread body would reset the connection.
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write((method + " " + path + " HTTP/1.0\r\nContent-Type: application/json\r\nContent-Length: " + body.length
                 + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
         out.write(body);
+        out.writeTo(Channels.newOutputStream(channel));
         return Channels.newInputStream(channel);
     }
 }
