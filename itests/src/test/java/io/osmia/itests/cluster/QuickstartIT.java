@@ -76,7 +76,8 @@ class QuickstartIT {
 
         assertThat(result.code()).as(result.err()).isZero();
         assertThat(result.lines()).contains("3").last().asString().matches("\\w+ hello");
-        assertThat(state.resolve("log/node.log")).content().contains("in place of another build");
+        assertThat(state.resolve("log/node.log")).content().contains("in place of another build",
+                "strategy roomiest@1.0.0 is registered");
         assertThat(HostProcesses.live(state)).isEqualTo(processes);
     }
 
