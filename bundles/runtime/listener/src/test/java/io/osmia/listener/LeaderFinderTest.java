@@ -72,4 +72,16 @@ class LeaderFinderTest {
 
         assertThat(status(await()).getDescription()).startsWith("this manager is stopping");
     }
+
+    @Test
+    void aManagerThatStopsOpensNoConnectionToANewLeader() {
+        services.addMembership(membership);
+        services.addChannels((address, _) -> {
+            throw new AssertionError("connects to " + address);
+        });
+        leaders.close();
+        membership.leads("other", "127.0.0.1:1");
+
+        assertThat(status(await()).getDescription()).startsWith("this manager is stopping");
+    }
 }

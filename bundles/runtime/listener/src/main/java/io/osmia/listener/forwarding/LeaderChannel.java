@@ -23,9 +23,12 @@ final class LeaderChannel implements AutoCloseable {
     /** Connections with calls in progress from before a change of the certificate; guarded by this. */
     private final List<ManagedChannel> outdated = new ArrayList<>();
 
-    synchronized ManagedChannel to(String leader, Channels channels) {
+    private boolean closed; // guarded by this
+
+    /** Null after {@link #close}, for calls that were still waiting for a leader. */
+    synchronized @Nullable ManagedChannel to(String leader, Channels channels) {
         ManagedChannel open = channel;
-        if (open != null && leader.equals(address)) {
+        if (closed || (open != null && leader.equals(address))) {
             return open;
         }
         retire();
@@ -79,6 +82,7 @@ final class LeaderChannel implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        closed = true;
         putAside();
         outdated.forEach(ManagedChannel::shutdownNow);
         outdated.clear();

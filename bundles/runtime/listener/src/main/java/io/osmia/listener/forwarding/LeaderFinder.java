@@ -204,6 +204,9 @@ public final class LeaderFinder implements AutoCloseable {
             return Optional.empty();
         }
         ManagedChannel open = channel.to(leader.address(), channels.get());
+        if (open == null) {
+            return Optional.empty();
+        }
         if (again) {
             open.resetConnectBackoff();
         }
@@ -243,7 +246,7 @@ public final class LeaderFinder implements AutoCloseable {
      * connections to former leaders are closed.
      */
     private synchronized void subscribe() {
-        Membership present = services.membership().orElse(null);
+        Membership present = closed ? null : services.membership().orElse(null);
         if (present != subscribed) {
             unsubscribe();
             subscribed = present;
