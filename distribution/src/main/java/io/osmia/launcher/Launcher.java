@@ -20,16 +20,12 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.logging.Logger;
 
 /** Entry point of {@code osmia node}: runs a node in the foreground. */
 public final class Launcher {
 
     private static final int REFUSED = 1;
     private static final int USAGE = 2;
-
-    /** Interval of the checks whether virtual threads still run. */
-    private static final Duration LOOK = Duration.ofMillis(500);
 
     /** Time limit from the signal to the end of the process, without the startup and shutdown of the JVM itself. */
     private static final Duration STOP = Duration.ofMillis(9_500);
@@ -104,7 +100,6 @@ public final class Launcher {
     }
 
     private static int runUntilEnd(EmbeddedNode node, PrintStream err) {
-        CarrierWatchdog.watch(LOOK, Logger.getLogger(Launcher.class.getName())::warning);
         HeapTrimmer.start();
         try {
             NodeState end = node.awaitEnd();

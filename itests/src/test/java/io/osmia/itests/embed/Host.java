@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 
@@ -69,14 +71,29 @@ final class Host {
         return Osmia.node().stateDir(stateDir).executor(new FakeExecutor(new FakeMachine(), "1"));
     }
 
-    private static void twoManagers(Path dir) {
+    private static void twoManagers(Path dir) throws InterruptedException {
         try (EmbeddedNode first = node(dir.resolve("first")).flag("--listen-metrics", ":0").start()) {
             String token = first.client().clusters().list().getFirst().getRootCa().getJoinTokens().getManager();
             try (EmbeddedNode second = node(dir.resolve("second")).join(first.address(), token).start()) {
                 runService(second, "web");
+                requireProgressBesideBlockedCarriers();
                 first.close();
             }
         }
+    }
+
+    /** Spinning has the same effect on a carrier as waiting for a class. */
+    private static void requireProgressBesideBlockedCarriers() throws InterruptedException {
+        CountDownLatch running = new CountDownLatch(Runtime.getRuntime().availableProcessors() + 1);
+        for (long left = running.getCount(); left > 0; left--) {
+            Thread.startVirtualThread(() -> {
+                running.countDown();
+                while (running.getCount() > 0) {
+                    Thread.onSpinWait();
+                }
+            });
+        }
+        assertThat(running.await(BOUND.toSeconds(), TimeUnit.SECONDS)).as("further carriers").isTrue();
     }
 
     private static void runService(EmbeddedNode node, String name) {

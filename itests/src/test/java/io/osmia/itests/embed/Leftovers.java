@@ -43,6 +43,11 @@ record Leftovers(List<String> threads, List<String> objects, long heapKiB, long 
     }
 
     private static List<String> threads(Path dump) throws IOException {
+        List<String> platform = Thread.getAllStackTraces().keySet().stream().map(Thread::getName)
+                .filter(name -> !SHARED.matcher(name).matches()).toList();
+        if (!platform.isEmpty()) {
+            return platform; // a dump is unsafe while virtual threads still run (JDK-8364343)
+        }
         Files.deleteIfExists(dump);
         ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                 .dumpThreads(dump.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);

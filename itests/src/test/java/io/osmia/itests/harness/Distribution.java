@@ -17,6 +17,7 @@ public final class Distribution {
             Path.of(System.getProperty("osmia.home", "../distribution/target/osmia")).toAbsolutePath().normalize();
 
     private static final Duration BOUND = Duration.ofMinutes(6);
+    private static final int SHOWN = 10_000;
 
     private Distribution() {}
 
@@ -56,7 +57,10 @@ public final class Distribution {
             Process process = builder.start();
             if (!process.waitFor(bound.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new AssertionError(command + " did not end within " + bound);
+                String printed =
+                        new String(Files.readAllBytes(out), UTF_8) + new String(Files.readAllBytes(err), UTF_8);
+                throw new AssertionError("no end within " + bound + " after this output:\n"
+                        + printed.substring(Math.max(0, printed.length() - SHOWN)) + "\nof " + command);
             }
             return new Result(
                     process.exitValue(),

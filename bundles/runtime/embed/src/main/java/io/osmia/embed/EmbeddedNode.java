@@ -2,6 +2,7 @@ package io.osmia.embed;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.embed.NodeState.Phase;
+import io.osmia.embed.internal.CarrierWatchdog;
 import io.osmia.embed.internal.FelixRuntime;
 import io.osmia.embed.internal.NodeSetup;
 import io.osmia.raft.StateDirectory;
@@ -52,6 +53,7 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     private void run(NodeSetup setup, StateDirectory directory) {
+        CarrierWatchdog.acquire();
         try (directory; FelixRuntime runtime = new FelixRuntime(setup, feed::isAborted)) {
             try {
                 directory.raiseFormat();
@@ -74,6 +76,7 @@ public final class EmbeddedNode implements AutoCloseable {
                 stop();
             }
         } finally {
+            CarrierWatchdog.release();
             feed.enter(Phase.ENDED, "");
         }
     }

@@ -1,10 +1,12 @@
-package io.osmia.launcher;
+package io.osmia.embed.internal;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import jdk.management.VirtualThreadSchedulerMXBean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Prevents a deadlock of all virtual threads. Java runs them on carrier threads, by default one for each processor. A
@@ -16,7 +18,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  *
  * <p>Needed until Osmia requires a Java that has a solution for JDK-8369238; spinning plugins then still cost carriers.
  */
-final class CarrierWatchdog implements Runnable {
+public final class CarrierWatchdog implements Runnable {
 
     /** Number of checks without trouble after which the normal number of carriers is restored. */
     private static final int CALM = 20;
@@ -25,6 +27,11 @@ final class CarrierWatchdog implements Runnable {
     private static final int GROWTH = 8;
 
     private static final int LONGEST_QUEUE = 10_000;
+    private static final Duration LOOK = Duration.ofMillis(500);
+
+    // both guarded by the class
+    private static int users;
+    private static @Nullable Thread thread;
 
     private final VirtualThreadSchedulerMXBean scheduler;
     private final Duration look;
@@ -44,23 +51,32 @@ final class CarrierWatchdog implements Runnable {
         this.normal = scheduler.getParallelism();
     }
 
-    /** Runs the checks on a thread of its own until the JVM ends. */
-    static void watch(Duration look, Consumer<String> said) {
-        // Creates the object first, so that its classes are loaded now: during a deadlock that might be impossible.
-        Thread.ofPlatform().daemon().name("carriers").start(() -> new CarrierWatchdog(look, said).run());
+    /** Runs the checks until each caller has called {@link #release}. The nodes of a JVM share its carriers, and so one thread. */
+    public static synchronized void acquire() {
+        if (users++ == 0) {
+            // Creates the object first, so that its classes are loaded now: during a deadlock that might be impossible.
+            thread = Thread.ofPlatform().daemon().name("carriers").start(
+                    () -> new CarrierWatchdog(LOOK, LoggerFactory.getLogger(CarrierWatchdog.class)::warn).run());
+        }
+    }
+
+    public static synchronized void release() {
+        if (--users == 0 && thread != null) {
+            thread.interrupt();
+        }
     }
 
     @Override
     public void run() {
         long asked = 0;
-        int calm = 0;
+        int calm = CALM;
         boolean late = false;
         try {
             while (true) {
                 Thread.sleep(look);
                 if (answered.get() == asked) {
                     late = false;
-                    if (++calm == CALM) {
+                    if (calm < CALM && ++calm == CALM) {
                         narrow();
                     }
                     ask(++asked);
@@ -73,6 +89,9 @@ final class CarrierWatchdog implements Runnable {
                 }
             }
         } catch (InterruptedException e) {
+            if (calm < CALM) {
+                narrow();
+            }
             Thread.currentThread().interrupt();
         }
     }

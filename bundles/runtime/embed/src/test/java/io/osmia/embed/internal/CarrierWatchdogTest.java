@@ -1,4 +1,4 @@
-package io.osmia.launcher;
+package io.osmia.embed.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.management.ManagementFactory;
