@@ -51,7 +51,7 @@ class ComposeMoveIT {
             crash();
             updateFromTheLaptop();
             rollBack();
-            filesTravelToPodman();
+            filesTravelToBothEngines();
             composeAtTheSocketFindsAMountedFile();
             restore();
             removeAndDeployAgain();
@@ -146,15 +146,19 @@ class ComposeMoveIT {
         serves("1", "hello");
     }
 
-    private void filesTravelToPodman() throws Exception {
+    private void filesTravelToBothEngines() throws Exception {
         Files.writeString(dir.resolve("files.yaml"), """
                 services:
-                  check:
+                  podman: &check
                     build: app
                     restart: "no"
                     command: sh -ec 'test -x /scripts/migrate; test ! -e /scripts/of-the-image; touch /new/a; ! touch /scripts/a'
                     volumes: ["./scripts:/scripts:ro", "./new:/new"]
                     deploy: {placement: {constraints: [node.hostname==n3]}}
+                  docker:
+                    <<: *check
+                    volumes: ["./scripts:/scripts:ro", /new]
+                    deploy: {placement: {constraints: [node.hostname==n1]}}
                 """);
         assertThat(sh(LAPTOP, UP + " --compose -c - files <" + dir.resolve("files.yaml")))
                 .contains("the new volume files_folder-new");

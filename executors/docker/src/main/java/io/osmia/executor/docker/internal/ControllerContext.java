@@ -36,13 +36,13 @@ record ControllerContext(
         files.write(watch.facts().files().withOwners(task));
     }
 
-    /** Adds to the request what SELinux needs for the files that the node writes for the task. */
-    void labelFiles(ContainerRequest request, ExecutorTask task) throws ExecutorException, InterruptedException {
+    /** Adapts the request's mounts of the files that the node writes for the task. */
+    void adaptFileMounts(ContainerRequest request, ExecutorTask task) throws ExecutorException, InterruptedException {
         List<String> sources = new ArrayList<>(files.mounts(task).stream().map(Mount::source).toList());
         if (!task.network().isNone()) {
             sources.add(task.network().resolvConf());
         }
-        watch.facts().files().label(request.body(), sources);
+        watch.facts().files().adapt(request.body(), sources);
     }
 
     /**

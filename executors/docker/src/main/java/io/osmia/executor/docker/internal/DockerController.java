@@ -62,7 +62,7 @@ final class DockerController implements TaskController, NamespaceAtStart {
             if (!task.network().isNone() && host.watch().hook().install()) {
                 request.useHook(task);
             }
-            host.labelFiles(request, task);
+            host.adaptFileMounts(request, task);
             for (ObjectNode volume : Mounts.toCreate(task)) {
                 host.containers().createVolume(volume);
             }

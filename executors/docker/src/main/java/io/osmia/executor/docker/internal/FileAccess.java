@@ -1,7 +1,6 @@
 package io.osmia.executor.docker.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.TaskFile;
@@ -13,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the containers of an engine need to read the files that the node writes for them (rule 6.15.15).
+ * What the containers of an engine need to use the files that the node writes for them (rule 6.15.15).
  *
  * @param rootUid user of the machine that is root in containers; not 0 with {@code userns-remap}
  * @param rootGid group of the machine that is root's group in containers
@@ -47,21 +46,27 @@ record FileAccess(int rootUid, int rootGid, boolean seLinux) {
     }
 
     /**
-     * Has the engine label these sources of read-only mounts for containers. Only {@code Binds} has the option z, so the mounts
-     * move there; that format cannot express a path with a colon.
+     * Adapts the read-only mounts of these sources. With SELinux the engine has to label them. Only {@code Binds} has the option z,
+     * so the mounts move there; that format cannot express a path with a colon.
      */
-    void label(ObjectNode request, Collection<String> sources) {
-        if (!seLinux || !(request.get("HostConfig") instanceof ObjectNode host)) {
+    void adapt(ObjectNode request, Collection<String> sources) {
+        if (!(request.get("HostConfig") instanceof ObjectNode host)) {
             return;
         }
         for (Iterator<JsonNode> mounts = host.path("Mounts").iterator(); mounts.hasNext();) {
             JsonNode mount = mounts.next();
             String source = mount.path("Source").asText();
             String target = mount.path("Target").asText();
-            if (sources.contains(source) && !(source + target).contains(":")) {
-                ArrayNode binds = host.get("Binds") instanceof ArrayNode some ? some : host.putArray("Binds");
-                binds.add(source + ":" + target + ":ro,z");
+            if (!sources.contains(source)) {
+                continue;
+            }
+            if (seLinux && !(source + target).contains(":")) {
+                host.withArray("Binds").add(source + ":" + target + ":ro,z");
                 mounts.remove();
+            } else {
+                // A recursively read-only mount, the default since Docker 25, keeps noexec of /run whatever the mode of a file.
+                // Older engines ignore the field.
+                mount.withObjectProperty("BindOptions").put("ReadOnlyNonRecursive", true);
             }
         }
     }

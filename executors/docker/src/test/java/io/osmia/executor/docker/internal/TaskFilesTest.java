@@ -82,19 +82,34 @@ class TaskFilesTest {
 
     @Test
     void anEngineWithSeLinuxLabelsTheFilesAndNoMountOfTheUser() throws Exception {
-        ExecutorTask plain = task(TaskFilesTest::hunter2);
-        ExecutorTask task =
-                plain.with(plain.workload().toBuilder().mounts(List.of(Mount.bind("/etc", "/host", true))).build());
-        ObjectNode body = ContainerRequest.of(new MountedFiles(memory).mounted(task), "d").body();
+        ObjectNode body = withMountOfTheUser();
         String info = "{\"SecurityOptions\": [\"name=seccomp,profile=default\", \"name=selinux\"]}";
 
-        FileAccess.of(Engine.JSON.readTree(info.replace("selinux", "apparmor"))).label(body, List.of(file.toString()));
+        FileAccess.of(Engine.JSON.readTree(info.replace("selinux", "apparmor"))).adapt(body, List.of(file.toString()));
         assertThat(body.path("HostConfig").has("Binds")).isFalse();
 
-        FileAccess.of(Engine.JSON.readTree(info)).label(body, List.of(file.toString()));
+        FileAccess.of(Engine.JSON.readTree(info)).adapt(body, List.of(file.toString()));
         assertThat(body.path("HostConfig").path("Binds").toString())
                 .isEqualTo("[\"" + file + ":/run/secrets/pw:ro,z\"]");
         assertThat(body.path("HostConfig").path("Mounts").findValuesAsText("Source")).containsExactly("/etc");
+    }
+
+    @Test
+    void onlyTheMountsOfTheFilesAreNotRecursivelyReadOnly() throws Exception {
+        ObjectNode body = withMountOfTheUser();
+
+        FileAccess.PLAIN.adapt(body, List.of(file.toString()));
+
+        assertThat(body.path("HostConfig").path("Mounts"))
+                .filteredOn(mount -> mount.path("BindOptions").path("ReadOnlyNonRecursive").asBoolean())
+                .map(mount -> mount.path("Target").asText()).containsExactly("/run/secrets/pw");
+    }
+
+    private ObjectNode withMountOfTheUser() throws Exception {
+        ExecutorTask plain = task(TaskFilesTest::hunter2);
+        ExecutorTask task =
+                plain.with(plain.workload().toBuilder().mounts(List.of(Mount.bind("/etc", "/host", true))).build());
+        return ContainerRequest.of(new MountedFiles(memory).mounted(task), "d").body();
     }
 
     @Test
