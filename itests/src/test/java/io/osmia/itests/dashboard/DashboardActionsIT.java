@@ -59,7 +59,7 @@ class DashboardActionsIT extends OneManager {
         osmia("plugin update " + Files.write(dir.resolve("process.jar"),
                 PluginJars.withVersion(PluginJars.shipped("osmia-executor-process.jar"), "1.0.7")));
         browser.await("the node has sent its new description",
-                () -> browser.api("api.call('Control/ListNodes')").contains("process@1.0.7"));
+                () -> browser.api("api.call('Control/ListNodes', {})").contains("process@1.0.7"));
 
         assertThat(browser.go("/nodes").await("Disk used").click("m1").await("Disk space", " free of ", "Heartbeat")
                 .text()).doesNotContain("Last error");

@@ -86,7 +86,8 @@ class DashboardQuickstartIT {
                 .await("create secret shop_password", "2 tasks created").picture("deploy-plan");
         assertThat(browser.script("return document.body.textContent").getAsString()).doesNotContain("sesame",
                 "rejected");
-        assertThat(browser.api("api.call('Control/ListSecrets')")).contains("secrets").doesNotContain("shop_password");
+        assertThat(browser.api("api.call('Control/ListSecrets', {})")).contains("secrets")
+                .doesNotContain("shop_password");
         browser.confirm("Deploy").await("2 of 2 tasks running").click("Logs").await("hello sesame");
 
         browser.click("File").click("Show the plan").await("Nothing would change").click("Cancel")
@@ -103,7 +104,8 @@ class DashboardQuickstartIT {
         browser.click("shop").click("Remove").await("remove service shop_web", "remove secret shop_password")
                 .picture("stack-remove")
                 .confirm("Remove").await("Deploy a stack");
-        assertThat(browser.api("[await api.call('Control/ListServices'), await api.call('Control/ListSecrets')]"))
+        assertThat(
+                browser.api("[await api.call('Control/ListServices', {}), await api.call('Control/ListSecrets', {})]"))
                 .contains("hello").doesNotContain("shop_");
     }
 

@@ -100,7 +100,7 @@ class DashboardRightsIT extends OneManager {
         assertThat(browser.api("api.call('LocalVolumes/BackUpVolumes', {serviceId: '" + task.getServiceId() + "'})"))
                 .startsWith(refusal);
         assertThat(FOR_OPERATORS).allSatisfy(
-                method -> assertThat(browser.api("api.call('" + method + "')")).startsWith("PERMISSION_DENIED"));
+                method -> assertThat(browser.api("api.call('" + method + "', {})")).startsWith("PERMISSION_DENIED"));
         assertThat(browser.api("api.call('Alerts/AcknowledgeProblem', {name: 'blog_web'})"))
                 .startsWith(refusal);
         assertThat(browser.api("api.runCommand('route enable', {'--no-proxy': ['true']})"))
