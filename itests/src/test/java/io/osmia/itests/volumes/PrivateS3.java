@@ -24,10 +24,12 @@ record PrivateS3(Hosts hosts, Process server) {
         Files.writeString(Files.createDirectories(dir).resolve("keys.json"), KEYS);
         String address = hosts.address(hosts.client());
         List<String> command = new ArrayList<>(hosts.node(hosts.client()));
-        command.addAll(List.of(weed.toString(), "-logtostderr", "server", "-ip=" + address, "-dir=" + dir,
-                "-master.peers=none",
-                "-master.telemetry=false", "-master.volumeSizeLimitMB=64", "-volume.max=50", "-s3",
-                "-s3.config=" + dir.resolve("keys.json")));
+        // Its parts meet at sockets with fixed names in /tmp, where they would find the parts of another test's server.
+        command.addAll(List.of("unshare", "--mount", "--wd", dir.toString(), "sh", "-ec",
+                "mount -t tmpfs none /tmp; exec \"$0\" \"$@\""));
+        command.addAll(List.of(weed.toString(), "-logtostderr", "server", "-ip=" + address, "-dir=.",
+                "-master.peers=none", "-master.telemetry=false", "-master.volumeSizeLimitMB=64", "-volume.max=50",
+                "-s3", "-s3.config=keys.json"));
         Process server = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(dir.resolve("log").toFile()).start();
         await("the S3 server", () -> hosts.get("http://" + address + ":8333/").contains("AccessDenied"));
