@@ -77,6 +77,8 @@ class ProductionGuideIT {
             cluster.awaitRunning("shop_web", 3);
             List<String> tasks = cluster.running("shop_web").stream().map(Task::getId).toList();
 
+            // upgrades.md has this step for nodes without systemd. These also lack class caches, so a restart can outlast three heartbeats.
+            run(1, "osmia cluster update --heartbeat-period 40s");
             follow(parts[1]);
 
             assertThat(cluster.running("shop_web")).map(Task::getId).hasSameElementsAs(tasks);

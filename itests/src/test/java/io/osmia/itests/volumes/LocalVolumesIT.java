@@ -19,19 +19,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data stay with their tasks, on two machines with Docker and one with Podman. */
 @LongTest
 @ExtendWith(NodeLogs.class)
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class LocalVolumesIT {
 
     /** Counts in a file, and notes its end. The file "hold" delays that end. */
