@@ -66,7 +66,8 @@ final class StagingRules {
             return;
         }
         boolean isNew = task.getSpec().equals(service.getSpec().getTask())
-                && !task.getSpec().equals(service.getPreviousSpec().getTask());
+                && !task.getSpec().equals(service.getPreviousSpec().getTask())
+                && !keepsSpec(commit.before(), task);
         require(!isNew || role(view, task) != TaskRole.LIVE, "no new spec goes live before the promotion",
                 Rules.slot(task));
         // A replacement adds no canary, and may precede the removal of surplus ones.
@@ -77,6 +78,13 @@ final class StagingRules {
                         other -> role(view, other) == TaskRole.CANARY
                                 && !Rules.isOnDownNode(other, view)) <= StagingLabels.canaries(service.getSpec()),
                 "an update has no more canaries than it asks for", Rules.slot(task));
+    }
+
+    /** After a paused update, a slot of the old set can already have a spec that equals the new one. A restart keeps it. */
+    private static boolean keepsSpec(View before, Task task) {
+        return before.find(Table.TASKS, By.service(task.getServiceId())).stream()
+                .anyMatch(former -> Rules.sameSlot(former, task) && former.getSpec().equals(task.getSpec())
+                        && former.getSpecVersion().equals(task.getSpecVersion()));
     }
 
     /** Only scaling, its node, its data, or the constraints or a successor of its set may end an old task before the promotion. */
