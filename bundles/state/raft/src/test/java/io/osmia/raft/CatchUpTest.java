@@ -24,6 +24,15 @@ class CatchUpTest {
     private static final RaftLimits OFTEN =
             Fixture.LIMITS.withSnapshotInterval(100).withKeptEntries(20);
 
+    /** The log is purged only in whole segments of 4 MiB, so the entries have to be large. */
+    private static final String FILLER = "x".repeat(16_000);
+
+    /**
+     * Enough objects for a snapshot of several chunks. Tests run without the optimizing compiler, which makes TLS slow: on a
+     * busy machine a much larger snapshot holds up the heartbeats, and each new leader begins the transfer again.
+     */
+    private static final int OBJECTS = 70;
+
     @TempDir
     Path directory;
 
@@ -41,8 +50,11 @@ class CatchUpTest {
 
     /** Writes until the entry of this index is gone from the log of every member. */
     private void createAndPurge(String prefix, long index) {
-        for (int i = 0; i < 300; i++) {
-            cluster.create(great(prefix + i));
+        for (int i = 0; i < OBJECTS; i++) {
+            cluster.create(filled(Fixture.node(prefix + i)));
+        }
+        for (int i = OBJECTS; i < 300; i++) {
+            touch(prefix + 0);
         }
         // Only new entries trigger the next snapshot; their number depends on how long the last snapshot took.
         TestCluster.soon().atMost(TestCluster.PATIENT).untilAsserted(() -> {
@@ -56,20 +68,13 @@ class CatchUpTest {
     }
 
     private void touch(String id) {
-        cluster.asLeader(leader -> leader.update(tx -> {
-            io.osmia.wire.swarmkit.Node stored = tx.get(Table.NODES, id);
-            NodeDescription touched = NodeDescription.newBuilder()
-                    .setHostname("v" + stored.getMeta().getVersion().getIndex())
-                    .build();
-            return tx.update(Table.NODES, stored.toBuilder().setDescription(touched).build());
-        }));
+        cluster.asLeader(leader -> leader.update(tx -> tx.update(Table.NODES, filled(tx.get(Table.NODES, id)))));
     }
 
-    /** A large node object, because the log is purged only in whole segments of 4 MiB. */
-    private static io.osmia.wire.swarmkit.Node great(String id) {
-        return Fixture.node(id).toBuilder()
-                .setDescription(NodeDescription.newBuilder().setHostname("x".repeat(16_000)))
-                .build();
+    /** The node object with a long host name that differs in each version. */
+    private static io.osmia.wire.swarmkit.Node filled(io.osmia.wire.swarmkit.Node node) {
+        String hostname = node.getMeta().getVersion().getIndex() + FILLER;
+        return node.toBuilder().setDescription(NodeDescription.newBuilder().setHostname(hostname)).build();
     }
 
     @Test
@@ -80,7 +85,7 @@ class CatchUpTest {
         createAndPurge("a", 0);
         Node second = cluster.join("n2");
         // The new member's log has the entries before its store has applied them.
-        TestCluster.soon().until(() -> second.raft.view().count(Table.NODES) == 300);
+        TestCluster.soon().until(() -> second.raft.view().count(Table.NODES) == OBJECTS);
         cluster.join("n3");
 
         Node away = cluster.follower();
@@ -92,7 +97,8 @@ class CatchUpTest {
         try (Subscription follower = back.raft.subscribe("test", 2000)) {
             cluster.heal();
             cluster.add(back);
-            TestCluster.soon().atMost(TestCluster.PATIENT).until(() -> back.raft.view().count(Table.NODES) == 600);
+            TestCluster.soon().atMost(TestCluster.PATIENT)
+                    .until(() -> back.raft.view().count(Table.NODES) == 2 * OBJECTS);
             assertThat(follower.poll(Duration.ofSeconds(20))).isInstanceOf(Resync.class);
         }
         cluster.create("c");
@@ -101,7 +107,7 @@ class CatchUpTest {
         // The member's disk has the whole state too, so the member can restart from it.
         cluster.stop(back.name);
         Node again = cluster.restart(back.name);
-        TestCluster.soon().until(() -> again.raft.view().count(Table.NODES) == 601);
+        TestCluster.soon().until(() -> again.raft.view().count(Table.NODES) == 2 * OBJECTS + 1);
     }
 
     @Test
