@@ -7,7 +7,11 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** A test that only {@code itests/long} runs. It finds conda-forge's programs in the folder {@code osmia.programs}. */
+/**
+ * A test that only {@code itests/long} runs. It finds conda-forge's programs in the folder {@code osmia.programs}. Outside the
+ * packages {@code network} and {@code volumes}, a test with Docker or Podman also needs the tag {@code engine}: only then does
+ * {@code --newest} repeat it.
+ */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("long")

@@ -25,12 +25,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A vendor's policy and the shipped one, through the fronts of a follower. */
 @ExtendWith(NodeLogs.class)
+@Tag("engine")
 class AdmissionIT {
 
     private static final AtomicInteger VERSIONS = new AtomicInteger();

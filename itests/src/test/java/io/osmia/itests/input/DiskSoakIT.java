@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAccumulator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 1, unit = TimeUnit.DAYS)
+@Tag("engine")
 class DiskSoakIT {
 
     private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("osmia.soak.minutes", 2));
