@@ -1,8 +1,7 @@
 package io.osmia.itests.secrets;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.cluster.PluginJars;
-import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.AskingAgain;
 import io.osmia.itests.harness.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -62,10 +61,8 @@ public final class SecretNodes {
 
     /** Runs a command that has to succeed: the words of the line, then words that contain blanks. */
     public static String run(Node node, String line, String... more) {
-        Distribution.Result result =
-                node.cli(Stream.concat(Stream.of(line.split(" ")), Stream.of(more)).toArray(String[]::new));
-        assertThat(result.code()).as("%s: %s", line, result).isZero();
-        return result.out();
+        return AskingAgain.cli(node, Stream.concat(Stream.of(line.split(" ")), Stream.of(more)).toArray(String[]::new))
+                .out();
     }
 
     static List<String> runningIds(Node manager, String service) {
