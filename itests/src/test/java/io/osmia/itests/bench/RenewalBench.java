@@ -26,9 +26,9 @@ public final class RenewalBench {
         try (Node node = new Node(dir.resolve("n"))) {
             Path value = Files.writeString(dir.resolve("db"), "first");
             provide(node.start(), value);
-            run(node,
-                    "service create --name many --secret db --on-secret-renewal WINCH --stop-signal KILL --wait --timeout 10m --replicas "
-                            + TASKS + " osmia/host sleep 100000");
+            run(node, "service create --name many --secret db --on-secret-renewal WINCH --stop-signal KILL --replicas "
+                    + TASKS + " osmia/host sleep 100000");
+            node.awaitRunning(TASKS, Duration.ofMinutes(10));
             List<Path> files = node.running().stream()
                     .map(task -> Path.of("/run/osmia/files", task.getId(), "secrets/db")).toList();
             List<Double> millis = new ArrayList<>();
