@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  */
 final class MavenProject {
 
-    private static final Duration BOUND = Duration.ofMinutes(5);
+    /** The project of the archetype, with the tests of its plugins, needs over three minutes beside another test. */
+    private static final Duration BOUND = Duration.ofMinutes(8);
 
     private MavenProject() {}
 
