@@ -11,9 +11,9 @@ class RandomQuotaRunTest {
         Seeds.check(20, RandomQuotaRun::new);
     }
 
-    /** Two seeds with an old set that is larger than the new one, and three with a paused rollback. */
+    /** Three seeds with an old set that is larger than the new one, and three with a paused rollback. */
     @ParameterizedTest
-    @ValueSource(longs = {37, 779, 267, 412, 509119556})
+    @ValueSource(longs = {37, 779, 267, 412, 509119556, 1500913781})
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomQuotaRun(seed).check();
     }

@@ -15,6 +15,7 @@ import io.osmia.store.Teams;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.wire.RefusalCode;
+import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.osmia.TeamResources;
 import io.osmia.wire.swarmkit.Resources;
@@ -93,20 +94,22 @@ public final class TeamQuotas {
      *
      * @param tx has the changed service already
      * @param former the default instance for a new service
+     * @param formerStaging the staged update before the change, which may have begun or ended one
      */
-    public static void check(Tx tx, Service former, Service changed) {
+    public static void check(Tx tx, Service former, StagedUpdate formerStaging, Service changed) {
         limiting(tx, changed.getSpec()).ifPresent(team -> {
             boolean counted = Ownership.ownsStack(team, Ownership.stack(former.getSpec().getAnnotations()));
             Stream.of(Measure.values()).filter(measure -> measure.of(team.getQuota()) > 0)
                     .flatMap(measure -> excess(tx, team, measure, counted ? former : Service.getDefaultInstance(),
-                            changed).stream())
+                            formerStaging, changed).stream())
                     .findFirst().ifPresent(text -> {
                         throw Refusal.precondition(text).because(RefusalCode.OVER_QUOTA, team.getName()).exception();
                     });
         });
     }
 
-    private static Optional<String> excess(View view, Team team, Measure measure, Service stored, Service changed) {
+    private static Optional<String> excess(View view, Team team, Measure measure, Service stored,
+            StagedUpdate formerStaging, Service changed) {
         ServiceSpec former = stored.getSpec();
         ServiceSpec spec = changed.getSpec();
         long quota = measure.of(team.getQuota());
@@ -120,7 +123,7 @@ public final class TeamQuotas {
                     + measure.word() + ", or deploy.resources in a stack file");
         }
         boolean grows = moreTasks || (tasks > 0 && size > measure.of(former.getTask()))
-                || used(view, changed, measure) > used(view, stored, measure);
+                || used(view, changed, measure) > used(view, stored, formerStaging, measure);
         long used = grows ? used(view, team, measure) : 0;
         return used <= quota ? Optional.empty()
                 : Optional.of(start + ", and would use " + measure.text(used) + " with up to " + tasks
@@ -134,8 +137,12 @@ public final class TeamQuotas {
                 .mapToLong(service -> used(view, service, measure)).reduce(0, LongMath::saturatedAdd);
     }
 
-    /** Until an update has replaced its larger tasks, each task of the service counts with their size. */
     private static long used(View view, Service service, Measure measure) {
+        return used(view, service, RecordKind.STAGED_UPDATE.get(view, service.getId()), measure);
+    }
+
+    /** Until an update has replaced its larger tasks, each task of the service counts with their size. */
+    private static long used(View view, Service service, StagedUpdate staging, Measure measure) {
         ServiceSpec spec = service.getSpec();
         long tasks = mostTasks(view, spec);
         long size = measure.of(spec.getTask());
@@ -147,7 +154,7 @@ public final class TeamQuotas {
             size = Math.max(size, measure.of(task));
         }
         ServiceSpec previous = service.getPreviousSpec();
-        boolean twoSets = Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(view, service.getId()));
+        boolean twoSets = Staging.hasTwoSets(staging);
         if (twoSets) {
             // The old set keeps its own replicas.
             tasks = Math.max(tasks, LongMath.saturatedAdd(replicas(view, previous), stagedTasks(view, spec)));

@@ -31,6 +31,7 @@ import io.osmia.transport.Caller;
 import io.osmia.wire.DeploymentId;
 import io.osmia.wire.osmia.ListRevisionsRequest;
 import io.osmia.wire.osmia.ListRevisionsResponse;
+import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateServiceResponse;
 import io.osmia.wire.swarmkit.GetServiceRequest;
@@ -124,7 +125,7 @@ public final class ServiceCalls {
                     Refusal.raise(StagingRules.volumes(tx, spec));
                     history.add(tx, null, service.getSpec());
                     Service stored = create(tx, JobIteration.first(service, store.now()));
-                    TeamQuotas.check(tx, Service.getDefaultInstance(), stored);
+                    TeamQuotas.check(tx, Service.getDefaultInstance(), StagedUpdate.getDefaultInstance(), stored);
                     SpecHistory.begin(tx, stored, history.author());
                     return stored;
                 });
@@ -181,13 +182,14 @@ public final class ServiceCalls {
         history.add(tx, stored.getSpec(),
                 request.getRollback() == UpdateServiceRequest.Rollback.PREVIOUS ? stored.getPreviousSpec()
                         : request.getSpec());
+        StagedUpdate formerStaging = STAGED_UPDATE.get(tx, stored.getId());
         Service updated = switch (request.getRollback()) {
             case NONE -> replace(tx, stored, request);
             case PREVIOUS -> rollBack(tx, stored, request);
             case UNRECOGNIZED -> throw Refusal.INVALID_ARGUMENT.exception();
         };
         Refusal.raise(DependencyRules.circle(tx, updated.getSpec()));
-        TeamQuotas.check(tx, stored, updated);
+        TeamQuotas.check(tx, stored, formerStaging, updated);
         SpecHistory.add(tx, stored, updated.getSpec(), history.author());
         return updated;
     }

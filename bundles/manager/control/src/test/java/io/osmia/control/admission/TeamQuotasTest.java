@@ -129,6 +129,23 @@ class TeamQuotasTest {
     }
 
     @Test
+    void aStagedUpdateCountsTheOldSetThatItBringsBack() {
+        quota(10, 0);
+        String web = create(service("web", 6, 10));
+        cluster.put(Table.TASKS,
+                Task.newBuilder().setId("old").setServiceId(web).setDesiredState(TaskState.RUNNING).build());
+        ServiceSpec.Builder small = service("web", 1, 20);
+        small.getAnnotationsBuilder().putLabels("osmia.update.order", "blue-green");
+        cluster.replace(Table.SERVICES, cluster.get(Table.SERVICES, web).toBuilder()
+                .setPreviousSpec(service("web", 6, 10)).setSpec(small)
+                .setUpdateStatus(UpdateStatus.newBuilder().setState(UpdateStatus.UpdateState.PAUSED)).build());
+        create(service("db", 8, 10));
+
+        small.getTaskBuilder().getContainerBuilder().setImage("newer");
+        assertThat(refusalOf(() -> update(web, small))).contains("would use 15 tasks");
+    }
+
+    @Test
     void aSmallerSpecFreesTheQuotaOnlyWhenItsLargerTasksStop() {
         quota(0, 100);
         String web = create(service("web", 1, 100));
