@@ -8,4 +8,10 @@ class RandomPlanRunTest {
     void aPlanEqualsWhatThenHappens() {
         Seeds.check(25, RandomPlanRun::new);
     }
+
+    /** The limit for each node delays the second slot of a wave, which stops before the first one runs. */
+    @Test
+    void whatOnceFailedDoesNotFailAgain() {
+        new RandomPlanRun(1500913728).check();
+    }
 }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stands in for the agents in a plan: tasks start, complete and stop without failure. All nodes report at the same instants, so
- * tasks that begin together form a wave. A node that is down reports nothing.
+ * tasks that begin together form a wave. Starts are reported after all other steps, which gives the fewest running tasks. A node
+ * that is down reports nothing.
  */
 final class HealthyNodes implements Reconciler {
 
@@ -94,10 +95,15 @@ final class HealthyNodes implements Reconciler {
         if (deadline == null || now.isBefore(deadline)) {
             return Result.REST;
         }
-        List<Report> reports = due.stream().map(Report::new).toList();
-        due.clear();
-        deadline = null;
-        return Result.of(reports);
+        List<String> others = due.stream().filter(id -> !starts(view, id)).toList();
+        List<String> reported = others.isEmpty() ? List.copyOf(due) : others;
+        reported.forEach(due::remove);
+        deadline = due.isEmpty() ? null : now.plus(REPORT_TIME);
+        return Result.of(reported.stream().map(Report::new).toList());
+    }
+
+    private static boolean starts(View view, String taskId) {
+        return view.get(Table.TASKS, taskId) instanceof Task task && next(task).equals(Optional.of(TaskState.RUNNING));
     }
 
     @Override
