@@ -19,7 +19,9 @@ import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOperation.Step;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -229,6 +231,8 @@ final class DataOperator {
     /** After the faults, follows the advice of the tasks that wait for lost data, or for a home that their spec rules out. */
     void resolve() {
         for (int quiet = 0, rounds = 0; cluster.hasLocalVolumes() && quiet < 2 && rounds < 40; rounds++) {
+            sharing.stream().filter(this::isPaused)
+                    .forEach(service -> users.set(service, "image=steady-last", "on-failure=continue"));
             cluster.run(Duration.ofSeconds(30));
             List<Task> waiting = cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task)).toList();
@@ -237,6 +241,12 @@ final class DataOperator {
         }
         require(SlotHomes.all(cluster.view()).stream().allMatch(slot -> slot.getOperation().getStep() == Step.ENDED),
                 "each move ends", "");
+    }
+
+    /** A workload that dies during an update pauses it until the user acts. */
+    private boolean isPaused(String service) {
+        return cluster.view().get(Table.SERVICES, service) instanceof Service found
+                && found.getUpdateStatus().getState() == UpdateState.PAUSED;
     }
 
     private void followAdvice(Task task) {
