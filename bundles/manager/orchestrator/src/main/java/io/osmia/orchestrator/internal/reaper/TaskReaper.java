@@ -65,16 +65,15 @@ public final class TaskReaper implements Reconciler {
             if (ReaperRules.useless(task)) {
                 cleanup.add(task.getId());
                 deadline = now;
-            } else if (TaskStates.reapable(task)
+            } else if ((TaskStates.reapable(task) || !TaskStates.runnable(task))
                     && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service) {
                 dirty.add(SlotKey.of(service, task));
             }
         }
-        // The former leader may have ended before it pruned a slot.
+        // The former leader may have ended before it pruned a slot, or while the slot's surplus tasks were still stopping.
         dirty.removeIf(slot -> {
             List<Edit> edits = new ArrayList<>();
-            ReaperRules.prune(view, slot, most, edits);
-            return edits.isEmpty();
+            return ReaperRules.prune(view, slot, most, edits) && edits.isEmpty();
         });
         if (!dirty.isEmpty()) {
             arm(now);
