@@ -160,6 +160,10 @@ enum Event {
             machine.sh("osmia service create --name leaky nginx:alpine sh -c 'sleep 30; exit 1'");
             Site.await("an alert", () -> assertThat(cluster.hasAlerted("tasks-failing of service leaky")).isTrue());
             machine.sh("osmia service rm leaky");
+            // The shell ignores the stop signal, and the next event may compare the lists of containers.
+            for (Machine each : cluster.machines) {
+                Site.await("the end of the task", () -> assertThat(each.sh("docker ps -q -f name=leaky")).isEmpty());
+            }
         }
     },
 
