@@ -14,7 +14,9 @@ import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.ListClustersRequest;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;
+import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.RaftMemberStatus.Reachability;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -116,9 +118,16 @@ public final class HostCluster implements AutoCloseable {
             }
             node.launch();
             int present = host;
-            await("node " + host + " is ready", () -> ready() == present);
+            await("node " + host + " is ready", () -> ready() == present && managersAreMembers());
         }
         return this;
+    }
+
+    /** A manager is ready before it has joined the raft group. The loss of another manager in between costs the quorum. */
+    private boolean managersAreMembers() {
+        return manager().control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
+                .filter(node -> node.getSpec().getDesiredRole() == NodeRole.MANAGER)
+                .allMatch(node -> node.getManagerStatus().getReachability() == Reachability.REACHABLE);
     }
 
     /** Gives the next machine its node, which the caller starts. */
