@@ -27,6 +27,7 @@ public enum RatisField {
     SERVER_STATE("server.impl.RaftServerImpl", "state", Object.class),
     UPDATER("server.impl.ServerState", "stateMachineUpdater", Supplier.class),
     UPDATER_STATE("server.impl.StateMachineUpdater", "state", Enum.class),
+    UPDATER_STOP_INDEX("server.impl.StateMachineUpdater", "stopIndex", AtomicReference.class),
 
     // Needed to write the term and the vote safely: see VoteFile.
     VOTE_HOLDER("server.storage.RaftStorageImpl", "metaFile", Object.class),

@@ -3,6 +3,7 @@ package io.osmia.raft.internal.ratis;
 import io.osmia.raft.internal.disk.RatisField;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ final class LogApplier {
         try {
             while (!closer.join(LOOK_EVERY)) {
                 Object updater = ((Supplier<?>) RatisField.UPDATER.read(RatisField.SERVER_STATE.read(division))).get();
-                if (RatisField.UPDATER_STATE.read(updater).toString().equals("EXCEPTION")) {
+                if (isAwaited(updater) && RatisField.UPDATER_STATE.read(updater).toString().equals("EXCEPTION")) {
                     Method stop = updater.getClass().getDeclaredMethod("stop");
                     stop.setAccessible(true);
                     stop.invoke(updater);
@@ -35,5 +36,10 @@ final class LogApplier {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A failed thread that no close waits for closes Ratis itself. If it were stopped before, it would wait for its own end. */
+    private static boolean isAwaited(Object updater) throws ReflectiveOperationException {
+        return ((AtomicReference<?>) RatisField.UPDATER_STOP_INDEX.read(updater)).get() != null;
     }
 }
