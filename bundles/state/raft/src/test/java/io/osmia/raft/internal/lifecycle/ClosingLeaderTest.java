@@ -123,6 +123,28 @@ class ClosingLeaderTest {
         soon().until(ratis::closed);
     }
 
+    @Test
+    void aCloseEndsWhileTheThreadOfAFailedEntryIsClosingRatis() throws IOException, InterruptedException {
+        long term = ratis.term();
+        soon().until(() -> ratis.leadsIn(term));
+        Thread closing = new Thread(() -> {
+            synchronized (division) {
+                soon().until(() -> isInside("checkStateAndClose", Thread.State.BLOCKED));
+                // The monitor holds the failed thread in its own close for the whole time limit.
+                ratis.close(Duration.ofMillis(500));
+            }
+        });
+        synchronized (machine) {
+            ratis.append(PendingEntry.of(term, LogEntry.getDefaultInstance()), new byte[1]);
+            soon().until(() -> isInside("applyTransaction", Thread.State.BLOCKED));
+            machine.detach();
+            closing.start();
+            soon().until(() -> closing.getState() == Thread.State.TIMED_WAITING);
+        }
+        closing.join();
+        soon().until(ratis::closed);
+    }
+
     private static boolean isInside(String method, Thread.State state) {
         return Thread.getAllStackTraces().entrySet().stream().filter(thread -> thread.getKey().getState() == state)
                 .flatMap(thread -> Stream.of(thread.getValue()))
