@@ -79,6 +79,7 @@ public final class HealthServices {
         private @Nullable HealthStatusManager manager; // guarded by this
         private final Trouble trouble = new Trouble(); // guarded by this
         private @Nullable Ticker looks; // guarded by this
+        private boolean closed; // guarded by this
 
         public Standard(Services services) {
             this.services = services;
@@ -92,6 +93,9 @@ public final class HealthServices {
                 services.watch(watcher);
                 looks = new Ticker("health", Duration.ofMillis(LOOK_EVERY_MILLIS), watcher::run);
                 refresh();
+                if (closed) { // the first call may arrive while the listeners stop
+                    close();
+                }
             }
             return known.getHealthService();
         }
@@ -135,6 +139,7 @@ public final class HealthServices {
 
         /** Ends watches with NOT_SERVING. */
         public synchronized void close() {
+            closed = true;
             services.unwatch(watcher);
             if (looks != null) {
                 looks.close();
