@@ -26,6 +26,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
+import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -255,6 +256,8 @@ public final class GroupChanges implements MemberChanges {
                     Reason.UNREACHABLE,
                     "raft: " + what
                             + " cannot be reached at its raft address, or does not catch up; the members stay as they were");
+            case TransferLeadershipException e -> new MembershipException(
+                    Reason.TIMEOUT, "raft: the leadership was not handed over; try again (" + e.getMessage() + ")");
             case null -> new MembershipException(Reason.TIMEOUT, "raft: " + what + ": no answer");
             case ExecutionException e when e.getCause() != null -> failed(what, e.getCause());
             default -> new MembershipException(Reason.TIMEOUT, "raft: " + what + ": " + why(cause));

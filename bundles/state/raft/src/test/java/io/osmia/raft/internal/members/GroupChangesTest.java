@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.junit.jupiter.api.Test;
 
 /** The error messages of failed changes of the raft group. */
@@ -30,5 +31,11 @@ class GroupChangesTest {
                 .isEqualTo("raft: the port for other managers: address in use");
         assertThat(said(new IllegalStateException()))
                 .isEqualTo("raft: the port for other managers: IllegalStateException");
+    }
+
+    @Test
+    void aFailedHandoverAsksForAnotherAttempt() {
+        assertThat(said(new TransferLeadershipException("TIMED_OUT(3s)")))
+                .isEqualTo("raft: the leadership was not handed over; try again (TIMED_OUT(3s))");
     }
 }
