@@ -41,7 +41,8 @@ public final class AcmeProvider implements SecretProvider {
     @Override
     public SecretAnswer get(SecretRequest request) {
         return answers.getOrDefault(request.name(),
-                SecretAnswer.unavailable("it is not prepared yet; certificates need 'osmia route enable'"));
+                SecretAnswer.unavailable(
+                        "it is not prepared yet; wait a moment, or run 'osmia route enable' if routes are off"));
     }
 
     @Override
