@@ -44,7 +44,7 @@ class GuestIT {
     void nodesWorkWithTheLibrariesAndTheLogOfTheProgramAndLeaveNothingBehind() throws Exception {
         Distribution.Result result = host("host-libraries/*", ROUNDS);
 
-        assertThat(result.code()).as(result.out() + result.err()).isZero();
+        assertThat(result.code()).as(result.err() + result.out()).isZero();
         assertThat(result.out())
                 .contains("host-libraries/grpc-api-", "host-libraries/netty-transport-",
                         "host-libraries/protobuf-java-")
