@@ -118,16 +118,16 @@ public final class HostCluster implements AutoCloseable {
             }
             node.launch();
             int present = host;
-            await("node " + host + " is ready", () -> ready() == present && managersAreMembers());
+            await("node " + host + " is ready",
+                    () -> readyNodes().filter(HostCluster::hasJoined).count() == present);
         }
         return this;
     }
 
     /** A manager is ready before it has joined the raft group. The loss of another manager in between costs the quorum. */
-    private boolean managersAreMembers() {
-        return manager().control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                .filter(node -> node.getSpec().getDesiredRole() == NodeRole.MANAGER)
-                .allMatch(node -> node.getManagerStatus().getReachability() == Reachability.REACHABLE);
+    private static boolean hasJoined(io.osmia.wire.swarmkit.Node node) {
+        return node.getSpec().getDesiredRole() != NodeRole.MANAGER
+                || node.getManagerStatus().getReachability() == Reachability.REACHABLE;
     }
 
     /** Gives the next machine its node, which the caller starts. */
@@ -193,9 +193,12 @@ public final class HostCluster implements AutoCloseable {
     }
 
     long ready() {
+        return readyNodes().count();
+    }
+
+    private Stream<io.osmia.wire.swarmkit.Node> readyNodes() {
         return manager().control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                .filter(node -> node.getStatus().getState() == NodeStatus.State.READY)
-                .count();
+                .filter(node -> node.getStatus().getState() == NodeStatus.State.READY);
     }
 
     public static void await(String what, Callable<Boolean> condition) {
