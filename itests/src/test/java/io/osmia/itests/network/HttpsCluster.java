@@ -1,9 +1,8 @@
 package io.osmia.itests.network;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivatePodman;
-import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.AskingAgain;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.JoinTokens;
 import java.io.IOException;
@@ -137,9 +136,7 @@ public final class HttpsCluster implements AutoCloseable {
 
     /** Runs a command that has to succeed. */
     public String osmia(String line) {
-        Distribution.Result result = cluster.manager().cli(line.split(" "));
-        assertThat(result.code()).as("%s: %s", line, result.err()).isZero();
-        return result.out();
+        return AskingAgain.cli(cluster.manager(), line.split(" ")).out();
     }
 
     public void site(String name, String flags) {
