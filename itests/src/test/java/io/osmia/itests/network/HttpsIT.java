@@ -157,10 +157,11 @@ class HttpsIT {
     void noRequestFailsOverUpdatesADrainARenewalAndRestarts() throws Throwable {
         String first = serial("www.shop.test", 443);
         String ofNginx = serial("own.shop.test", 8443);
+        // With HTTP/2, curl 7.88 may fail a request that meets the GOAWAY of a stopping proxy; curl 8.14 reconnects.
         https.sh("(until [ -e stop ]; do "
                 + IntStream.rangeClosed(1, 3)
-                        .mapToObj(host -> https.curl(host) + "--rate " + Integer.getInteger("osmia.https.rate", 20)
-                                + "/s 'https://www.shop.test/[1-200]' & ")
+                        .mapToObj(host -> https.curl(host) + "--http1.1 --rate "
+                                + Integer.getInteger("osmia.https.rate", 20) + "/s 'https://www.shop.test/[1-200]' & ")
                         .collect(Collectors.joining())
                 + "wait; done; touch stopped) >answers 2>&1 &");
 
