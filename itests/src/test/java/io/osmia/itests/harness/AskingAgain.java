@@ -1,9 +1,10 @@
 package io.osmia.itests.harness;
 
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /**
@@ -63,13 +64,11 @@ public final class AskingAgain {
     /**
      * @param refusal returns the error in an answer; empty on success
      */
-    private <T> T ask(String what, Supplier<T> question, Function<T, String> refusal) {
-        // The time limit is for the repetitions: a command with --wait may take longer.
-        T answer = question.get();
-        if (isToldTo(refusal.apply(answer))) {
-            answer = Awaitility.await(what).atMost(Node.SOON).until(question::get,
-                    one -> !isToldTo(refusal.apply(one)));
-        }
+    private <T> T ask(String what, Callable<T> question, Function<T, String> refusal) {
+        T answer = Awaitility.await(what)
+                .atMost(Node.SOON)
+                .pollDelay(Duration.ZERO)
+                .until(question, one -> !isToldTo(refusal.apply(one)));
         String why = refusal.apply(answer);
         if (!why.isEmpty() && !(told && mentions(why, DONE_ALREADY))) {
             throw new AssertionError(what + ": " + why);
