@@ -105,8 +105,8 @@ public final class ScaleBench {
 
     private static void restart(Cluster cluster, Node manager) throws Exception {
         try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
-            populate(manager, agents);
-            outage(cluster, agents, () -> {
+            populate(manager, agents, WORKERS / 2);
+            outage(cluster, agents, WORKERS / 2, () -> {
                 manager.kill();
                 manager.launch();
             });
@@ -119,33 +119,35 @@ public final class ScaleBench {
                     .start(cluster::awaitManager);
         }
         try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
-            populate(cluster.leader(), agents);
+            // With 2,500 workers on the same two processors, the managers may lose their leader before the fault.
+            int workers = WORKERS / 10;
+            populate(cluster.leader(), agents, workers);
             agents.renewSpares();
             LockSupport.parkNanos(IDLE.toNanos());
             // Like a pulled cable, a frozen process neither answers nor closes a connection.
-            outage(cluster, agents, cluster.leader()::freeze);
+            outage(cluster, agents, workers, cluster.leader()::freeze);
         }
     }
 
-    private static void populate(Node leader, SimulatedAgents agents) throws Exception {
+    private static void populate(Node leader, SimulatedAgents agents, int workers) throws Exception {
         long begin = System.nanoTime();
-        Figures.cost("join a worker", leader, WORKERS / 2, () -> agents.join(WORKERS / 2));
+        Figures.cost("join a worker", leader, workers, () -> agents.join(workers));
         Figures.cost("run a task on each", leader, 1,
-                () -> Replicas.running(leader::control, "everywhere", WORKERS / 2));
-        Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> agents.returnedSince(begin) == WORKERS / 2);
+                () -> Replicas.running(leader::control, "everywhere", workers));
+        Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> agents.returnedSince(begin) == workers);
     }
 
-    private static void outage(Cluster cluster, SimulatedAgents agents, Figures.Work fault)
+    private static void outage(Cluster cluster, SimulatedAgents agents, int workers, Figures.Work fault)
             throws Exception {
         Node former = cluster.leader();
         Set<String> tasks = taskIds(former);
         Figures.print("  failed sessions before the fault", agents.failures(), "");
-        Figures.print("  tasks replaced before the fault", tasks.size() - WORKERS / 2, "");
+        Figures.print("  tasks replaced before the fault", tasks.size() - workers, "");
         long begin = System.nanoTime();
         fault.run();
-        for (int workers : List.of(1, WORKERS / 4, WORKERS / 2)) {
-            Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> agents.returnedSince(begin) >= workers);
-            Figures.print("  new sessions: " + workers, Figures.millisSince(begin) / 1e3, "s");
+        for (int returned : List.of(1, workers / 2, workers)) {
+            Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> agents.returnedSince(begin) >= returned);
+            Figures.print("  new sessions: " + returned, Figures.millisSince(begin) / 1e3, "s");
         }
         LockSupport.parkNanos(AFTER_RETURN.toNanos());
         if (cluster.nodes().size() > 1) {
