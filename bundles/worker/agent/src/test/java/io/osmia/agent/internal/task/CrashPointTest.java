@@ -36,7 +36,9 @@ class CrashPointTest {
 
     private RecordingReports start(CrashPoint.Watcher watcher) throws IOException {
         ExecutorRegistry executors = new ExecutorRegistry();
-        executors.add(new FakeExecutor(machine, "1"));
+        FakeExecutor executor = new FakeExecutor(machine, "1");
+        executor.listless = true; // the journal alone has to suffice
+        executors.add(executor);
         RecordingReports reports = new RecordingReports();
         worker = new Worker(Tasks.ME, new TaskJournal(directory), executors, reports, () -> Instant.EPOCH,
                 Duration.ofMillis(20), watcher, Worker.DepartureTimeouts.DEFAULT);

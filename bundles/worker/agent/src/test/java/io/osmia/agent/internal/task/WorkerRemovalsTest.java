@@ -15,6 +15,7 @@ class WorkerRemovalsTest extends WithWorker {
     @Test
     void aCompleteListRemovesWhatItDoesNotNameAndItsRemovalsMeanNothing() throws Exception {
         run("a", "b");
+        executor.listless = true;
         List<AssignmentChange> changes =
                 new ArrayList<>(Tasks.update(Tasks.task("b", TaskState.RUNNING)));
         changes.addAll(Tasks.remove("b"));
