@@ -122,11 +122,10 @@
     <osgi.promise.version>1.3.0</osgi.promise.version>
     <osgi.function.version>1.2.0</osgi.function.version>
 
-    <!-- Wire. 1.83.0 is the newest gRPC whose generator for Java can be had; netty, guava and
-         perfmark are the ones that belong to it. -->
-    <grpc.version>1.83.0</grpc.version>
-    <netty.version>4.2.15.Final</netty.version>
-    <netty.package.version>4.2.15</netty.package.version>
+    <!-- Wire. Guava, Gson, perfmark and the common protos have the versions that this gRPC declares. -->
+    <grpc.version>1.85.1</grpc.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <netty.package.version>4.2.21</netty.package.version>
     <protobuf.version>4.36.2</protobuf.version>
     <common-protos.version>2.64.1</common-protos.version>
     <guava.version>33.6.0</guava.version>
@@ -136,7 +135,7 @@
     <perfmark.version>0.27.0</perfmark.version>
 
     <!-- Other libraries. The three Bouncy Castle jars always move together. -->
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <nimbus.version>10.10</nimbus.version>
     <docker-java.version>3.7.1</docker-java.version>
     <htm.version>3.1.1</htm.version>
@@ -145,7 +144,7 @@
     <kotlin.version>2.1.21</kotlin.version>
     <jagged.version>1.0.0</jagged.version>
     <acme4j.version>4.0.0</acme4j.version>
-    <dnsjava.version>3.6.3</dnsjava.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
     <okhttp.version>5.5.1</okhttp.version>
     <okio.version>3.18.1</okio.version>
     <picocli.version>4.7.7</picocli.version>
@@ -153,14 +152,14 @@
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <sshd.version>2.20.0</sshd.version>
+    <sshd.version>2.20.1</sshd.version>
     <xterm.version>4.9.0</xterm.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- What belongs to docker-java; inside its bundle. -->
-    <jackson.version>2.20.1</jackson.version>
-    <jackson.annotations.version>2.20</jackson.annotations.version>
+    <jackson.version>2.23.0</jackson.version>
+    <jackson.annotations.version>2.23</jackson.annotations.version>
     <commons.codec.version>1.19.0</commons.codec.version>
     <commons.compress.version>1.28.0</commons.compress.version>
     <commons.io.version>2.21.0</commons.io.version>
