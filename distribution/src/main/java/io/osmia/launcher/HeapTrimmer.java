@@ -1,5 +1,6 @@
 package io.osmia.launcher;
 
+import io.osmia.roles.loops.RunningTime;
 import java.time.Duration;
 
 /**
@@ -13,7 +14,7 @@ final class HeapTrimmer {
     /** Growth of the heap after which it is collected. */
     private static final long GROWTH = 24L << 20;
 
-    /** With more live objects, the pause comes near Raft's election timeout; such a heap is left to Java. */
+    /** With more live objects, the pause comes near a second; such a heap is left to Java. */
     private static final long MOST_LIVE = 128L << 20;
 
     /** Checks after which a heap that has stopped growing is collected once more: the history for watches has shrunk by then. */
@@ -43,6 +44,10 @@ final class HeapTrimmer {
     }
 
     void check() {
+        if (RunningTime.isStarved()) {
+            // The collection would stop all threads for seconds.
+            return;
+        }
         size = Math.min(size, runtime.totalMemory());
         live = Math.min(live, used());
         boolean grown = runtime.totalMemory() >= size + GROWTH;

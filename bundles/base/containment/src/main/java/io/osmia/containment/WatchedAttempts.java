@@ -1,11 +1,11 @@
 package io.osmia.containment;
 
+import io.osmia.roles.loops.RunningTime;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchedAttempts implements Attempts, AutoCloseable {
 
-    /** The time limit is counted in parts, so that a pause of the whole process uses up only one of them. */
+    /** Number of checks for progress within the time limit. */
     private static final int PARTS = 10;
 
     private final Duration timeLimit;
@@ -50,7 +50,7 @@ public final class WatchedAttempts implements Attempts, AutoCloseable {
         int unchanged = 0;
         while (true) {
             try {
-                return result.get(timeLimit.toNanos() / PARTS, TimeUnit.NANOSECONDS);
+                return RunningTime.get(result, timeLimit.dividedBy(PARTS));
             } catch (TimeoutException e) {
                 long now = tracker.step();
                 unchanged = now == step ? unchanged + 1 : 0;

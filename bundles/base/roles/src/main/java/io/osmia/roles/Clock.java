@@ -19,4 +19,9 @@ public interface Clock {
     default Clock steady() {
         return this;
     }
+
+    /** Like {@link #steady}, but without the time in which this process could not run (rule 8.1.2). */
+    default Clock running() {
+        return steady();
+    }
 }

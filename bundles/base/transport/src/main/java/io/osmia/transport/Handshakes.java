@@ -1,5 +1,6 @@
 package io.osmia.transport;
 
+import io.osmia.roles.loops.RunningTime;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -77,7 +78,7 @@ public final class Handshakes {
      * @param log receives log lines; their number is limited, however many connections fail
      */
     public Handshakes(Consumer<String> log) {
-        this(PER_SOURCE, IN_ALL, System::nanoTime, log);
+        this(PER_SOURCE, IN_ALL, RunningTime::nanos, log);
     }
 
     /**

@@ -36,6 +36,7 @@ import io.osmia.listener.services.Services;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Registration;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Table;
 import io.osmia.text.HostPort;
@@ -108,7 +109,7 @@ final class Listeners {
                 authorization,
                 new CallLimits(authorization::rank,
                         new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0))));
-        this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
+        this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, RunningTime::nanos);
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.path(LISTEN_CONTROL_API));
         this.addresses = new AddressesFile(settings.stateDir());

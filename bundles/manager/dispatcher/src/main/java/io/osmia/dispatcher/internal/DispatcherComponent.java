@@ -67,10 +67,10 @@ public final class DispatcherComponent implements BindableService {
                 writer,
                 clock);
         // Service and loop need the same monotonic clock, because times from both are compared.
-        Clock steady = clock.steady();
-        loop = new StoreLoop("dispatcher", store, steady, dispatching);
+        Clock running = clock.running();
+        loop = new StoreLoop("dispatcher", store, running, dispatching);
         made.complete(loop);
-        service = new DispatcherService(dispatching, loop::post, steady);
+        service = new DispatcherService(dispatching, loop::post, running);
         members = membership.onChange(() -> {
             loop.post(dispatching::managersChanged);
             resolveHosts(membership);

@@ -58,7 +58,7 @@ public final class Dispatching implements Reactor {
     /** Shortest heartbeat period. With a shorter one, nodes would be DOWN before their next heartbeat could arrive. */
     private static final java.time.Duration SHORTEST_PERIOD = java.time.Duration.ofSeconds(1);
 
-    /** When a tick is later than this, the process was suspended or overloaded. */
+    /** When a tick is later than this, the loop was busy or blocked. */
     private static final java.time.Duration HELD_UP = java.time.Duration.ofSeconds(1);
 
     static final Status STOPPED = Status.ABORTED.withDescription("dispatcher is stopped");
@@ -207,7 +207,7 @@ public final class Dispatching implements Reactor {
         writer.tick(now);
     }
 
-    /** If this process was suspended, the heartbeats of that time are still unread and must not count as missed. */
+    /** If this loop was held up, the heartbeats of that time are still unread and must not count as missed. */
     private void discountOwnPause(Instant now) {
         Instant due = states.next();
         if (due != null && due.plus(HELD_UP).isBefore(now) && acted.isBefore(now)) {

@@ -8,6 +8,7 @@ import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Membership.Member;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
@@ -58,6 +59,10 @@ public final class ManagerLinks {
     }
 
     private void check() {
+        if (RunningTime.isStarved()) {
+            // The handshakes would add load, and their timeouts would say nothing about the links.
+            return;
+        }
         List<Member> members = membership.members().stream().filter(Member::reachable).toList();
         if (round++ % ROUNDS != 0 && suspected.isEmpty() && members.equals(asked)) {
             return;

@@ -30,7 +30,7 @@ public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
     /** Shared by all dry runs, so that a plugin that blocks costs one thread and not one for each run. */
     private final Containment containment = new Containment();
     private final Supplier<PluginSet> installed;
-    private final Clock steady;
+    private final Clock running;
     private final InstalledRules rules = new InstalledRules(this::current, listener -> () -> {});
 
     // guarded by this
@@ -44,7 +44,7 @@ public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
     /** @param clock measures how long plugins take */
     public DryRunPlugins(Clock clock, Supplier<PluginSet> installed) {
         this.installed = installed;
-        this.steady = clock.steady();
+        this.running = clock.running();
     }
 
     private synchronized ConstraintCompiler current() {
@@ -57,7 +57,7 @@ public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
 
     @Override
     public Reconciler scheduler(FormerNodes former) {
-        return Scheduler.forDryRun(containment, this::current, attempts, steady::now, former);
+        return Scheduler.forDryRun(containment, this::current, attempts, running::now, former);
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class SchedulerComponent implements PluginFaults {
             @Reference PlacementPlugins plugins) {
         this.context = context;
         this.plugins = plugins;
-        scheduler = new Scheduler(plugins::current, attempts, clock.steady()::now);
+        scheduler = new Scheduler(plugins::current, attempts, clock.running()::now);
         loop = new StoreLoop("scheduler", store, clock, new Reconciliation(store, leadership.term(), scheduler));
         listening = plugins.onChange(() -> loop.post(scheduler::pluginsChanged));
         loop.start();

@@ -34,7 +34,7 @@ public final class ShadowComponent implements ShadowDecisions {
             @Reference Store store,
             @Reference Clock clock,
             @Reference PlacementPlugins plugins) {
-        Shadow shadow = new Shadow(decisions, plugins::current, attempts, clock.steady()::now);
+        Shadow shadow = new Shadow(decisions, plugins::current, attempts, clock.running()::now);
         loop = new StoreLoop("shadow", store, clock, shadow).start();
     }
 

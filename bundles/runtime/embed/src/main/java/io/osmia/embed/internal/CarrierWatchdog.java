@@ -1,5 +1,6 @@
 package io.osmia.embed.internal;
 
+import io.osmia.roles.loops.RunningTime;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,8 +14,8 @@ import org.slf4j.LoggerFactory;
  * virtual thread that waits for a class to be loaded or initialized blocks its carrier. When all carriers are blocked
  * this way, the thread that loads the class may itself be waiting for a virtual thread that has no carrier
  * (JDK-8369238), and nothing continues. Plugin threads that spin have the same effect. Therefore this class regularly
- * starts a virtual thread; if it does not run in time, the number of carriers is increased until everything works
- * again. Always having so many carriers would halve the throughput of a busy manager.
+ * starts a virtual thread; if neither it nor any other leaves the queue in time, the number of carriers is increased until
+ * everything works again. A queue that moves gets no more: they would halve the throughput of a busy manager.
  *
  * <p>Needed until Osmia requires a Java that has a solution for JDK-8369238; spinning plugins then still cost carriers.
  */
@@ -25,6 +26,9 @@ public final class CarrierWatchdog implements Runnable {
 
     /** Factor by which each failed check increases the number of carriers. */
     private static final int GROWTH = 8;
+
+    /** Number of readings of the queue's length per interval, while the virtual thread is late. */
+    private static final int SAMPLES = 20;
 
     private static final int LONGEST_QUEUE = 10_000;
     private static final Duration LOOK = Duration.ofMillis(500);
@@ -70,22 +74,17 @@ public final class CarrierWatchdog implements Runnable {
     public void run() {
         long asked = 0;
         int calm = CALM;
-        boolean late = false;
         try {
             while (true) {
                 Thread.sleep(look);
                 if (answered.get() == asked) {
-                    late = false;
                     if (calm < CALM && ++calm == CALM) {
                         narrow();
                     }
                     ask(++asked);
-                } else if (late) {
+                } else if (standsStill(asked)) {
                     calm = 0;
                     widen(asked);
-                } else {
-                    // The first delay is ignored: the machine may have been busy or suspended.
-                    late = true;
                 }
             }
         } catch (InterruptedException e) {
@@ -96,8 +95,23 @@ public final class CarrierWatchdog implements Runnable {
         }
     }
 
+    /** Whether no virtual thread leaves the queue during one interval. On a starved machine each keeps its carrier longer. */
+    private boolean standsStill(long asked) throws InterruptedException {
+        long begun = RunningTime.nanos();
+        long queued = scheduler.getQueuedVirtualThreadCount();
+        while (RunningTime.nanos() - begun < RunningTime.stretch(look).toNanos()) {
+            Thread.sleep(look.dividedBy(SAMPLES));
+            long before = queued;
+            queued = scheduler.getQueuedVirtualThreadCount();
+            if (queued < before || answered.get() == asked) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private void ask(long number) {
-        Thread.ofVirtual().name("sign-of-life").start(() -> answered.set(number));
+        Thread.ofVirtual().name("sign-of-life").start(() -> answered.accumulateAndGet(number, Math::max));
     }
 
     private void narrow() {

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.awaitility.Awaitility;
@@ -19,6 +21,25 @@ class CarrierWatchdogTest {
             ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
     private final int normal = scheduler.getParallelism();
     private final List<String> said = new CopyOnWriteArrayList<>();
+
+    @Test
+    void aLongQueueThatMovesGetsNoMoreCarriers() throws Exception {
+        Thread carriers = Thread.ofPlatform().daemon().start(new CarrierWatchdog(Duration.ofMillis(500), said::add));
+        try (ExecutorService work = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < 500 * normal; i++) {
+                work.execute(() -> {
+                    long end = System.nanoTime() + Duration.ofMillis(5).toNanos();
+                    while (System.nanoTime() - end < 0) {
+                        Thread.onSpinWait();
+                    }
+                });
+            }
+        } finally {
+            carriers.interrupt();
+            carriers.join();
+        }
+        assertThat(said).isEmpty();
+    }
 
     @Test
     void whenAllCarriersAreKeptThereAreMoreUntilTheyAreFree() throws Exception {

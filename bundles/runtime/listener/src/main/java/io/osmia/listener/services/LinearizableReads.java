@@ -7,6 +7,8 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.osmia.roles.ReadBarrier;
+import io.osmia.roles.loops.RunningTime;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,7 +23,7 @@ public final class LinearizableReads {
 
     private static final Metadata.Key<String> READ = Metadata.Key.of("osmia-read", Metadata.ASCII_STRING_MARSHALLER);
     private static final String LINEARIZABLE = "linearizable";
-    private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration LONGEST = Duration.ofSeconds(10);
 
     private LinearizableReads() {}
 
@@ -66,9 +68,8 @@ public final class LinearizableReads {
     /** Remaining time that the current call may wait for this manager's store. */
     public static long leftNanos() {
         Deadline deadline = Context.current().getDeadline();
-        return deadline == null
-                ? LONGEST_NANOS
-                : Math.min(LONGEST_NANOS, deadline.timeRemaining(TimeUnit.NANOSECONDS));
+        long longest = RunningTime.stretch(LONGEST).toNanos();
+        return deadline == null ? longest : Math.min(longest, deadline.timeRemaining(TimeUnit.NANOSECONDS));
     }
 
     private static RuntimeException unavailable(String reason) {

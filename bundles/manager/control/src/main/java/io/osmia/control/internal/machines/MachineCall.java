@@ -3,6 +3,7 @@ package io.osmia.control.internal.machines;
 import io.grpc.stub.StreamObserver;
 import io.osmia.model.NodeCondition;
 import io.osmia.roles.Clock;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.transport.QueriedNode;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.MachineQuery;
@@ -52,19 +53,20 @@ final class MachineCall extends QueriedNode<MachineReport, MachineQuery> {
     /** Does not block. */
     void measure() {
         Instant asked = clock.now();
-        var _ = ask(id -> MachineQuery.newBuilder().setId(id).build(), TIME_LIMIT).thenAccept(report -> {
-            if (report.hasSpace()) {
-                missed.set(0);
-            } else if (missed.incrementAndGet() < MOST_MISSED) {
-                return;
-            }
-            Map<String, String> found =
-                    report.hasSpace() ? conditions(report.getSpace(), asked, clock.now()) : outdated();
-            if (!found.equals(conditions)) {
-                conditions = found;
-                onChange.run();
-            }
-        });
+        var _ = ask(id -> MachineQuery.newBuilder().setId(id).build(), RunningTime.stretch(TIME_LIMIT))
+                .thenAccept(report -> {
+                    if (report.hasSpace()) {
+                        missed.set(0);
+                    } else if (missed.incrementAndGet() < MOST_MISSED) {
+                        return;
+                    }
+                    Map<String, String> found =
+                            report.hasSpace() ? conditions(report.getSpace(), asked, clock.now()) : outdated();
+                    if (!found.equals(conditions)) {
+                        conditions = found;
+                        onChange.run();
+                    }
+                });
     }
 
     private Map<String, String> outdated() {

@@ -6,6 +6,7 @@ import io.osmia.plugins.internal.jar.NotAPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.plugins.internal.jar.PluginKind;
 import io.osmia.roles.ExecutorExchange;
+import io.osmia.roles.loops.RunningTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -229,9 +230,9 @@ public final class BundleInstaller {
 
     /** Waits for the hand-over. A quick failure is final; a failure that took over half of the time limit is retried. */
     private static Optional<Failure> takenOver(ExecutorExchange.Exchange exchange, Bundle candidate) {
-        long begun = System.nanoTime();
+        long begun = RunningTime.nanos();
         return exchange.takenOver(candidate.getBundleId(), TAKE_OVER)
-                .map(why -> new Failure(why, (System.nanoTime() - begun) * 2 > TAKE_OVER.toNanos()));
+                .map(why -> new Failure(why, (RunningTime.nanos() - begun) * 2 > TAKE_OVER.toNanos()));
     }
 
     private Optional<Failure> starting(Bundle candidate) {

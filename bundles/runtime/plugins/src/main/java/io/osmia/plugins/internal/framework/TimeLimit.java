@@ -1,10 +1,10 @@
 package io.osmia.plugins.internal.framework;
 
+import io.osmia.roles.loops.RunningTime;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleException;
@@ -38,7 +38,7 @@ public final class TimeLimit {
         });
         Thread.ofPlatform().daemon(true).name("plugin-" + what).start(task);
         try {
-            task.get(bound.toMillis(), TimeUnit.MILLISECONDS);
+            RunningTime.get(task, bound);
             return Optional.empty();
         } catch (ExecutionException e) {
             return Optional.of(new Failure(oneLine(e.getCause() == null ? e : e.getCause()), false));

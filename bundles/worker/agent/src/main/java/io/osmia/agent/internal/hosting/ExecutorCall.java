@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.hosting;
 
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.roles.loops.RunningTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,11 +121,11 @@ public final class ExecutorCall<T> implements Runnable {
         return e.getMessage() == null ? e.toString() : e.getMessage();
     }
 
-    /** Waits for the call to return; false when it has not returned after so many nanoseconds. */
+    /** Waits for the call to return; false when it has not returned after so many nanoseconds of running time. */
     public synchronized boolean await(long nanos) throws InterruptedException {
-        long deadline = System.nanoTime() + nanos;
+        long deadline = RunningTime.nanos() + nanos;
         while (!returned) {
-            long left = deadline - System.nanoTime();
+            long left = deadline - RunningTime.nanos();
             if (left <= 0) {
                 return false;
             }

@@ -10,6 +10,7 @@ import io.osmia.api.executor.TaskHandle;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.ImageReference;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,7 +147,7 @@ public final class ExecutorRegistry {
         readings.forEach(reading -> reading.departs(leaving));
         listeners.forEach(listener -> listener.departed(leaving));
         try {
-            long deadline = System.nanoTime() + READING.toNanos();
+            long deadline = RunningTime.nanos() + READING.toNanos();
             for (OutputReading reading : readings) {
                 reading.awaitRelease(leaving, deadline);
             }
@@ -178,12 +179,12 @@ public final class ExecutorRegistry {
 
     /** Waits for an executor of that bundle; empty when none comes in time. */
     public Optional<InstalledExecutor> awaitArrival(long bundle, Duration bound) throws InterruptedException {
-        long deadline = System.nanoTime() + bound.toNanos();
+        long deadline = RunningTime.nanos() + bound.toNanos();
         synchronized (arriving) {
             while (true) {
                 Optional<InstalledExecutor> arrived =
                         waiting.stream().filter(one -> one.bundle() == bundle).findFirst();
-                long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+                long left = TimeUnit.NANOSECONDS.toMillis(deadline - RunningTime.nanos());
                 if (arrived.isPresent() || left <= 0) {
                     return arrived;
                 }
@@ -245,10 +246,10 @@ public final class ExecutorRegistry {
 
     /** Like {@link #forHandle}, but waits for an executor until the bound has passed and no exchange is in progress. */
     Optional<Offer> awaitOffer(TaskHandle handle, Duration bound) throws InterruptedException {
-        long begun = System.nanoTime();
+        long begun = RunningTime.nanos();
         while (true) {
             Optional<Offer> offer = forHandle(handle);
-            long left = TimeUnit.NANOSECONDS.toMillis(begun + bound.toNanos() - System.nanoTime());
+            long left = TimeUnit.NANOSECONDS.toMillis(begun + bound.toNanos() - RunningTime.nanos());
             if (offer.isPresent() || (left <= 0 && !changing())) {
                 return offer;
             }

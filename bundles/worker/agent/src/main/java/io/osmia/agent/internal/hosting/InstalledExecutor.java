@@ -3,6 +3,7 @@ package io.osmia.agent.internal.hosting;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.roles.loops.RunningTime;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -89,7 +90,7 @@ public final class InstalledExecutor {
     /** The description of the executor, at most {@link #FRESH} old; empty when the executor cannot describe itself. */
     public Optional<ExecutorDescription> describe() {
         synchronized (this) {
-            boolean fresh = described != null && System.nanoTime() - describedAt < FRESH;
+            boolean fresh = described != null && RunningTime.nanos() - describedAt < FRESH;
             if (fresh || describing || !lost.isEmpty()) {
                 return Optional.ofNullable(described);
             }
@@ -120,7 +121,7 @@ public final class InstalledExecutor {
 
     private synchronized void described(@Nullable ExecutorDescription now) {
         described = now;
-        describedAt = System.nanoTime();
+        describedAt = RunningTime.nanos();
     }
 
     /** Logs, once, that the executor cannot describe itself. */
@@ -177,7 +178,7 @@ public final class InstalledExecutor {
         }
         if (!returned) {
             call.cancel();
-            giveUp(call);
+            giveUpAfter(RETURN, call);
             throw new ExecutorException(
                     this + " does not answer: " + what + " took longer than " + bound.toMillis() + " ms",
                     true);

@@ -5,6 +5,7 @@ import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskOutput;
 import io.osmia.api.executor.TaskOutput.OutputLine;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
+import io.osmia.roles.loops.RunningTime;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -144,7 +145,7 @@ public final class OutputReading {
     /** Waits until nothing is read from the executor any more. At the deadline (nano time) the call is given up. */
     synchronized void awaitRelease(InstalledExecutor leaving, long deadline) throws InterruptedException {
         while (part != null && part.executor == leaving) {
-            long left = (deadline - System.nanoTime()) / 1_000_000;
+            long left = (deadline - RunningTime.nanos()) / 1_000_000;
             if (left <= 0) {
                 part.givenUp = true;
                 if (part.call != null) {

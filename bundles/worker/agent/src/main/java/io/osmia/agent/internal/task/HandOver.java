@@ -8,6 +8,7 @@ import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.roles.ExecutorExchange;
+import io.osmia.roles.loops.RunningTime;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class HandOver implements ExecutorExchange {
         @Nullable Set<String> known = leaving.isEmpty() ? null : known(leaving);
         Set<Long> bundles = new HashSet<>(former);
         bundles.add(newcomer);
-        long begun = System.nanoTime();
+        long begun = RunningTime.nanos();
         executors.reserve(bundles);
         leaving.forEach(executors::leave);
         return new Running(kind, !leaving.isEmpty() || workloads(kind) > 0, known, begun);
@@ -124,10 +125,10 @@ public final class HandOver implements ExecutorExchange {
 
         @Override
         public Optional<String> takenOver(long bundle, Duration bound) {
-            long deadline = System.nanoTime() + bound.toNanos();
+            long deadline = RunningTime.nanos() + bound.toNanos();
             try {
                 while (true) {
-                    Duration left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+                    Duration left = Duration.ofNanos(Math.max(0, deadline - RunningTime.nanos()));
                     Optional<InstalledExecutor> newcomer = executors.awaitArrival(bundle, needed ? left : SWITCHED_OFF);
                     if (newcomer.isEmpty()) {
                         return needed
@@ -138,7 +139,7 @@ public final class HandOver implements ExecutorExchange {
                     if (refusal.isEmpty() && executors.admit(newcomer.get())) {
                         open = false;
                         LOG.info("executor {}: {} workloads handed over to it in {} ms", newcomer.get(),
-                                worker.held(kind).size(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+                                worker.held(kind).size(), TimeUnit.NANOSECONDS.toMillis(RunningTime.nanos() - begun));
                         return refusal;
                     }
                     if (executors.waits(newcomer.get())) {

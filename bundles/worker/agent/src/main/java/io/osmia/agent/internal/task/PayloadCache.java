@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskFile;
 import io.osmia.model.ProvidedSecrets;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.templates.PayloadTemplates;
 import io.osmia.templates.TaskData;
 import io.osmia.templates.TemplateException;
@@ -304,12 +305,12 @@ final class PayloadCache {
 
     private synchronized Payload await(Reference reference, String taskId)
             throws ExecutorException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        long deadline = RunningTime.nanos() + timeout.toNanos();
         while (true) {
             if (find(reference, taskId).orElse(null) instanceof Payload payload) {
                 return payload;
             }
-            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            long left = TimeUnit.NANOSECONDS.toMillis(deadline - RunningTime.nanos());
             if (left <= 0) {
                 throw unsent(reference);
             }

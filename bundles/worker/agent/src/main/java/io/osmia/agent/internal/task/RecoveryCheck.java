@@ -6,6 +6,7 @@ import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.task.Worker.Held;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.roles.loops.RunningTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ final class RecoveryCheck {
             List<Answer> answers = ask(left, deadline);
             List<Answer> failed = answers.stream().filter(Answer::failed).toList();
             List<Answer> open = answers.stream().filter(Answer::open).toList();
-            boolean again = failed.isEmpty() && deadline - System.nanoTime() > PAUSE.toNanos();
+            boolean again = failed.isEmpty() && deadline - RunningTime.nanos() > PAUSE.toNanos();
             if (open.isEmpty() || !again) {
                 List<Answer> refused = failed.isEmpty() ? open : failed;
                 return refused.stream().findFirst()
@@ -99,7 +100,7 @@ final class RecoveryCheck {
             ExecutorThread.start("executor-recover", call);
         }
         for (ExecutorCall<Boolean> call : calls) {
-            if (!call.await(deadline - System.nanoTime())) {
+            if (!call.await(deadline - RunningTime.nanos())) {
                 call.cancel();
                 executor.giveUp(call);
             }

@@ -2,6 +2,7 @@ package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.hosting.ExecutorCall;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
@@ -280,7 +281,9 @@ final class RunnerRequests {
                         permit.release();
                     }
                 } else if (interrupted) {
-                    left = changed.awaitNanos(left);
+                    long end = RunningTime.nanos() + left;
+                    var _ = changed.awaitNanos(left);
+                    left = end - RunningTime.nanos();
                 } else {
                     changed.await();
                 }

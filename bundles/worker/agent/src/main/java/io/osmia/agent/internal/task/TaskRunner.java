@@ -8,6 +8,7 @@ import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.agent.internal.task.RunnerRequests.Force;
 import io.osmia.agent.internal.task.RunnerRequests.Request;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -137,7 +138,7 @@ final class TaskRunner {
     }
 
     /**
-     * Waits until this task does not use the executor any more; false when it still does at the deadline (nano time).
+     * Waits until this task does not use the executor any more; false when it still does at the deadline (running time).
      */
     boolean awaitRelease(InstalledExecutor departed, long deadline) throws InterruptedException {
         return await(runner -> !runner.life.uses(departed), deadline);
@@ -150,7 +151,7 @@ final class TaskRunner {
     boolean await(Predicate<TaskRunner> condition, long deadline) throws InterruptedException {
         synchronized (shown) {
             while (!condition.test(this)) {
-                long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+                long left = TimeUnit.NANOSECONDS.toMillis(deadline - RunningTime.nanos());
                 if (left <= 0) {
                     return false;
                 }
@@ -160,9 +161,9 @@ final class TaskRunner {
         }
     }
 
-    /** Waits for the runner's thread to end; false when it has not ended at the deadline (nano time). */
+    /** Waits for the runner's thread to end; false when it has not ended at the deadline (running time). */
     boolean awaitEnd(long deadline) throws InterruptedException {
-        return ended.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        return ended.await(deadline - RunningTime.nanos(), TimeUnit.NANOSECONDS);
     }
 
     String id() {

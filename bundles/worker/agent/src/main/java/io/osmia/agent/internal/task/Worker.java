@@ -8,6 +8,7 @@ import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.roles.Clock;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
@@ -292,7 +293,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
 
     @Override
     public void departed(InstalledExecutor executor) {
-        long begun = System.nanoTime();
+        long begun = RunningTime.nanos();
         try {
             runners.values().forEach(runner -> runner.executorDeparts(executor));
             awaitRelease(executor, begun + departure.ending().toNanos());
@@ -426,10 +427,10 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
      * the time to stop by themselves; false when some task is left in the end, whose removal then continues.
      */
     public boolean leave(Duration bound) {
-        long deadline = System.nanoTime() + bound.toNanos();
+        long deadline = RunningTime.nanos() + bound.toNanos();
         stopAll(bound.dividedBy(2));
         runners.values().forEach(TaskRunner::remove);
-        return awaitRemovals(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+        return awaitRemovals(Duration.ofNanos(Math.max(0, deadline - RunningTime.nanos())));
     }
 
     private static boolean hasEnded(TaskRunner runner) {
@@ -451,7 +452,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     }
 
     private boolean all(Duration bound, Settling settling) {
-        long deadline = System.nanoTime() + bound.toNanos();
+        long deadline = RunningTime.nanos() + bound.toNanos();
         try {
             for (TaskRunner runner : runners.values()) {
                 if (!settling.await(runner, deadline)) {
@@ -477,7 +478,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
             held.forEach(TaskRunner::start);
             held.clear();
         }
-        long deadline = System.nanoTime() + RELEASE.toNanos();
+        long deadline = RunningTime.nanos() + RELEASE.toNanos();
         try {
             for (TaskRunner runner : runners.values()) {
                 if (!runner.awaitEnd(deadline)) {

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.usage;
 import io.osmia.agent.internal.hosting.ExecutorCall;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskStatistics;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.wire.osmia.TaskUsage;
 import java.time.Duration;
 import java.util.HashMap;
@@ -135,7 +136,7 @@ public final class UsageMeter {
     private static void await(ThreadPoolExecutor threads, CountDownLatch done, long end) throws InterruptedException {
         long before = done.getCount();
         while (!done.await(STEP_MILLIS, TimeUnit.MILLISECONDS) && System.nanoTime() - end < 0) {
-            if (before - done.getCount() < TASKS_IN_A_STEP) {
+            if (before - done.getCount() < TASKS_IN_A_STEP && !RunningTime.isStarved()) {
                 threads.setCorePoolSize(Math.min(THREADS, 2 * threads.getCorePoolSize()));
             }
             before = done.getCount();

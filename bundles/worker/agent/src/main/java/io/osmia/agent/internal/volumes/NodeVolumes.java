@@ -6,6 +6,7 @@ import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Mount;
 import io.osmia.csi.DriverException;
 import io.osmia.csi.StorageDrivers;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.transport.Backoff;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
@@ -258,17 +259,17 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
      * @param condition may read the fields that this object guards
      */
     private synchronized void await(BooleanSupplier condition, Duration most) throws InterruptedException {
-        long deadline = System.nanoTime() + most.toNanos();
+        long deadline = RunningTime.nanos() + most.toNanos();
         long left = most.toMillis();
         while (left > 0 && !condition.getAsBoolean()) {
             wait(left);
-            left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            left = TimeUnit.NANOSECONDS.toMillis(deadline - RunningTime.nanos());
         }
     }
 
     @Override
     public void prepare(Task task) throws ExecutorException, InterruptedException {
-        long deadline = System.nanoTime() + PUBLISH_TIMEOUT.toNanos();
+        long deadline = RunningTime.nanos() + PUBLISH_TIMEOUT.toNanos();
         for (VolumeAttachment attachment : task.getVolumesList()) {
             awaitPublication(task.getId(), attachment, deadline);
         }
@@ -287,7 +288,7 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         Entry entry = entries.get(attachment.getId());
         while (entry == null || !entry.wanted || !entry.tasks.contains(taskId)) {
             publishAgain(taskId, attachment);
-            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            long left = TimeUnit.NANOSECONDS.toMillis(deadline - RunningTime.nanos());
             if (left <= 0) {
                 throw waitsFor(attachment, lack(entry));
             }
