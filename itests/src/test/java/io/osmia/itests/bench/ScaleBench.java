@@ -119,8 +119,7 @@ public final class ScaleBench {
                     .start(cluster::awaitManager);
         }
         try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
-            // With 2,500 workers on the same two processors, the managers may lose their leader before the fault.
-            int workers = WORKERS / 10;
+            int workers = WORKERS / 2;
             populate(cluster.leader(), agents, workers);
             agents.renewSpares();
             LockSupport.parkNanos(IDLE.toNanos());

@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.agent.internal.session.CallTimeout;
 import io.osmia.agent.internal.session.SpareConnections;
 import io.osmia.agent.internal.session.SpareConnections.Spare;
 import io.osmia.roles.Channels;
@@ -43,8 +44,6 @@ final class SimulatedAgent implements AutoCloseable {
     private static final Backoff BACKOFF =
             new Backoff(Duration.ofMillis(-100), Duration.ofMillis(200), Duration.ofSeconds(8), RANDOM);
 
-    private static final Duration INITIATION = Duration.ofSeconds(5);
-    private static final Duration CALL = Duration.ofSeconds(5);
     private static final Duration LONG_INITIATION = Duration.ofSeconds(20);
 
     /** Real agents have their own processors. With more new connections, the simulated ones would delay each other beyond their timeouts. */
@@ -52,6 +51,7 @@ final class SimulatedAgent implements AutoCloseable {
     private static final AtomicLong LAST_CONNECTION = new AtomicLong(System.nanoTime());
 
     private final SpareConnections spares;
+    private final CallTimeout timeout = new CallTimeout();
     private final NodeDescription description;
     private final Consumer<Throwable> lost;
     private final Predicate<Task> reported;
@@ -102,6 +102,7 @@ final class SimulatedAgent implements AutoCloseable {
     private synchronized void accepted() {
         acceptedAt = System.nanoTime();
         failures = 0;
+        spares.registered();
         registered.complete(null);
     }
 
@@ -131,11 +132,11 @@ final class SimulatedAgent implements AutoCloseable {
         Spare next =
                 spares.take().orElseGet(() -> spares.to(new Remote("", managers.get(RANDOM.nextInt(managers.size())))));
         if (next.isConnected()) {
-            open(next, failures > 1 ? LONG_INITIATION : INITIATION);
+            open(next, failures > 1 ? LONG_INITIATION : timeout.ofOtherCalls());
         } else {
             long now = System.nanoTime();
             long turn = LAST_CONNECTION.updateAndGet(last -> Math.max(last + BETWEEN_CONNECTIONS, now));
-            later(Duration.ofNanos(turn - now), () -> open(next, INITIATION));
+            later(Duration.ofNanos(turn - now), () -> open(next, timeout.ofOtherCalls()));
         }
     }
 
@@ -171,7 +172,7 @@ final class SimulatedAgent implements AutoCloseable {
         private final Context.CancellableContext streams = Context.ROOT.withCancellation();
         private final DispatcherGrpc.DispatcherStub dispatcher;
         private volatile String id = "";
-        private volatile boolean heardSinceBeat;
+        private final AtomicLong messages = new AtomicLong();
 
         Session(Spare connection) {
             this.connection = connection;
@@ -189,7 +190,7 @@ final class SimulatedAgent implements AutoCloseable {
                     id = message.getSessionId();
                     dispatcher.assignments(
                             AssignmentsRequest.newBuilder().setSessionId(id).build(), answers(this::report));
-                    beat(CALL);
+                    beat();
                 }
             })));
         }
@@ -207,24 +208,40 @@ final class SimulatedAgent implements AutoCloseable {
                 }
             }
             if (request.getUpdatesCount() > 0) {
-                dispatcher.withDeadlineAfter(CALL).updateTaskStatus(request.build(), answers(answer -> {}));
+                send(request.build());
             }
         }
 
-        /** The answer has the time until the next heartbeat (rule 6.5.1); half of it is the timeout, as in a real agent. */
-        private void beat(Duration timeout) {
-            heardSinceBeat = false;
-            dispatcher.withDeadlineAfter(timeout).heartbeat(HeartbeatRequest.newBuilder().setSessionId(id).build(),
+        private void send(UpdateTaskStatusRequest request) {
+            dispatcher.withDeadlineAfter(timeout.ofOtherCalls())
+                    .updateTaskStatus(request, answers(_ -> {}, repeatIfSlow(() -> send(request))));
+        }
+
+        /** The answer has the time until the next heartbeat (rule 6.5.1). */
+        private void beat() {
+            long begun = System.nanoTime();
+            dispatcher.withDeadlineAfter(timeout.ofHeartbeat()).heartbeat(
+                    HeartbeatRequest.newBuilder().setSessionId(id).build(),
                     answers(answer -> {
                         Duration period = Times.of(answer.getPeriod());
-                        later(period, streams.wrap(() -> beat(period.dividedBy(2))));
-                    }, cause -> {
-                        if (heardSinceBeat && isLate(cause)) {
-                            beat(timeout);
-                        } else {
-                            failed(this, cause);
-                        }
-                    }));
+                        timeout.answered(Duration.ofNanos(System.nanoTime() - begun), period);
+                        later(period, streams.wrap(this::beat));
+                    }, repeatIfSlow(this::beat)));
+        }
+
+        /** Rule 6.11.5. */
+        private Consumer<Throwable> repeatIfSlow(Runnable call) {
+            long before = messages.get();
+            return cause -> {
+                if (isLate(cause)) {
+                    timeout.expired();
+                }
+                if (isLate(cause) && messages.get() > before) {
+                    call.run();
+                } else {
+                    failed(this, cause);
+                }
+            };
         }
 
         private <T> StreamObserver<T> answers(Consumer<T> next) {
@@ -235,7 +252,7 @@ final class SimulatedAgent implements AutoCloseable {
             return new StreamObserver<>() {
                 @Override
                 public void onNext(T message) {
-                    heardSinceBeat = true;
+                    messages.incrementAndGet();
                     next.accept(message);
                 }
 

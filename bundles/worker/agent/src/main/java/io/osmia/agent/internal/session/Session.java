@@ -4,6 +4,7 @@ import com.google.protobuf.Duration;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.osmia.agent.internal.task.Worker;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
@@ -37,8 +38,6 @@ import org.slf4j.LoggerFactory;
 final class Session {
 
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
-    private static final long CALL = TimeUnit.SECONDS.toNanos(5);
-    private static final long MIN_HEARTBEAT_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
     private static final long DESCRIBE_EVERY = TimeUnit.SECONDS.toNanos(20);
     /** An engine that went away is often back within seconds, so the pause starts here after a change, and doubles. */
     private static final long DESCRIBE_SOON = TimeUnit.MILLISECONDS.toNanos(500);
@@ -49,6 +48,7 @@ final class Session {
     private final NodeDescriber describer;
     private final Consumer<SessionMessage> messages;
     private final Runnable registered;
+    private final CallTimeout timeout;
     private final BlockingQueue<SessionEvent> inbox = new LinkedBlockingQueue<>();
 
     // Only accessed by the session's thread.
@@ -64,9 +64,12 @@ final class Session {
     private boolean reporting;
     private int singly;
     private String results = "";
+    /** In running time. Heartbeats are due in real time, since the manager counts that. */
     private long initiateBy;
     private long beatAt = Long.MAX_VALUE;
-    private long heartbeatTimeout = CALL;
+    /* The running times at which the last heartbeat and the last report were begun. */
+    private long beatBegun;
+    private long reportBegun;
     private long describeAt;
     private long describePause = DESCRIBE_EVERY;
     /* Whether the manager has sent anything since the last heartbeat, and since the last report, was begun. */
@@ -81,6 +84,7 @@ final class Session {
     Session(
             Channel channel,
             String formerId,
+            CallTimeout timeout,
             Worker worker,
             Reporter reporter,
             NodeDescriber describer,
@@ -90,6 +94,7 @@ final class Session {
                 // A complete assignment may exceed gRPC's default limit for the size of a message.
                 .withMaxInboundMessageSize(Integer.MAX_VALUE);
         this.sessionId = formerId;
+        this.timeout = timeout;
         this.worker = worker;
         this.reporter = reporter;
         this.describer = describer;
@@ -112,7 +117,7 @@ final class Session {
      * @param initiation the timeout for the first message
      */
     void run(java.time.Duration initiation) throws SessionEndedException, InterruptedException {
-        initiateBy = System.nanoTime() + initiation.toNanos();
+        initiateBy = RunningTime.nanos() + initiation.toNanos();
         describeAt = System.nanoTime() + DESCRIBE_EVERY;
         announce(describer.describe());
         while (true) {
@@ -140,14 +145,14 @@ final class Session {
     private long untilNext() {
         long now = System.nanoTime();
         if (!open) {
-            return initiateBy - now;
+            return initiateBy - RunningTime.nanos();
         }
         return Math.min(beatAt == Long.MAX_VALUE ? Long.MAX_VALUE : beatAt - now, describeAt - now);
     }
 
     private void onTime(long now) throws SessionEndedException {
         if (!open) {
-            if (now - initiateBy >= 0) {
+            if (RunningTime.nanos() - initiateBy >= 0) {
                 throw new SessionEndedException("session initiation timed out");
             }
             return;
@@ -299,22 +304,18 @@ final class Session {
         }
     }
 
-    /**
-     * Schedules the next heartbeat after the period that the manager gave. The timeout of a heartbeat is half of that
-     * period, at most the 5 s of rule 6.11.5: when a manager hangs, most of the three periods of grace remains for
-     * finding another one.
-     */
     private void heartbeatAnswered(long period) {
         beatAt = System.nanoTime() + period;
-        heartbeatTimeout = Math.clamp(period / 2, MIN_HEARTBEAT_TIMEOUT, CALL);
+        timeout.answered(since(beatBegun), java.time.Duration.ofNanos(period));
     }
 
     private void beat() {
         // No heartbeat is due until the response gives the next period.
         beatAt = Long.MAX_VALUE;
         heardSinceBeat = false;
+        beatBegun = RunningTime.nanos();
         dispatcher
-                .withDeadlineAfter(heartbeatTimeout, TimeUnit.NANOSECONDS)
+                .withDeadlineAfter(RunningTime.stretch(timeout.ofHeartbeat()))
                 .heartbeat(
                         HeartbeatRequest.newBuilder().setSessionId(sessionId).build(),
                         new ResponseObserver<HeartbeatRequest, HeartbeatResponse>(
@@ -326,15 +327,29 @@ final class Session {
                                 }));
     }
 
-    /**
-     * Repeats a heartbeat that timed out if the manager has sent other messages, and so is only busy. A new session
-     * would add all assignments and states to its work.
-     */
     private void heartbeatFailed(Status status) throws SessionEndedException {
-        if (status.getCode() != Status.Code.DEADLINE_EXCEEDED || !heardSinceBeat) {
-            throw new SessionEndedException("heartbeat", status);
-        }
+        endUnlessSlow("heartbeat", status, heardSinceBeat || wasHeldUp(beatBegun, timeout.ofHeartbeat()));
         beat();
+    }
+
+    /** @param excused whether the manager has sent other messages meanwhile, or this node could not read them */
+    private void endUnlessSlow(String call, Status status, boolean excused) throws SessionEndedException {
+        boolean late = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+        if (late) {
+            timeout.expired();
+        }
+        if (!late || !excused) {
+            throw new SessionEndedException(call, status);
+        }
+    }
+
+    /** Whether a call has timed out in real time, but had less than half of its limit in running time. */
+    private static boolean wasHeldUp(long begun, java.time.Duration limit) {
+        return RunningTime.isStarved() && since(begun).compareTo(limit.dividedBy(2)) < 0;
+    }
+
+    private static java.time.Duration since(long begun) {
+        return java.time.Duration.ofNanos(RunningTime.nanos() - begun);
     }
 
     private void failUnlessOk(String what, Status status) {
@@ -359,12 +374,13 @@ final class Session {
         singly = Math.max(0, singly - 1);
         reporting = true;
         heardSinceReport = false;
+        reportBegun = RunningTime.nanos();
         UpdateTaskStatusRequest.Builder request =
                 UpdateTaskStatusRequest.newBuilder().setSessionId(sessionId);
         batch.forEach((id, status) -> request.addUpdates(
                 TaskStatusUpdate.newBuilder().setTaskId(id).setStatus(status)));
         dispatcher
-                .withDeadlineAfter(CALL, TimeUnit.NANOSECONDS)
+                .withDeadlineAfter(RunningTime.stretch(timeout.ofOtherCalls()))
                 .updateTaskStatus(
                         request.build(),
                         new ResponseObserver<UpdateTaskStatusRequest, UpdateTaskStatusResponse>(
@@ -384,7 +400,7 @@ final class Session {
                 UpdateVolumeStatusRequest.newBuilder().setSessionId(sessionId);
         volumes.forEach(id -> request.addUpdatesBuilder().setId(id).setUnpublished(true));
         dispatcher
-                .withDeadlineAfter(CALL, TimeUnit.NANOSECONDS)
+                .withDeadlineAfter(RunningTime.stretch(timeout.ofOtherCalls()))
                 .updateVolumeStatus(
                         request.build(),
                         new ResponseObserver<UpdateVolumeStatusRequest, UpdateVolumeStatusResponse>(
@@ -404,9 +420,7 @@ final class Session {
             return;
         }
         reporter.giveBack(batch);
-        if (status.getCode() != Status.Code.DEADLINE_EXCEEDED || !heardSinceReport) {
-            throw new SessionEndedException("status report", status);
-        }
+        endUnlessSlow("status report", status, heardSinceReport || wasHeldUp(reportBegun, timeout.ofOtherCalls()));
         report();
     }
 

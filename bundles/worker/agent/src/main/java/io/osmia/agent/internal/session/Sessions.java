@@ -7,6 +7,7 @@ import io.osmia.agent.internal.session.SpareConnections.Spare;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Remotes.Remote;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.transport.Backoff;
 import io.osmia.wire.swarmkit.SessionMessage;
@@ -28,8 +29,6 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
     private static final Duration CLOSING = Duration.ofSeconds(2);
-    private static final Duration INITIATION = Duration.ofSeconds(5);
-
     /** For later attempts on an existing connection: the managers are probably busy with other workers. */
     private static final Duration LONG_INITIATION = Duration.ofSeconds(20);
 
@@ -66,6 +65,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     private final SpareConnections spares;
     private final Receivers receivers;
     private final Backoff backoff;
+    private final CallTimeout timeout = new CallTimeout();
     private final Thread thread;
     private final Semaphore nudges = new Semaphore(0);
     private volatile boolean closed;
@@ -101,7 +101,8 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         this.spares = new SpareConnections(channels);
         this.receivers = receivers;
         this.backoff = new Backoff(STEP.negated(), STEP.multipliedBy(2), LONGEST_PAUSE, random);
-        this.thread = Thread.ofVirtual().name("agent-session").unstarted(this::run);
+        // A heartbeat must not queue behind the virtual threads of tasks and calls.
+        this.thread = Thread.ofPlatform().daemon().name("agent-session").unstarted(this::run);
     }
 
     void start() {
@@ -196,11 +197,12 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         Remote remote = connection.remote();
         ManagedChannel channel = connection.channel();
         Session session = new Session(
-                channel, sessionId, worker, reporter, describer, this::heard, () -> registered(remote, channel));
+                channel, sessionId, timeout, worker, reporter, describer, this::heard,
+                () -> registered(remote, channel));
         try {
             current = new Running(session, remote);
             if (!closed && managers.serves(remote)) {
-                session.run(connection.isConnected() && failures > 1 ? LONG_INITIATION : INITIATION);
+                session.run(connection.isConnected() && failures > 1 ? LONG_INITIATION : timeout.ofOtherCalls());
             }
         } finally {
             current = null;
@@ -227,11 +229,14 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         receivers.links().up(channel);
         said.clear();
         everRegistered = true;
+        spares.registered();
         LOG.info("session with {} at {}", named(remote), remote.address());
         failures = 0;
         renewing = new Ticker("agent-spare-connections", RENEWAL.dividedBy(2), () -> {
             Thread.sleep(ThreadLocalRandom.current().nextLong(RENEWAL.toMillis() / 2));
-            spares.renew(managers.alternatives(remote));
+            if (!RunningTime.isStarved()) {
+                spares.renew(managers.alternatives(remote));
+            }
         });
     }
 

@@ -9,13 +9,16 @@ import io.grpc.health.v1.HealthGrpc;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Remotes.Remote;
+import io.osmia.roles.loops.RunningTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,11 @@ public final class SpareConnections implements AutoCloseable {
         public boolean isConnected() {
             return channel.getState(false) == ConnectivityState.READY;
         }
+
+        boolean isBroken() {
+            ConnectivityState state = channel.getState(false);
+            return state != ConnectivityState.READY && state != ConnectivityState.CONNECTING;
+        }
     }
 
     private enum State {
@@ -48,6 +56,9 @@ public final class SpareConnections implements AutoCloseable {
     private final Map<Spare, State> idle = new LinkedHashMap<>();
     /** The connection of the session, unless it is from before the last {@link #clear}. */
     private @Nullable Spare taken;
+    /** The connections that were opened since the last session. If they are silent, still newer ones would not do better. */
+    private final Set<ManagedChannel> recent = new HashSet<>();
+
     private boolean closed;
 
     public SpareConnections(Channels channels) {
@@ -80,22 +91,32 @@ public final class SpareConnections implements AutoCloseable {
 
     /** A connection on which no session has failed since the last renewal. The caller gives it back. */
     public Optional<Spare> take() {
-        return take(State.UNTRIED, _ -> true);
+        return take(spare -> idle.get(spare) == State.UNTRIED && spare.isConnected());
     }
 
-    /** An earlier connection to that manager if it still works, or else a new one. The caller gives it back. */
+    /** An earlier connection to that manager if it has answered or is recent, or else a new one. The caller gives it back. */
     public Spare to(Remote manager) {
-        Spare spare = take(State.ANSWERED, remote -> remote.address().equals(manager.address()))
-                .map(earlier -> new Spare(manager, earlier.channel())).orElseGet(() -> open(manager));
+        Optional<Spare> earlier = take(spare -> spare.remote().address().equals(manager.address())
+                && (idle.get(spare) == State.ANSWERED || recent.contains(spare.channel())));
+        Spare spare = earlier.isPresent() ? new Spare(manager, earlier.get().channel()) : open(manager);
         synchronized (this) {
             taken = spare;
+            recent.removeIf(ManagedChannel::isShutdown);
+            if (earlier.isEmpty()) {
+                recent.add(spare.channel());
+            }
         }
         return spare;
     }
 
-    private synchronized Optional<Spare> take(State state, Predicate<Remote> wanted) {
-        closeIf(spare -> !spare.isConnected());
-        taken = in(state).stream().filter(spare -> wanted.test(spare.remote())).findFirst().orElse(null);
+    /** A manager has accepted a session. */
+    public synchronized void registered() {
+        recent.clear();
+    }
+
+    private synchronized Optional<Spare> take(Predicate<Spare> wanted) {
+        closeIf(Spare::isBroken);
+        taken = idle.keySet().stream().filter(wanted).findFirst().orElse(null);
         idle.remove(taken);
         return Optional.ofNullable(taken);
     }
@@ -104,9 +125,9 @@ public final class SpareConnections implements AutoCloseable {
         return idle.keySet().stream().filter(spare -> idle.get(spare) == state).toList();
     }
 
-    /** Call it after the end of the session's calls. */
+    /** Call it after the end of the session's calls. A handshake in progress goes on. */
     public synchronized void giveBack(Spare spare) {
-        if (spare.equals(taken) && spare.isConnected() && !closed) {
+        if (spare.equals(taken) && !spare.isBroken() && !closed) {
             probe(spare);
         } else {
             spare.channel().shutdownNow();
@@ -122,7 +143,8 @@ public final class SpareConnections implements AutoCloseable {
     /** Each manager answers this call without the leader. An error is an answer, too. */
     private void probe(Spare spare) {
         idle.put(spare, State.PROBED);
-        HealthGrpc.newStub(spare.channel()).withDeadlineAfter(PROBE).check(HealthCheckRequest.getDefaultInstance(),
+        HealthGrpc.newStub(spare.channel()).withDeadlineAfter(RunningTime.stretch(PROBE)).check(
+                HealthCheckRequest.getDefaultInstance(),
                 new ResponseObserver<HealthCheckRequest, HealthCheckResponse>(_ -> {}, end -> probed(spare, end)));
     }
 

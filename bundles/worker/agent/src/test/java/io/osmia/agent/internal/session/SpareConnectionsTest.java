@@ -76,7 +76,7 @@ class SpareConnectionsTest {
     }
 
     @Test
-    void aConnectionWithoutAnAnswerIsNotUsedAgain() throws IOException {
+    void aConnectionWithoutAnAnswerIsReplacedOnceForEachSession() throws IOException {
         Remote silent = new Remote("silent", UUID.randomUUID().toString());
         Server server = InProcessServerBuilder.forName(silent.address()).directExecutor()
                 .addService(new HealthGrpc.HealthImplBase() {
@@ -90,7 +90,15 @@ class SpareConnectionsTest {
             spares.giveBack(spares.take().orElseThrow());
 
             assertThat(spares.take()).isEmpty();
-            assertThat(spares.to(silent).channel()).isNotSameAs(opened.getFirst());
+            SpareConnections.Spare second = spares.to(silent);
+            assertThat(second.channel()).isNotSameAs(opened.getFirst());
+
+            second.channel().getState(true);
+            spares.giveBack(second);
+            assertThat(spares.to(silent)).as("a third connection would not do better").isEqualTo(second);
+            spares.registered();
+            spares.giveBack(second);
+            assertThat(spares.to(silent)).isNotEqualTo(second);
         } finally {
             server.shutdownNow();
         }
