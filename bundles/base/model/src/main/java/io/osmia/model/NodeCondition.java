@@ -11,6 +11,8 @@ public enum NodeCondition {
     DISK_LOW("osmia.condition.disk-low"),
     /** The node gets no new tasks. */
     DISK_FULL("osmia.condition.disk-full"),
+    /** The node gets no new tasks. */
+    DISK_STALLED("osmia.condition.disk-stalled"),
     LOOP_FAILING("osmia.condition.loop-failing"),
     /** The other conditions are out of date. */
     UNMEASURED("osmia.condition.unmeasured"),

@@ -56,7 +56,7 @@ public final class Script {
      * networks back ingress            two networks are made; published ports lead through 'ingress'
      * machine a has memory=8g ...      also: cpus=4, gpus=2, platform=linux/arm64, software=docker for a stock engine
      * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns
-     * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|free
+     * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|stalled|free
      * service web replicas=3 ...       create; 'global' for one on each node
      * service sum completions=9 ...    a job; also: concurrent=2, 'global-job' for one on each node
      * service sum ... every=1m         a periodic job; also: overlap=queue, missed=skip, timeout=5s, suspended=true
@@ -175,7 +175,7 @@ public final class Script {
                 users.change(name, spec -> spec.getAnnotationsBuilder().putLabels(label[0], label[1]));
             }
             case "remove" -> users.removeNode(name);
-            case "disk" -> users.disk(name, more.contains("full"));
+            case "disk" -> users.disk(name, more);
             default -> users.change(
                     name,
                     spec -> spec.setAvailability(Availability.valueOf(more.getFirst().toUpperCase(Locale.ROOT))));

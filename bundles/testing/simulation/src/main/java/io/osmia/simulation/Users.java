@@ -42,6 +42,7 @@ import io.osmia.wire.swarmkit.UpdateNodeRequest;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumeAccessMode.Sharing;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -285,9 +286,10 @@ final class Users {
     }
 
     /** Sets the condition as the leader does after a measurement. */
-    void disk(String node, boolean full) {
-        write(tx -> tx.update(Table.NODES, NodeCondition.set(there(tx.get(Table.NODES, node), node),
-                full ? Map.of(NodeCondition.DISK_FULL.label(), "") : Map.of())));
+    void disk(String node, List<String> conditions) {
+        Map<String, String> labels = new HashMap<>();
+        conditions.forEach(condition -> labels.put("osmia.condition.disk-" + condition, ""));
+        write(tx -> tx.update(Table.NODES, NodeCondition.set(there(tx.get(Table.NODES, node), node), labels)));
     }
 
     /** Sets the role directly, as the role manager eventually would; the simulation has no raft group. */

@@ -186,11 +186,11 @@ final class Placer {
             @Nullable InstalledPlugin<SchedulingStrategy> strategy, CallTracker tracker, Instant now) {
         GroupOutcome outcome = placeWhereRoomIs(tentative, group, data, strategy, tracker, now);
         int placed = outcome.placed();
-        if (placed == group.tasks().size() || group.orphaned() || !refusals.hasFullDisk(tentative)) {
+        if (placed == group.tasks().size() || group.orphaned() || !refusals.hasUnusableDisk(tentative)) {
             return outcome;
         }
         return outcome.replacing(group.tasks().stream().skip(placed).flatMap(task -> DiskFilter.restartNodes(view, task)
-                .filter(id -> tentative.node(id) instanceof NodeState node && node.diskFull() && data.passes(node))
+                .filter(id -> tentative.node(id) instanceof NodeState node && node.diskUnusable() && data.passes(node))
                 .flatMap(id -> confirm(view, tentative, task, id, tracker, now).stream())
                 .filter(Decision.Assign.class::isInstance).findFirst().stream()).toList());
     }

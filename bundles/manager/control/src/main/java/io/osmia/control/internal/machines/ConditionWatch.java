@@ -29,6 +29,8 @@ final class ConditionWatch implements AutoCloseable {
     private static final String DISK_LOW_CODE = "disk-low";
     /** Problem: a node has no space for new tasks. */
     private static final String DISK_FULL_CODE = "disk-full";
+    /** Problem: a write to a node's state directory has not finished for 10 s. */
+    private static final String DISK_STALLED_CODE = "disk-stalled";
     /** Problem: a node's memory is nearly used up. */
     private static final String MEMORY_LOW_CODE = "memory-low";
     /** Problem: a node's clock differs from the leader's. */
@@ -101,6 +103,10 @@ final class ConditionWatch implements AutoCloseable {
             case DISK_FULL ->
                 Problem.critical(DISK_FULL_CODE, "node", id, name, cause + ", so the node gets no new tasks")
                         .next("See why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
+            case DISK_STALLED ->
+                Problem.critical(DISK_STALLED_CODE, "node", id, name, cause + ", so the node gets no new tasks")
+                        .next("Look for a frozen file system or lost storage on that machine. Its tasks may hang too.",
+                                "osmia node inspect " + id);
             case LOOP_FAILING -> Problem.warning(LOOP_FAILING_CODE, "node", id, name, cause)
                     .next("The log of that node has the exception. Save a report there, and restart the node.",
                             "osmia node report report.txt");

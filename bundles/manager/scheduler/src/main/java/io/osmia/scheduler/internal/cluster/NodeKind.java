@@ -26,7 +26,7 @@ record NodeKind(
         List<PluginDescription> plugins,
         NodeExecutors executors,
         boolean encrypts,
-        boolean diskFull,
+        boolean diskUnusable,
         List<String> labels) {
 
     /** Hashes only the fields that are cheap to read: kinds are few, but one is looked up for every node. */
@@ -48,7 +48,7 @@ record NodeKind(
                 node.getDescription().getEngine().getPluginsList(),
                 state.executors(),
                 state.encrypts(),
-                state.diskFull(),
+                state.diskUnusable(),
                 Label.values(labels, state.facts()));
     }
 }

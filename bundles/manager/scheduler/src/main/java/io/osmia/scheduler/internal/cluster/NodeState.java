@@ -3,8 +3,8 @@ package io.osmia.scheduler.internal.cluster;
 import io.osmia.api.NodeFacts;
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.NodeTasks;
-import io.osmia.model.Succession;
 import io.osmia.model.NodeCondition;
+import io.osmia.model.Succession;
 import io.osmia.model.TaskPlacement;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.GenericResource;
@@ -32,7 +32,7 @@ public final class NodeState {
     private String id = "";
     private long version;
     private boolean ready;
-    private boolean diskFull;
+    private boolean diskUnusable;
     private long cpus;
     private long memory;
     /** The first eight characters of the id as a number, which decides most comparisons of ids. */
@@ -74,7 +74,7 @@ public final class NodeState {
         version = newest.getMeta().getVersion().getIndex();
         ready = newest.getStatus().getState() == NodeStatus.State.READY
                 && newest.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;
-        diskFull = NodeCondition.DISK_FULL.holds(newest);
+        diskUnusable = NodeCondition.DISK_FULL.holds(newest) || NodeCondition.DISK_STALLED.holds(newest);
         cpus = newest.getDescription().getResources().getNanoCpus();
         memory = newest.getDescription().getResources().getMemoryBytes();
         generics.describe(newest.getDescription().getResources().getGenericList());
@@ -94,8 +94,8 @@ public final class NodeState {
         return start;
     }
 
-    public boolean diskFull() {
-        return diskFull;
+    public boolean diskUnusable() {
+        return diskUnusable;
     }
 
     /** Compares the ids of two nodes. */

@@ -1,5 +1,6 @@
 package io.osmia.scheduler.internal.filter;
 
+import io.osmia.model.NodeCondition;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -9,7 +10,7 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A node whose disk is nearly full gets no new tasks, apart from restarts. */
+/** A node whose disk is nearly full or stalled gets no new tasks, apart from restarts. */
 public record DiskFilter() implements Filter {
 
     public static final String NAME = "disk";
@@ -36,12 +37,13 @@ public record DiskFilter() implements Filter {
 
     @Override
     public boolean passes(NodeState node) {
-        return !node.diskFull();
+        return !node.diskUnusable();
     }
 
     @Override
     public String explain(List<NodeState> failing) {
-        return Filter.on("disk nearly full", failing);
+        boolean stalled = failing.stream().anyMatch(state -> NodeCondition.DISK_STALLED.holds(state.node()));
+        return Filter.on(stalled ? "disk stalled or nearly full" : "disk nearly full", failing);
     }
 
     @Override

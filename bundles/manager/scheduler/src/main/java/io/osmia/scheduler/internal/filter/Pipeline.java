@@ -111,7 +111,7 @@ public final class Pipeline {
 
     /** This pipeline for one task on one node, where a full disk does not prevent a restart. */
     public Pipeline at(View view, Task task, NodeState node) {
-        return node.diskFull() && DiskFilter.restartNodes(view, task).anyMatch(node.id()::equals)
+        return node.diskUnusable() && DiskFilter.restartNodes(view, task).anyMatch(node.id()::equals)
                 ? new Pipeline(filters.stream().filter(filter -> !(filter instanceof DiskFilter)).toList())
                 : this;
     }

@@ -16,20 +16,20 @@ public final class RefusalCache {
     /** The summary for each list of filters. */
     private final Map<List<Filter>, String> reasons = new HashMap<>();
     private long changes;
-    private @Nullable Boolean fullDisk;
+    private @Nullable Boolean unusableDisk;
 
     /** Forgets everything: plugins may have changed. */
     public void clear() {
         reasons.clear();
-        fullDisk = null;
+        unusableDisk = null;
     }
 
     /** Whether the disk of any node is nearly full. */
-    public boolean hasFullDisk(TentativePlacement tentative) {
-        if (fullDisk == null) {
-            fullDisk = tentative.nodes().stream().anyMatch(NodeState::diskFull);
+    public boolean hasUnusableDisk(TentativePlacement tentative) {
+        if (unusableDisk == null) {
+            unusableDisk = tentative.nodes().stream().anyMatch(NodeState::diskUnusable);
         }
-        return fullDisk;
+        return unusableDisk;
     }
 
     /** Whether it is known that no node meets the conditions. */

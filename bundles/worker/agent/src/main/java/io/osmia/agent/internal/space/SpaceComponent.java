@@ -11,6 +11,7 @@ import io.osmia.agent.internal.session.Agent;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.model.ImageReference;
+import io.osmia.model.NodeCondition;
 import io.osmia.roles.Clock;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.node.NodeSettings;
@@ -20,6 +21,7 @@ import io.osmia.wire.Times;
 import io.osmia.wire.osmia.MachineQuery;
 import io.osmia.wire.osmia.MachineReport;
 import io.osmia.wire.osmia.MachinesGrpc;
+import io.osmia.wire.osmia.NodeSpace;
 import io.osmia.wire.osmia.PulledImages;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -78,6 +80,7 @@ public final class SpaceComponent implements TaskLeftovers {
     private final ExecutorRegistry executors;
     private final Clock clock;
     private final SpaceMeter meter;
+    private final DiskProbe probe;
     private final ImageLedger ledger;
     private final ImagePruner pruner;
     private final ImageCleaning cleaning;
@@ -98,6 +101,7 @@ public final class SpaceComponent implements TaskLeftovers {
         meter = new SpaceMeter(settings.stateDir(),
                 new SpaceMeter.Reserve(config.disk_reserve_percent(), config.disk_reserve_bytes()),
                 new SpaceMeter.Reserve(config.memory_reserve_percent(), config.memory_reserve_bytes()));
+        probe = new DiskProbe(settings.stateDir());
         ledger = new ImageLedger(settings.stateDir().resolve("worker/images"), clock);
         pruner = new ImagePruner(ledger, this.agent.worker()::tasks, clock);
         cleaning = new ImageCleaning(ledger, pruner, meter, runtime, config.prune_percent());
@@ -130,8 +134,14 @@ public final class SpaceComponent implements TaskLeftovers {
         return stream;
     }
 
+    private NodeSpace.Builder measure() {
+        NodeSpace.Builder space = meter.measure();
+        probe.stall().ifPresent(text -> space.putConditions(NodeCondition.DISK_STALLED.label(), text));
+        return space;
+    }
+
     private void announceChanges() {
-        Map<String, String> conditions = meter.measure().getConditionsMap();
+        Map<String, String> conditions = measure().getConditionsMap();
         if (leader instanceof MachineStream stream && !conditions.equals(reported)) {
             reported = conditions;
             stream.announceChange();
@@ -145,7 +155,7 @@ public final class SpaceComponent implements TaskLeftovers {
                 case PRUNE -> report.setImages(
                         PulledImages.newBuilder().addAllImages(cleaning.pruneAll(from, query.getPrune().getPlan())));
                 case OUTPUT -> report.setOutput(output.next(query.getOutput()));
-                case REQUEST_NOT_SET -> report.setSpace(meter.measure().setTime(Times.of(clock.now())));
+                case REQUEST_NOT_SET -> report.setSpace(measure().setTime(Times.of(clock.now())));
             };
         } catch (IOException | StatusRuntimeException e) {
             return report.setError(String.valueOf(e.getMessage()));
@@ -181,6 +191,7 @@ public final class SpaceComponent implements TaskLeftovers {
         chores.forEach(Ticker::close);
         agent.removeLinkListener(call);
         call.close();
+        probe.close();
         executors.use(TaskLeftovers.NONE);
         ledger.save();
     }
