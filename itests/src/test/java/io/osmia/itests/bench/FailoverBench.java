@@ -2,6 +2,7 @@ package io.osmia.itests.bench;
 
 import io.grpc.StatusRuntimeException;
 import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.SmallDisk;
 import io.osmia.itests.network.DefaultManagers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,44 +13,55 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
-/** The time from the end of the leader until a create call through another manager succeeds, on three machines. */
+/** The time from a failure of the leader until a create call through another manager succeeds, on three machines. */
 final class FailoverBench {
 
     private static final int KILLS = 10;
-    private static final int STOPS = 5;
+    private static final int OTHERS = 5;
 
     private FailoverBench() {}
 
-    /** A way to end the leader. */
-    private interface End {
-        void of(Node leader) throws Exception;
+    /** A failure of the leader, which lasts until the result is closed. */
+    private interface Fault {
+        AutoCloseable of(Node leader) throws Exception;
     }
 
     static void run(Path dir) throws Exception {
-        try (DefaultManagers cluster = new DefaultManagers(Files.createDirectories(dir))) {
+        try (SmallDisk disk = SmallDisk.make(Files.createDirectories(dir), 512 << 20);
+                DefaultManagers cluster = new DefaultManagers(disk.root(), dir)) {
             cluster.start();
-            Figures.print("kill -9 of the leader until a create", rounds(cluster, KILLS, Node::kill), "ms");
-            Figures.print(
-                    "planned stop of the leader until a create",
-                    rounds(cluster, STOPS, node -> node.process().destroy()),
-                    "ms");
+            Figures.print("kill -9 of the leader until a create",
+                    rounds(cluster, KILLS, leader -> end(leader, Process::destroyForcibly)), "ms");
+            Figures.print("planned stop of the leader until a create",
+                    rounds(cluster, OTHERS, leader -> end(leader, Process::destroy)), "ms");
+            Figures.print("loss of its machine until a create", rounds(cluster, OTHERS, cluster::unplug), "ms");
+            Figures.print("freeze of its disk until a create", rounds(cluster, OTHERS, _ -> disk.freeze()), "ms");
         }
     }
 
-    private static List<Double> rounds(DefaultManagers cluster, int count, End end) throws Exception {
+    private static AutoCloseable end(Node leader, Consumer<Process> signal) {
+        signal.accept(leader.process());
+        return () -> {
+            leader.process().waitFor();
+            leader.launch();
+        };
+    }
+
+    private static List<Double> rounds(DefaultManagers cluster, int count, Fault fault) throws Exception {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            Node leader = cluster.leader();
+            Node leader = cluster.leadByFounder();
+            cluster.awaitManagers();
             List<Node> others =
                     cluster.running().stream().filter(node -> node != leader).toList();
             others.forEach(node -> Secrets.create(node.control()));
             long begin = System.nanoTime();
-            end.of(leader);
-            awaitCreate(others);
-            millis.add(Figures.millisSince(begin));
-            leader.process().waitFor();
-            leader.launch();
+            try (AutoCloseable _ = fault.of(leader)) {
+                awaitCreate(others);
+                millis.add(Figures.millisSince(begin));
+            }
             cluster.awaitManagers();
         }
         return millis;

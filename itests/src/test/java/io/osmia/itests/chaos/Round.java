@@ -191,17 +191,19 @@ final class Round {
 
     private void strike(Machine victim) {
         Duration time = Duration.ofMillis(1_000 + random.nextInt(2_000));
+        // The relays accept connections for a silent manager, so only a longer silence causes an election (rule 8.1.3).
+        Duration silence = time.plusSeconds(8);
         switch (plan.blow()) {
             case KILL, KILL_AT_SEGMENT -> endAtSomeStep(victim, List.of(victim), Machine.Ending.KILL);
             case POWER_CUT -> endAtSomeStep(victim, List.of(victim), Machine.Ending.POWER_CUT);
             case POWER_CUT_WITH_NAMES -> endAtSomeStep(victim, List.of(victim), Machine.Ending.POWER_CUT_WITH_NAMES);
             case POWER_CUT_OF_ALL -> endAtSomeStep(victim, chaos.machines(), Machine.Ending.POWER_CUT);
             case NO_SPACE, NO_SPACE_THEN_KILL -> fill(victim, time);
-            case FREEZE -> victim.freeze(time);
+            case FREEZE -> victim.freeze(silence);
             case CONNECTIONS_CLOSED -> cut(victim, Fate.CLOSE, time);
-            case CABLE_PULLED -> cut(victim, Fate.HOLD, time);
-            case NOTHING_GETS_IN -> hold(victim.incoming, time);
-            case NOTHING_GETS_OUT -> hold(victim.outgoing, time);
+            case CABLE_PULLED -> cut(victim, Fate.HOLD, silence);
+            case NOTHING_GETS_IN -> hold(victim.incoming, silence);
+            case NOTHING_GETS_OUT -> hold(victim.outgoing, silence);
         }
     }
 

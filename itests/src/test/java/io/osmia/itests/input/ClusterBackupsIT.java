@@ -7,6 +7,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SmallDisk;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.model.AgeFile;
 import io.osmia.model.AgeKey;

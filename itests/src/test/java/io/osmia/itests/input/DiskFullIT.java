@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
+import io.osmia.itests.harness.SmallDisk;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SmallDisk;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
+import io.osmia.itests.harness.SmallDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

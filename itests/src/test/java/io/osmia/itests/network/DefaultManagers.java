@@ -27,6 +27,11 @@ public final class DefaultManagers implements AutoCloseable {
     private int writes;
 
     public DefaultManagers(Path dir) throws IOException, InterruptedException {
+        this(dir, dir);
+    }
+
+    /** @param founderDir has the state directory and the log of the first node */
+    public DefaultManagers(Path founderDir, Path dir) throws IOException, InterruptedException {
         for (int host = 1; host <= 3; host++) {
             // Hides the sockets of the real machine's engines, whose images a node with default settings may prune.
             hosts.sh(host, "mount -t tmpfs tmpfs /run; mkdir /run/netns");
@@ -36,7 +41,8 @@ public final class DefaultManagers implements AutoCloseable {
                     unset OSMIA_CONF_DIR DOCKER_HOST CONTAINER_HOST XDG_RUNTIME_DIR
                     exec "$@"
                     """, "n" + host));
-            nodes.add(new Node(dir.resolve("n" + host)).by(wrapper).withoutFlag("--allow-host-processes")
+            nodes.add(new Node((host == 1 ? founderDir : dir).resolve("n" + host)).by(wrapper)
+                    .withoutFlag("--allow-host-processes")
                     .withoutFlag("--listen-remote-api", "127.0.0.1:0"));
         }
     }
@@ -52,6 +58,21 @@ public final class DefaultManagers implements AutoCloseable {
     void join(int host, String role) throws IOException {
         String token = AskingAgain.cli(on(1), "cluster", "join-token", "--quiet", role).out().strip();
         on(host).flag("--join-addr", hosts.address(1) + ":4242").environment("OSMIA_JOIN_TOKEN", token).launch();
+    }
+
+    /** The node's machine sends and receives nothing until the result is closed. */
+    public AutoCloseable unplug(Node node) throws IOException, InterruptedException {
+        int host = nodes.indexOf(node) + 1;
+        hosts.unplug(host);
+        return () -> hosts.plugIn(host);
+    }
+
+    /** Returns the first node, once it leads. */
+    public Node leadByFounder() {
+        if (leader() != on(1)) {
+            AskingAgain.cli(on(1), "cluster", "leader", on(1).id().orElseThrow());
+        }
+        return on(1);
     }
 
     Node on(int host) {

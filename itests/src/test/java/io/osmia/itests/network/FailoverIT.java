@@ -44,7 +44,7 @@ class FailoverIT {
     void closedPortsAreAProblemAndAllManagersCanGetNewAddresses() throws Exception {
         try (DefaultManagers cluster = new DefaultManagers(dir)) {
             cluster.start();
-            leadByFounder(cluster);
+            cluster.leadByFounder();
             cluster.hosts.sh(3, """
                     nft add table inet closed
                     nft add chain inet closed in '{ type filter hook input priority 0; }'
@@ -103,14 +103,8 @@ class FailoverIT {
                 .untilAsserted(() -> assertThat(node.cli("status").out()).contains(texts));
     }
 
-    private static void leadByFounder(DefaultManagers cluster) {
-        if (cluster.leader() != cluster.on(1)) {
-            AskingAgain.cli(cluster.on(1), "cluster", "leader", cluster.on(1).id().orElseThrow());
-        }
-    }
-
     private static void failOver(DefaultManagers cluster) throws Exception {
-        leadByFounder(cluster);
+        cluster.leadByFounder();
         cluster.awaitStoredAddresses();
         cluster.on(1).kill();
         cluster.write();

@@ -3,12 +3,15 @@ package io.osmia.raft.internal.disk;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.JvmPauseMonitor;
 
 /**
  * The private fields of Ratis that this bundle reads by reflection, because Ratis has no interface for them. A test fails when
@@ -32,6 +35,14 @@ public enum RatisField {
     // Needed to write the term and the vote safely: see VoteFile.
     VOTE_HOLDER("server.storage.RaftStorageImpl", "metaFile", Object.class),
     VOTE_FILE("server.storage.RaftStorageImpl$MetaFile", "ref", AtomicReference.class),
+
+    // Needed to wait longer for a slow member than for one that is gone: see RatisTimers.
+    PAUSE_MONITOR("server.impl.RaftServerProxy", "pauseMonitor", JvmPauseMonitor.class),
+    FIRST_ELECTION("server.impl.RaftServerImpl", "firstElectionSinceStartup", AtomicBoolean.class),
+    ROLE("server.impl.RaftServerImpl", "role", Object.class),
+    ROLE_SINCE("server.impl.RoleInfo", "transitionTime", AtomicReference.class),
+    FOLLOWER("server.impl.RoleInfo", "followerState", AtomicReference.class),
+    FOLLOWER_REQUESTS("server.impl.FollowerState", "outstandingOp", AtomicInteger.class),
 
     // Needed to replace the connection to a member whose address has changed: see PeerAddresses.
     CONNECTIONS("util.PeerProxyMap", "peers", Map.class),

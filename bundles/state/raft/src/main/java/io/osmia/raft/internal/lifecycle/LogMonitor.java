@@ -4,6 +4,8 @@ import io.osmia.raft.internal.apply.AppliedProgress;
 import io.osmia.raft.internal.disk.FreeSpace;
 import io.osmia.raft.internal.disk.ReachedFile;
 import io.osmia.raft.internal.ratis.RatisServer;
+import io.osmia.roles.loops.RunningTime;
+import java.io.IOException;
 import java.time.Duration;
 
 /**
@@ -31,8 +33,9 @@ final class LogMonitor {
     private final FreeSpace space;
     private final AppliedProgress progress;
     private final ReachedFile reached;
-    private final ConditionTimer ended = new ConditionTimer(TOO_LONG, System::nanoTime);
-    private final ConditionTimer idle = new ConditionTimer(TOO_LONG, System::nanoTime);
+    private final StalledLeader stalled = new StalledLeader();
+    private final ConditionTimer ended = new ConditionTimer(TOO_LONG, RunningTime::nanos);
+    private final ConditionTimer idle = new ConditionTimer(TOO_LONG, RunningTime::nanos);
 
     LogMonitor(
             RatisInstances instances,
@@ -47,7 +50,7 @@ final class LogMonitor {
         this.reached = reached;
     }
 
-    Finding look() {
+    Finding look() throws IOException {
         leadership.proposer().dismissLate();
         space.keepReserve();
         reached.note(onDisk());
@@ -57,6 +60,9 @@ final class LogMonitor {
         }
         if (ended.look(now != null && !now.alive())) {
             return Finding.ENDED;
+        }
+        if (now != null && now.alive()) {
+            stalled.check(now);
         }
         return idle.look(leadership.idle()) ? Finding.IDLE : Finding.WELL;
     }

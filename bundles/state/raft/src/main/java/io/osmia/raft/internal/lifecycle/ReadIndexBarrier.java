@@ -2,7 +2,9 @@ package io.osmia.raft.internal.lifecycle;
 
 import io.osmia.raft.internal.ratis.RatisServer;
 import io.osmia.roles.ReadBarrier;
+import io.osmia.roles.loops.RunningTime;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class ReadIndexBarrier implements ReadBarrier {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadIndexBarrier.class);
-    private static final long WAIT_MILLIS = 10_000;
+    private static final Duration WAIT = Duration.ofSeconds(10);
     private static final long PAUSE_MILLIS = 50;
     private static final Executor PAUSE =
             CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
@@ -32,7 +34,7 @@ public final class ReadIndexBarrier implements ReadBarrier {
     @Override
     public CompletableFuture<Void> linearizable() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
+        long until = System.nanoTime() + RunningTime.stretch(WAIT).toNanos();
         Thread.startVirtualThread(() -> ask(done, until));
         return done;
     }
@@ -80,6 +82,6 @@ public final class ReadIndexBarrier implements ReadBarrier {
             // index.
             server.leadersCommitIndex();
         }
-        return reached.orTimeout(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        return reached.orTimeout(RunningTime.stretch(WAIT).toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -2,7 +2,6 @@ package io.osmia.raft.internal.members;
 
 import io.osmia.raft.internal.disk.PeerName;
 import io.osmia.raft.internal.lifecycle.ManagedLog;
-import io.osmia.raft.internal.ratis.MemberProbes;
 import io.osmia.raft.internal.ratis.PeerAddresses;
 import io.osmia.raft.internal.ratis.RatisGroup;
 import io.osmia.raft.internal.ratis.RatisServer;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The members of the raft group as this manager sees them. */
 public final class Members {
 
-    /** A member that was not heard of for longer counts as unreachable (rule 8.5.4); heartbeats come every 150 ms. */
+    /** A member that was not heard of for longer counts as unreachable, unless it is only slow (rule 8.5.4). */
     static final long SILENCE_MILLIS = 2_000;
 
     private final ManagedLog log;
@@ -38,19 +37,20 @@ public final class Members {
             return List.of(self.get());
         }
         try {
-            return of(server.members(), server.probes());
+            return of(server);
         } catch (IOException e) {
             return List.of(self.get());
         }
     }
 
-    private List<Member> of(RatisGroup group, MemberProbes probes) throws IOException {
+    private List<Member> of(RatisServer server) throws IOException {
+        RatisGroup group = server.members();
         @Nullable RaftPeerId leader = group.leader();
         Map<RaftPeerId, Long> silence = group.silence();
         return group.peers().stream()
                 .map(peer -> member(peer, peer.getId().equals(leader),
-                        leader == null ? probes.answered(peer.getId()).orElse(false)
-                                : reachable(peer.getId(), leader, silence)))
+                        leader == null ? server.probes().answered(peer.getId()).orElse(false)
+                                : reachable(server, peer.getId(), leader, silence)))
                 .sorted(Comparator.comparingLong(Member::raftId))
                 .toList();
     }
@@ -59,9 +59,10 @@ public final class Members {
      * Only the leader hears from all members. A follower hears from the leader alone, so it reports the other followers
      * as reachable exactly when the leader is.
      */
-    private static boolean reachable(RaftPeerId peer, RaftPeerId leader, Map<RaftPeerId, Long> silence) {
+    private static boolean reachable(RatisServer server, RaftPeerId peer, RaftPeerId leader,
+            Map<RaftPeerId, Long> silence) {
         RaftPeerId heard = silence.containsKey(peer) ? peer : leader;
-        return silence.getOrDefault(heard, Long.MAX_VALUE) <= SILENCE_MILLIS;
+        return silence.get(heard) instanceof Long millis && (millis <= SILENCE_MILLIS || !server.hasGivenUp(heard));
     }
 
     private Member member(RaftPeer peer, boolean leads, boolean reachable) {

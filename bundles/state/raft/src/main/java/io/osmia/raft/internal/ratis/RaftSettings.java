@@ -34,16 +34,14 @@ final class RaftSettings {
 
     /**
      * A follower stands for election when it has not heard of the leader for a random time between these two, in
-     * milliseconds.
+     * milliseconds, unless the {@link FailureDetector} still waits for that leader.
      */
     static final int TIMEOUT_MIN = 500;
 
     static final int TIMEOUT_MAX = 1_000;
 
     /** Milliseconds for one call between members. */
-    static final int REQUEST_TIMEOUT = 3_000;
-
-    private static final TimeDuration NEVER = TimeDuration.valueOf(10_000, TimeUnit.DAYS);
+    static final int REQUEST_TIMEOUT = 10_000;
 
     private RaftSettings() {}
 
@@ -55,8 +53,6 @@ final class RaftSettings {
         // A sole member waits for no leader, but closing Ratis takes as long as this timeout.
         RaftServerConfigKeys.Rpc.setTimeoutMin(p, millis(50));
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, millis(100));
-        // When the process was suspended for longer than this, Ratis steps down so that others may lead; here there are none.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, NEVER);
         return p;
     }
 
@@ -119,6 +115,12 @@ final class RaftSettings {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, millis(2));
     }
 
+    static void lengthenFirstElection(RaftProperties p, long factor) {
+        // Only the maximum grows: Ratis reads the two one after the other, and its timer fails if they cross.
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, millis(factor * TIMEOUT_MAX));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, millis(TIMEOUT_MIN));
+    }
+
     private static TimeDuration millis(long millis) {
         return TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
     }
@@ -143,8 +145,6 @@ final class RaftSettings {
     private static void elections(RaftProperties p) {
         RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(p, false);
-        // Ratis closes itself when the machine was asleep for longer than this, which is normal for a laptop.
-        RaftServerConfigKeys.setCloseThreshold(p, NEVER);
         RaftServerConfigKeys.setSleepDeviationThreshold(p, TimeDuration.valueOf(10, TimeUnit.SECONDS));
     }
 

@@ -46,7 +46,7 @@ public final class RatisServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisServer.class);
 
-    /** Timeout of one request to another member. A healthy member answers in about a millisecond. */
+    /** Shortest timeout of one request to another member. A healthy member answers in about a millisecond. */
     private static final long PATIENCE_MILLIS = 1_000;
 
     private static final IOException ALONE = new IOException("a member without a raft port cannot reach others");
@@ -63,6 +63,9 @@ public final class RatisServer {
     private final RatisGroup members;
     private final PeerAddresses addresses;
     private final MemberProbes probes = new MemberProbes(this::termOf);
+    /** Null for a sole member, and before the start. */
+    private volatile @Nullable FailureDetector detector;
+
     private volatile boolean closed;
 
     private RatisServer(
@@ -143,10 +146,15 @@ public final class RatisServer {
                 : RaftSettings.clustered(folder, transport.listen(), transport.sole());
     }
 
-    private void startOrClose(Duration closeTimeout) throws IOException {
+    private void startOrClose(Duration closeTimeout) throws IOException, ReflectiveOperationException {
         try {
             server.start();
-        } catch (IOException | RuntimeException e) {
+            RatisTimers.stopPauseMonitor(server);
+            if (!alone()) {
+                RaftServer.Division division = server.getDivision(group);
+                detector = new FailureDetector(division, members, new RatisTimers(server, division));
+            }
+        } catch (IOException | ReflectiveOperationException | RuntimeException e) {
             close(closeTimeout);
             throw e;
         }
@@ -245,6 +253,11 @@ public final class RatisServer {
         }
     }
 
+    /** Whether this member has stopped waiting for a silent one (rule 8.1.3). */
+    public boolean hasGivenUp(RaftPeerId member) {
+        return detector instanceof FailureDetector running && running.isGivenUp(member);
+    }
+
     public MemberProbes probes() {
         return probes;
     }
@@ -339,6 +352,9 @@ public final class RatisServer {
     }
 
     private void closeServer() {
+        if (detector instanceof FailureDetector running) {
+            running.close();
+        }
         endLogThreads(Thread.currentThread());
         try {
             if (peers != null) {

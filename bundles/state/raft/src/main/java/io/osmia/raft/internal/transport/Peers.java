@@ -2,7 +2,9 @@ package io.osmia.raft.internal.transport;
 
 import io.osmia.raft.Exclusion;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.loops.RunningTime;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +38,18 @@ public final class Peers implements AutoCloseable {
      */
     private static final int CONNECT_MILLIS = 3_000;
 
+    /** The timeout for a silent member grows up to this multiple. Only after that is its connection replaced. */
+    private static final int GROWTH = 4;
+
     private final long patienceMillis;
     private final SslContext tls;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+    /** By address: the running time of the first timeout since the last answer. */
+    private final Map<String, Long> lateSince = new ConcurrentHashMap<>();
+
     private volatile boolean closed;
 
-    /** @param patienceMillis how long a member's own answer is waited for; twice that when it has to ask others first */
+    /** @param patienceMillis how long a member's own answer is waited for at first; twice that when it has to ask others first */
     public Peers(Credentials credentials, Exclusion excluded, long patienceMillis) {
         this.tls = UnresumedTls.client(credentials, new ManagerGate(credentials, excluded));
         this.patienceMillis = patienceMillis;
@@ -77,11 +85,32 @@ public final class Peers implements AutoCloseable {
         if (closed) {
             channel.shutdownNow();
         }
-        CallOptions options =
-                CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(patience, TimeUnit.MILLISECONDS);
+        Duration timeout = Duration.ofMillis(Math.min(patience + lateMillis(address), GROWTH * patience));
+        CallOptions options = CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(RunningTime.stretch(timeout));
         ClientCalls.asyncUnaryCall(
-                channel.newCall(method, options), question, new Answer(address, channel, answer));
+                channel.newCall(method, options), question, new Answer(this, address, channel, answer));
         return answer;
+    }
+
+    private long lateMillis(String address) {
+        return lateSince.get(address) instanceof Long since ? TimeUnit.NANOSECONDS.toMillis(RunningTime.nanos() - since)
+                : 0;
+    }
+
+    /**
+     * An established connection may be dead without notice, so it is replaced, but not at once: a handshake costs a slow member more
+     * than an answer. A connection that is still being made is kept.
+     */
+    private void timedOut(String address, ManagedChannel channel) {
+        if (channel.getState(false) != ConnectivityState.READY) {
+            lateSince.remove(address);
+            channel.resetConnectBackoff();
+        } else if (lateMillis(address) > GROWTH * patienceMillis) {
+            lateSince.remove(address);
+            channel.enterIdle();
+        } else {
+            lateSince.putIfAbsent(address, RunningTime.nanos());
+        }
     }
 
     private ManagedChannel open(String address) {
@@ -95,32 +124,21 @@ public final class Peers implements AutoCloseable {
                 .build();
     }
 
-    private record Answer(String address, ManagedChannel channel, CompletableFuture<Long> answer)
+    private record Answer(Peers peers, String address, ManagedChannel channel, CompletableFuture<Long> answer)
             implements StreamObserver<UInt64Value> {
 
         @Override
         public void onNext(UInt64Value value) {
+            peers.lateSince.remove(address);
             answer.complete(value.getValue());
         }
 
         @Override
         public void onError(Throwable failure) {
             if (Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED) {
-                renew();
+                peers.timedOut(address, channel);
             }
             answer.completeExceptionally(new IOException("raft: " + address + ": " + failure.getMessage(), failure));
-        }
-
-        /**
-         * Handles a timeout. An established connection may be dead without notice, so it is replaced. A connection that
-         * is still being made is kept, or a slow handshake would never finish.
-         */
-        private void renew() {
-            if (channel.getState(false) == ConnectivityState.READY) {
-                channel.enterIdle();
-            } else {
-                channel.resetConnectBackoff();
-            }
         }
 
         @Override
@@ -135,6 +153,7 @@ public final class Peers implements AutoCloseable {
         for (String address : List.copyOf(channels.keySet())) {
             ManagedChannel gone = addresses.contains(address) ? null : channels.remove(address);
             if (gone != null) {
+                lateSince.remove(address);
                 gone.shutdown();
             }
         }

@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.write;
 
+import io.osmia.roles.loops.RunningTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public final class Confirmations {
     /**
      * A caller that wants to know whether this manager led in a term at some moment after the call.
      *
-     * @param since {@link System#nanoTime} of the call
+     * @param since {@link RunningTime#nanos} of the call
      */
     private record Waiting(long term, CompletableFuture<Void> confirmed, long since) {}
 
@@ -69,7 +70,7 @@ public final class Confirmations {
      */
     public CompletableFuture<Void> leading(long term) {
         CompletableFuture<Void> confirmed = new CompletableFuture<>();
-        ask(List.of(new Waiting(term, confirmed, System.nanoTime())));
+        ask(List.of(new Waiting(term, confirmed, RunningTime.nanos())));
         return confirmed;
     }
 
@@ -124,7 +125,7 @@ public final class Confirmations {
             boolean may = leads.test(one.term());
             if (may && highest != null && highest <= one.term()) {
                 one.confirmed().complete(null);
-            } else if (may && failure != null && System.nanoTime() - one.since() < patienceNanos) {
+            } else if (may && failure != null && RunningTime.nanos() - one.since() < patienceNanos) {
                 unanswered.add(one);
             } else {
                 one.confirmed().completeExceptionally(new IOException("not confirmed as leader", failure));

@@ -1,8 +1,6 @@
-package io.osmia.itests.input;
+package io.osmia.itests.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.itests.harness.Distribution;
-import io.osmia.itests.harness.Wanted;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -12,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A small file system in a file. */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
 
     private static final int CHUNK = 1 << 16;
 
@@ -25,7 +23,7 @@ final class SmallDisk implements AutoCloseable {
     /**
      * @param dir folder for the file and the mount point
      */
-    static SmallDisk make(Path dir, long bytes) throws IOException, InterruptedException {
+    public static SmallDisk make(Path dir, long bytes) throws IOException, InterruptedException {
         Wanted.root("a file system of a test's own is mounted by root");
         Path mkfs = Wanted.command("mkfs.ext4", "e2fsprogs");
         Path image = dir.resolve("image");
@@ -40,12 +38,12 @@ final class SmallDisk implements AutoCloseable {
         return new SmallDisk(root);
     }
 
-    Path root() {
+    public Path root() {
         return root;
     }
 
     /** Writes until the disk is full. */
-    void fill() throws IOException {
+    public void fill() throws IOException {
         try (OutputStream out = Files.newOutputStream(filler())) {
             byte[] chunk = new byte[CHUNK];
             while (true) {
@@ -56,8 +54,14 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    void empty() throws IOException {
+    public void empty() throws IOException {
         Files.delete(filler());
+    }
+
+    /** All writes hang until the result is closed. */
+    public AutoCloseable freeze() throws IOException, InterruptedException {
+        assertThat(run("fsfreeze", "--freeze", root.toString()).err()).isEmpty();
+        return () -> assertThat(run("fsfreeze", "--unfreeze", root.toString()).err()).isEmpty();
     }
 
     private Path filler() {
