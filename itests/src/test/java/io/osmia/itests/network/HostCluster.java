@@ -45,6 +45,7 @@ public final class HostCluster implements AutoCloseable {
     private final Map<String, String> settings =
             new TreeMap<>(Map.of("io.osmia.executor.process.cfg", "enabled = true\nmode = isolated\n"));
 
+    private final Map<Integer, List<String>> wrappers = new TreeMap<>();
     private boolean everywhere;
     private boolean dockerPort;
     private Path launcher = Path.of(Distribution.launcher());
@@ -78,6 +79,12 @@ public final class HostCluster implements AutoCloseable {
         for (int host : numbers) {
             with(host, "io.osmia.executor.podman.cfg", "enabled = false\nsocket = " + dir.resolve("none") + "\n");
         }
+        return this;
+    }
+
+    /** Starts the node of a machine through this command, as {@link Node#by} does. */
+    public HostCluster by(int host, List<String> wrapper) {
+        wrappers.put(host, wrapper);
         return this;
     }
 
@@ -145,7 +152,7 @@ public final class HostCluster implements AutoCloseable {
         return new Node(state, "--hostname", "n" + host, "--listen-remote-api",
                 (everywhere ? "0.0.0.0" : hosts.address(host)) + ":4242")
                 .of(launcher)
-                .by(hosts.node(host));
+                .by(Stream.concat(hosts.node(host).stream(), wrappers.getOrDefault(host, List.of()).stream()).toList());
     }
 
     private JoinTokens tokens() {
