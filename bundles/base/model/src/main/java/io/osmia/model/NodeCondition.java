@@ -17,6 +17,8 @@ public enum NodeCondition {
     /** The other conditions are out of date. */
     UNMEASURED("osmia.condition.unmeasured"),
     MEMORY_LOW("osmia.condition.memory-low"),
+    /** The text has the ids of the heaviest tasks. */
+    PRESSURE("osmia.condition.pressure"),
     CLOCK_OFF("osmia.condition.clock-off");
 
     /** The first feature level whose nodes measure their machine. */

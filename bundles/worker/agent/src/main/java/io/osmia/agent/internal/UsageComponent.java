@@ -22,7 +22,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** Measures the tasks of this node for the leader and for the node's metrics. */
-@Component(immediate = true)
+@Component(immediate = true, service = {NodeUsage.class, UsageComponent.class})
 public final class UsageComponent implements NodeUsage {
 
     private final Agent agent;
@@ -53,12 +53,23 @@ public final class UsageComponent implements NodeUsage {
 
     @Override
     public Map<Task, TaskUsage> counters() throws InterruptedException {
-        Map<String, TaskStatus> statuses = agent.worker().statuses();
-        Map<String, Task> running = agent.worker().tasks().stream()
-                .filter(task -> statuses.getOrDefault(task.getId(), task.getStatus()).getState() == TaskState.RUNNING)
-                .collect(Collectors.toMap(Task::getId, task -> task));
+        Map<String, Task> running = running();
         return meter.counters(List.copyOf(running.keySet())).stream()
                 .collect(Collectors.toMap(usage -> running.get(usage.getTaskId()), usage -> usage));
+    }
+
+    /** The readings of the running tasks whose executor has answered, by their ids. */
+    public Map<String, UsageMeter.Sample> samples() throws InterruptedException {
+        return meter.read(List.copyOf(running().keySet())).stream()
+                .filter(sample -> sample.usage().getProblem().isEmpty())
+                .collect(Collectors.toMap(sample -> sample.usage().getTaskId(), sample -> sample));
+    }
+
+    private Map<String, Task> running() {
+        Map<String, TaskStatus> statuses = agent.worker().statuses();
+        return agent.worker().tasks().stream()
+                .filter(task -> statuses.getOrDefault(task.getId(), task.getStatus()).getState() == TaskState.RUNNING)
+                .collect(Collectors.toMap(Task::getId, task -> task));
     }
 
     @Deactivate

@@ -4,16 +4,19 @@ import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.NodeCondition;
+import io.osmia.model.TaskFacts;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.transport.NodeCallRegistry;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +36,9 @@ final class ConditionWatch implements AutoCloseable {
     private static final String DISK_STALLED_CODE = "disk-stalled";
     /** Problem: a node's memory is nearly used up. */
     private static final String MEMORY_LOW_CODE = "memory-low";
+    /** Problem: a node's machine lacks CPU time, memory or disk bandwidth for long, or keeps killing processes for memory. */
+    private static final String PRESSURE_CODE = "node-pressure";
+
     /** Problem: a node's clock differs from the leader's. */
     private static final String CLOCK_OFF_CODE = "clock-off";
 
@@ -65,7 +71,7 @@ final class ConditionWatch implements AutoCloseable {
     private void reportAndWait() throws InterruptedException {
         changes.drainPermits();
         reports.report("machines", store.view().find(Table.NODES, By.ALL).stream()
-                .map(this::updated).flatMap(ConditionWatch::problems).toList());
+                .map(this::updated).flatMap(this::problems).toList());
         if (!changes.tryAcquire(due - System.nanoTime(), TimeUnit.NANOSECONDS)) {
             calls.all().forEach(MachineCall::measure);
             due = System.nanoTime() + PERIOD.toNanos();
@@ -87,13 +93,13 @@ final class ConditionWatch implements AutoCloseable {
         return node;
     }
 
-    private static Stream<Problem> problems(Node node) {
+    private Stream<Problem> problems(Node node) {
         return Stream.of(NodeCondition.values())
                 .filter(condition -> condition.holds(node) && node.getStatus().getState() != NodeStatus.State.DOWN)
                 .map(condition -> problem(node, condition));
     }
 
-    private static Problem problem(Node node, NodeCondition condition) {
+    private Problem problem(Node node, NodeCondition condition) {
         String id = node.getId();
         String name = node.getDescription().getHostname();
         String cause = node.getDescription().getEngine().getLabelsOrThrow(condition.label());
@@ -114,9 +120,18 @@ final class ConditionWatch implements AutoCloseable {
                     .next("Look for a file system that hangs on that machine.", "osmia node report report.txt");
             case MEMORY_LOW -> Problem.warning(MEMORY_LOW_CODE, "node", id, name, cause)
                     .next("See which tasks use the memory.", "osmia node top " + id);
+            case PRESSURE -> Problem.warning(PRESSURE_CODE, "node", id, name, withTaskNames(cause, name))
+                    .next("Roll back, limit or move the services that load the machine.", "osmia node top " + id);
             case CLOCK_OFF -> Problem.warning(CLOCK_OFF_CODE, "node", id, name, cause)
                     .next("Synchronize the clocks, on this machine and on the leader's.", "timedatectl set-ntp true");
         };
+    }
+
+    private String withTaskNames(String text, String hostname) {
+        return Stream.of(text.split("\\b", -1))
+                .map(word -> store.view().get(Table.TASKS, word) instanceof Task task ? TaskFacts.name(task, hostname)
+                        : word)
+                .collect(Collectors.joining());
     }
 
     @Override

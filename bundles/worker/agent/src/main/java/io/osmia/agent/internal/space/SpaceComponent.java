@@ -5,8 +5,10 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.AgentComponent;
+import io.osmia.agent.internal.UsageComponent;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskLeftovers;
+import io.osmia.agent.internal.pressure.PressureWatch;
 import io.osmia.agent.internal.session.Agent;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.TaskHandle;
@@ -26,6 +28,7 @@ import io.osmia.wire.osmia.PulledImages;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +71,9 @@ public final class SpaceComponent implements TaskLeftovers {
         @AttributeDefinition(description = "Upper limit of that share", min = "0")
         long memory_reserve_bytes() default 256L << 20;
 
+        @AttributeDefinition(description = "Seconds between measurements of CPU, memory and I/O pressure; 0 for none", min = "0")
+        int pressure_seconds() default 15;
+
         @AttributeDefinition(description = "Minutes for which the output of a task that was scaled away stays", min = "0")
         int output_minutes() default 24 * 60;
     }
@@ -81,6 +87,7 @@ public final class SpaceComponent implements TaskLeftovers {
     private final Clock clock;
     private final SpaceMeter meter;
     private final DiskProbe probe;
+    private final PressureWatch pressure;
     private final ImageLedger ledger;
     private final ImagePruner pruner;
     private final ImageCleaning cleaning;
@@ -94,7 +101,8 @@ public final class SpaceComponent implements TaskLeftovers {
 
     @Activate
     public SpaceComponent(Config config, @Reference AgentComponent agent, @Reference ExecutorRegistry executors,
-            @Reference ContainerRuntime runtime, @Reference NodeSettings settings, @Reference Clock clock) {
+            @Reference ContainerRuntime runtime, @Reference NodeSettings settings, @Reference Clock clock,
+            @Reference UsageComponent usage) {
         this.agent = agent.agent();
         this.executors = executors;
         this.clock = clock;
@@ -102,6 +110,7 @@ public final class SpaceComponent implements TaskLeftovers {
                 new SpaceMeter.Reserve(config.disk_reserve_percent(), config.disk_reserve_bytes()),
                 new SpaceMeter.Reserve(config.memory_reserve_percent(), config.memory_reserve_bytes()));
         probe = new DiskProbe(settings.stateDir());
+        pressure = new PressureWatch(usage::samples);
         ledger = new ImageLedger(settings.stateDir().resolve("worker/images"), clock);
         pruner = new ImagePruner(ledger, this.agent.worker()::tasks, clock);
         cleaning = new ImageCleaning(ledger, pruner, meter, runtime, config.prune_percent());
@@ -111,9 +120,12 @@ public final class SpaceComponent implements TaskLeftovers {
         executors.use(this);
         this.agent.addLinkListener(call);
         // Separate threads, so that an engine that hangs does not hide a full disk.
-        chores = List.of(repeat("space", PERIOD, this::announceChanges),
+        chores = new ArrayList<>(List.of(repeat("space", PERIOD, this::announceChanges),
                 repeat("images", PERIOD, () -> cleaning.look(leader)),
-                repeat("kept-output", Duration.ofMinutes(1), () -> output.expire(clock.now())));
+                repeat("kept-output", Duration.ofMinutes(1), () -> output.expire(clock.now()))));
+        if (config.pressure_seconds() > 0) {
+            chores.add(new Ticker("pressure", Duration.ofSeconds(config.pressure_seconds()), pressure::look));
+        }
     }
 
     /** An I/O error is due to the engine or the disk, which have problems of their own. */
@@ -137,6 +149,7 @@ public final class SpaceComponent implements TaskLeftovers {
     private NodeSpace.Builder measure() {
         NodeSpace.Builder space = meter.measure();
         probe.stall().ifPresent(text -> space.putConditions(NodeCondition.DISK_STALLED.label(), text));
+        pressure.condition().ifPresent(text -> space.putConditions(NodeCondition.PRESSURE.label(), text));
         return space;
     }
 

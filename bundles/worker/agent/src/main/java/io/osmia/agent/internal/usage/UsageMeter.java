@@ -39,8 +39,11 @@ public final class UsageMeter {
     /** Platform threads, because an executor may spin. */
     private static final ThreadFactory FACTORY = Thread.ofPlatform().daemon().name("executor-usage").factory();
 
-    /** @param at monotonic time in nanoseconds */
-    private record Sample(long at, TaskUsage usage) {}
+    /**
+     * @param at monotonic time in nanoseconds
+     * @param diskBytes read and written since the start of the task; 0 if unknown
+     */
+    public record Sample(long at, TaskUsage usage, long diskBytes) {}
 
     private final Source source;
     private final Predicate<String> exists;
@@ -110,7 +113,8 @@ public final class UsageMeter {
         return after.usage().toBuilder().setNanoCpus(Math.round(1e9 * used / (after.at() - before.at()))).build();
     }
 
-    private List<Sample> read(List<String> taskIds) throws InterruptedException {
+    /** One reading of the tasks, in their order. */
+    public List<Sample> read(List<String> taskIds) throws InterruptedException {
         Map<String, Sample> samples = new ConcurrentHashMap<>();
         long end = System.nanoTime() + timeLimit.toNanos();
         if (!taskIds.isEmpty() && round.tryAcquire(timeLimit.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -153,7 +157,8 @@ public final class UsageMeter {
             read.cpuNanos().ifPresent(usage::setCpuNanos);
             read.memoryBytes().ifPresent(usage::setMemoryBytes);
             read.pids().ifPresent(usage::setPids);
-            return new Sample(System.nanoTime(), usage.build());
+            return new Sample(System.nanoTime(), usage.build(),
+                    read.readBytes().orElse(0) + read.writtenBytes().orElse(0));
         } catch (ExecutorException e) {
             return without(taskId, ExecutorCall.text(e));
         } catch (InterruptedException e) {
@@ -170,6 +175,6 @@ public final class UsageMeter {
     }
 
     private static Sample without(String taskId, String problem) {
-        return new Sample(0, TaskUsage.newBuilder().setTaskId(taskId).setProblem(problem).build());
+        return new Sample(0, TaskUsage.newBuilder().setTaskId(taskId).setProblem(problem).build(), 0);
     }
 }
