@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 final class Doctor {
 
     /** Checks that may fail: the node works, at most without the tasks that need the feature. */
-    private static final Set<String> OPTIONAL = Set.of("encryption", "names", "engine", "java");
+    private static final Set<String> OPTIONAL = Set.of("encryption", "names", "engine", "java", Protection.SUBJECT);
 
     private static final Pattern MANAGER = Pattern.compile("\"addr\"\\s*:\\s*\"([^\"]+)\"");
     private static final int LIMIT_MILLIS = 3_000;
@@ -65,7 +65,8 @@ final class Doctor {
         String tunnel = setting("io.osmia.network", "wireguard.port", "0");
         findings.addAll(NetworkChecks.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0));
         boolean networks = findings.stream().noneMatch(finding -> finding.subject().equals("networks"));
-        if (RunningNode.of(stateDir).isEmpty()) {
+        Optional<RunningNode> running = RunningNode.of(stateDir);
+        if (running.isEmpty()) {
             ports.forEach(this::checkFree);
         }
         checkManagers();
@@ -77,6 +78,8 @@ final class Doctor {
                 .toList()) {
             print(subject, networks || !NetworkChecks.SUBJECTS.contains(subject) ? "ok" : "not checked");
         }
+        running.ifPresent(node -> findings.addAll(new Protection(Path.of("/"), node.process().pid()).findings()));
+        print(Protection.SUBJECT, running.isPresent() ? "ok" : "not checked");
         return findings.stream().allMatch(finding -> optional.contains(finding.subject()));
     }
 

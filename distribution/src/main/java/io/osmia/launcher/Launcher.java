@@ -82,13 +82,14 @@ public final class Launcher {
 
             Logging.configure(flags.getOrDefault(NodeSetting.LOG_LEVEL, NodeSetting.LOG_LEVEL.fallback()));
             ProxySelector.setDefault(HttpsProxy.of(System.getenv()));
+            new Protection(Path.of("/"), ProcessHandle.current().pid()).take(System.getenv());
             NodeBuilder builder = Osmia.node().installation(Path.of(System.getProperty("osmia.home", ".")));
 
             flags.forEach((flag, value) -> builder.flag(flag.flag(), value));
             EmbeddedNode node = builder.stateDir(stateDir).launch();
             stopOnSignal(node);
             try (var _ = new DiagnosisSocket(node, flags)) {
-                return runUntilEnd(node, err);
+                return Systemd.exitCode(runUntilEnd(node, err), node, flags.containsKey(NodeSetting.UNLOCK_KEY));
             }
         } catch (UsageException e) {
             ExitMessage.say(e.getMessage(), err);
@@ -102,6 +103,7 @@ public final class Launcher {
     private static int runUntilEnd(EmbeddedNode node, PrintStream err) {
         HeapTrimmer.start();
         try {
+            Systemd.reportStart(node);
             NodeState end = node.awaitEnd();
             ExitMessage.say(end, err);
             return end.failure().isEmpty() ? 0 : REFUSED;
@@ -122,6 +124,9 @@ public final class Launcher {
                 try {
                     if (!main.join(STOP) && StopReason.ofThisProcess() == StopReason.SHUTDOWN) {
                         main.join(StopReason.WITHDRAWAL);
+                    }
+                    if (Systemd.hasLeft(node)) {
+                        Runtime.getRuntime().halt(0);
                     }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();

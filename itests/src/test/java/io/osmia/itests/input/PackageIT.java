@@ -54,6 +54,7 @@ class PackageIT {
     void itHasTheManualTheExamplesAndTheLicences() throws Exception {
         assertThat(dpkg("--contents", PACKAGE.toString()))
                 .contains("usr/share/doc/osmia/doc/README.md", "usr/share/doc/osmia/examples/README.md")
+                .contains("usr/lib/systemd/system/system.slice.d/10-osmia.conf")
                 .contains("usr/share/doc/osmia/NOTICE", "usr/share/doc/osmia/licenses/jline.txt");
     }
 

@@ -111,7 +111,7 @@ final class Bundle {
                 "bounding", capabilities, "effective", capabilities, "permitted", capabilities));
         process.put("rlimits", rlimits());
         process.put("noNewPrivileges", noNewPrivileges());
-        if (workload.oomScoreAdj() != 0) {
+        if (workload.oomScoreAdj() != 0 || NodeProtection.hasLowOomScore()) {
             process.put("oomScoreAdj", workload.oomScoreAdj());
         }
         return process;

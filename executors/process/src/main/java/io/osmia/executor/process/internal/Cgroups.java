@@ -23,9 +23,10 @@ import java.util.regex.Pattern;
  * Control groups of tasks. They enforce limits and provide an exact list of a task's processes. Uses cgroup version 2
  * where its controllers are available, otherwise version 1; has no effect where this user may not create groups.
  *
- * <p>If the node is a systemd service, it may only create groups below that of its unit. That requires systemd 254 or
+ * <p>If the node is a systemd service, it creates the groups below that of its unit. That requires systemd 254 or
  * later, which puts the node itself into a separate subgroup: in version 2, a group that has subgroups with limits must
  * not contain processes. Otherwise the groups are created at the root of the hierarchy, which nobody else does.
+ * They are there too if the unit protects the node: below it, tasks would have the unit's weight against the engine.
  *
  * <p>A task has the group {@code osmia/TASK_ID} in every hierarchy with one of its limits, and in a single one if it
  * has no limits, because creating and entering a group is among the most expensive parts of a start.
@@ -47,13 +48,17 @@ final class Cgroups {
     private final Path machine;
     /** The parent of all groups: the root of the hierarchies, or the group of the unit. */
     private final Path root;
+
+    /** The other one of those two places, if the node has a unit. */
+    private final Path formerRoot;
     private final boolean unified;
     /** The folders for task groups: one for each controller in version 1, a single one in version 2. */
     private final List<String> usable;
 
-    private Cgroups(Path machine, Path root, boolean unified, List<String> usable) {
+    private Cgroups(Path machine, Path root, Path formerRoot, boolean unified, List<String> usable) {
         this.machine = machine;
         this.root = root;
+        this.formerRoot = formerRoot;
         this.unified = unified;
         this.usable = usable;
     }
@@ -72,12 +77,14 @@ final class Cgroups {
     static Cgroups detect(Path machine, Optional<ServiceUnit> unit) {
         List<String> usable = new ArrayList<>();
         boolean unified = Files.exists(machine.resolve("cgroup.controllers"));
-        Path root = unit.filter(ServiceUnit::inside)
+        Path ofUnit = unit.filter(ServiceUnit::inside)
                 .map(service -> machine.resolve(service.group().substring(1)))
                 .filter(group -> unified && Files.isDirectory(group))
                 .orElse(machine);
+        boolean outside = NodeProtection.excludesTasks(ofUnit) && makeUnified(machine);
+        Path root = outside ? machine : ofUnit;
         if (unified) {
-            if (makeUnified(root)) {
+            if (outside || makeUnified(root)) {
                 usable.add("");
             }
         } else {
@@ -87,7 +94,7 @@ final class Cgroups {
                 }
             }
         }
-        return new Cgroups(machine, root, unified, List.copyOf(usable));
+        return new Cgroups(machine, root, outside ? ofUnit : machine, unified, List.copyOf(usable));
     }
 
     private static boolean makeUnified(Path root) {
@@ -323,15 +330,14 @@ final class Cgroups {
     }
 
     /**
-     * The folder of a task's group. Tasks that were started before the node became a systemd service still have their
-     * groups at the root.
+     * The folder of a task's group. A task keeps its group when the node gets a unit, or the unit changes.
      */
     private Path group(String controller, String taskId) {
         Path group = root.resolve(controller).resolve("osmia").resolve(taskId);
-        if (root.equals(machine) || Files.exists(group)) {
+        if (root.equals(formerRoot) || Files.exists(group)) {
             return group;
         }
-        Path former = machine.resolve(controller).resolve("osmia").resolve(taskId);
+        Path former = formerRoot.resolve(controller).resolve("osmia").resolve(taskId);
         return Files.exists(former) ? former : group;
     }
 

@@ -39,7 +39,7 @@ final class Execs implements AutoCloseable {
     /** How much of a program's output is kept, in bytes. */
     private static final int KEPT_OUTPUT = 1024;
 
-    /** A script that enters the control groups and the directory, then executes the program. */
+    /** A script that drops the node's protection, enters the groups and the directory, then executes the program. */
     private static final String ENTER = """
             n=$1
             shift
@@ -136,7 +136,18 @@ final class Execs implements AutoCloseable {
             HostUsers.Ids ids = host.users().ids(request.user(), List.of());
             user = ids.uid() + ":" + ids.gid();
         }
-        return host.isolation().exec(taskId, request.env(), request.dir(), user, request.command());
+        // The bundle of a task that an unprotected node has started sets no OOM score.
+        List<String> words = entering(List.of(), ".");
+        words.addAll(host.isolation().exec(taskId, request.env(), request.dir(), user, request.command()));
+        return words;
+    }
+
+    private static List<String> entering(List<Path> procs, String dir) {
+        List<Path> zeroed = NodeProtection.resetsBefore(procs);
+        List<String> words = new ArrayList<>(List.of("sh", "-c", ENTER, "exec", Integer.toString(zeroed.size())));
+        zeroed.forEach(file -> words.add(file.toString()));
+        words.add(dir);
+        return words;
     }
 
     private ProcessBuilder plain(ProcessBuilder builder, String taskId, long pid, ExecRequest request)
@@ -155,10 +166,7 @@ final class Execs implements AutoCloseable {
                 ? Files.readSymbolicLink(proc.resolve("cwd")).toString()
                 : request.dir();
         Commands.check(new ProcessSpec(request.command(), env, dir, "", SignalNumbers.TERM, List.of()));
-        List<Path> procs = host.cgroups().procs(taskId);
-        List<String> words = new ArrayList<>(List.of("sh", "-c", ENTER, "exec", Integer.toString(procs.size())));
-        procs.forEach(file -> words.add(file.toString()));
-        words.add(dir);
+        List<String> words = entering(host.cgroups().procs(taskId), dir);
         words.addAll(request.user().isEmpty() ? asTheTask(proc) : host.users().become(request.user()));
         Environment environment = new Environment(env);
         builder.environment().putAll(environment.carriers());

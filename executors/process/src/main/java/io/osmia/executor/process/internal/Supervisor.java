@@ -79,8 +79,9 @@ final class Supervisor {
         words.addAll(signals.words());
         words.addAll(List.of("sh", script.toString(), taskId, files.root().toString()));
         words.add(spec.dir().isEmpty() ? files.work(taskId).toString() : spec.dir());
-        words.add(Integer.toString(procs.size()));
-        procs.forEach(p -> words.add(p.toString()));
+        List<Path> zeroed = NodeProtection.resetsBefore(procs);
+        words.add(Integer.toString(zeroed.size()));
+        zeroed.forEach(p -> words.add(p.toString()));
         words.addAll(limiting(spec.ulimits()));
         words.addAll(become);
         // The supervisor's command line is visible as long as the task runs, so it must not contain the variables.

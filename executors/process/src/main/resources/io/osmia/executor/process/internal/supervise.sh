@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs the process of one task and records its exit status, also while the node is not running.
-#   supervise ID ROOT DIR N CGROUP_PROCS{N} COMMAND [ARG...]
+#   supervise ID ROOT DIR N FILE{N} COMMAND [ARG...]
 # The supervisor and the process have separate sessions. User input arrives as arguments and is never interpreted as shell
 # code. There is no signal handler: a supervisor that is killed must not leave an exit status, because it does not know it.
 set -u
@@ -17,7 +17,7 @@ identify() {
 
 # This subshell executes the command in the end, so process id and start time stay the same. It first writes them to the
 # run file: while that file is incomplete, the command was not started. No sync to disk is necessary, because processes do
-# not survive a power failure. Writing 0 to a group's file moves the writer itself into the group.
+# not survive a power failure. Writing 0 to a FILE moves the writer itself into a control group, or resets its OOM score.
 # The subshell does not run in the background, because a shell without job control makes background processes ignore
 # SIGINT and SIGQUIT.
 # Until the command is executed, the command line contains the name of this script, so the node can see that a start is in

@@ -91,6 +91,24 @@ class ServiceUnitTest {
     }
 
     @Test
+    void newTasksAreOutsideOfAWeightedUnitUnlessItHasALimit() throws IOException {
+        Path unit = dir.resolve("system.slice/osmia.service");
+        for (Path folder : List.of(dir, dir.resolve("osmia"), unit, unit.resolve("osmia"), unit.resolve("osmia/old"))) {
+            group(folder);
+        }
+        Files.writeString(unit.resolve("cpu.weight"), "1000\n");
+        Files.writeString(unit.resolve("cpu.max"), "max 100000\n");
+        Files.writeString(unit.resolve("osmia/old/cgroup.procs"), "42\n");
+        Optional<ServiceUnit> own = ServiceUnit.of(List.of("0::/system.slice/osmia.service/node"));
+
+        assertThat(Cgroups.detect(dir, own).path("t1")).isEqualTo("/osmia/t1");
+        assertThat(Cgroups.detect(dir, own).members("old")).containsExactly(42L);
+
+        Files.writeString(unit.resolve("memory.max"), "4294967296\n");
+        assertThat(Cgroups.detect(dir, own).path("t1")).isEqualTo("/system.slice/osmia.service/osmia/t1");
+    }
+
+    @Test
     void aTaskFromBeforeKeepsItsGroup() throws IOException {
         Path unit = dir.resolve("system.slice/osmia.service");
         for (Path folder : List.of(dir, unit, unit.resolve("osmia"), dir.resolve("osmia/t1"))) {
