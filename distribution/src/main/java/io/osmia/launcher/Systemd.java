@@ -5,7 +5,6 @@ import io.osmia.embed.NodeException;
 import io.osmia.embed.NodeState.Phase;
 import io.osmia.embed.flags.CertificateFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
@@ -62,8 +61,9 @@ final class Systemd {
     /** A manager has an address once it has read its state and bound its ports. A worker needs neither. */
     private static boolean isOpen(EmbeddedNode node) {
         try {
-            return !Files.isDirectory(node.stateDir().resolve("raft")) || !node.address().isEmpty();
-        } catch (NodeException unbound) {
+            String subject = CertificateFolder.of(node.stateDir()).read().getSubjectX500Principal().getName();
+            return subject.contains("OU=swarm-worker") || !node.address().isEmpty();
+        } catch (NodeException | IOException notYet) {
             return false;
         }
     }
