@@ -7,11 +7,13 @@ import io.osmia.itests.harness.OnDisk;
 import io.osmia.wire.swarmkit.JoinTokens;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,26 @@ class DeadMachineIT {
             clients.forEach(Process::destroyForcibly);
             hosts.plugIn(victim);
         }
+    }
+
+    /** Rule 5.11. With the long heartbeat period, the node is not DOWN meanwhile. */
+    @Test
+    @Timeout(value = 3, unit = TimeUnit.MINUTES)
+    void aMachineThatIsAwayAndReturnsIsNoBlockedPath() throws Exception {
+        hosts.unplug(3);
+        try {
+            HostCluster.await("the machine is silent", () -> addresses("tasks.web") == 2);
+            noPathIsBlockedFor(Duration.ofSeconds(40));
+        } finally {
+            hosts.plugIn(3);
+        }
+        HostCluster.await("the machine answers", () -> addresses("tasks.web") == 3);
+        noPathIsBlockedFor(Duration.ofSeconds(15));
+    }
+
+    private static void noPathIsBlockedFor(Duration time) {
+        Awaitility.await().during(time).atMost(time.multipliedBy(2)).pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(cluster.on(1).logText()).doesNotContain("network-path-blocked"));
     }
 
     /** On demand. {@code osmia.busy.prefix} is a command in front of the load, such as {@code nice}. */

@@ -3,7 +3,9 @@ package io.osmia.overview.internal;
 import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
 import io.osmia.roles.Clock;
+import io.osmia.roles.JoinAttempts;
 import io.osmia.roles.Leadership;
+import io.osmia.roles.Membership;
 import io.osmia.roles.PluginFaults;
 import io.osmia.roles.PoolUsage;
 import io.osmia.roles.loops.Ticker;
@@ -47,10 +49,14 @@ public final class ProblemKeeper {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable PoolUsage pools;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable JoinAttempts joins;
+
     private final BundleContext context;
     private final long term;
     private final Store store;
     private final Clock clock;
+    private final Membership membership;
     private final LiveOverview overview;
     private final ReportedProblems reported;
     private final Ticker ticker;
@@ -61,6 +67,7 @@ public final class ProblemKeeper {
     // only for the ticker's thread
     private final ProblemLedger ledger;
     private final FlappingNodes flapping;
+    private final UnjoinedManagers unjoined;
     private final CapacityProblems capacity;
     private final ProblemLog log = new ProblemLog();
     private final CertificateProblems certificates = new CertificateProblems();
@@ -69,16 +76,18 @@ public final class ProblemKeeper {
 
     @Activate
     public ProblemKeeper(BundleContext context, @Reference Leadership leadership, @Reference Store store,
-            @Reference Clock clock,
+            @Reference Clock clock, @Reference Membership membership,
             @Reference LiveOverview overview, @Reference ReportedProblems reported) {
         this.context = context;
         this.term = leadership.term();
         this.store = store;
         this.clock = clock;
+        this.membership = membership;
         this.overview = overview;
         this.reported = reported;
         ledger = new ProblemLedger(store.view(), clock.now());
         flapping = new FlappingNodes(store.view());
+        unjoined = new UnjoinedManagers(store.view());
         capacity = new CapacityProblems(store.view());
         ticker = new Ticker("problems", Duration.ofSeconds(1), this::tick);
     }
@@ -87,6 +96,9 @@ public final class ProblemKeeper {
         if (ticks++ % TICKS_PER_POLL == 0) {
             reported.report("certificates", certificates.find(store.view(), clock.now()));
             reported.report("flapping", flapping.find(store.view(), clock.now()));
+            if (joins instanceof JoinAttempts attempts) {
+                reported.report("raft-joins", unjoined.find(store.view(), membership.members(), attempts));
+            }
             reportCapacity();
         }
         reportPlugins();

@@ -12,15 +12,18 @@ import io.osmia.network.internal.kernel.LocalMachine;
 import io.osmia.network.internal.kernel.Machine;
 import io.osmia.network.internal.kernel.MachineFacts;
 import io.osmia.network.internal.overlay.Tunnel;
+import io.osmia.network.internal.probes.PathReports;
 import io.osmia.roles.LocalAttachments;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.WorkerRole;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.settings.StopDelay;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.osmia.ConnectContainerRequest;
 import io.osmia.wire.osmia.ContainerNetworksGrpc;
 import io.osmia.wire.osmia.DisconnectContainerRequest;
+import io.osmia.wire.osmia.SilentPath;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -79,7 +82,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
         Tunnel tunnel = new Tunnel(machine, folder, role.nodeId(), config.wireguard_port());
         drainTimeout = Duration.ofSeconds(config.drain_timeout());
         claim = claim(machine, settings.stateDir());
-        connector = new TaskConnector(role.nodeId(), folder, machine, tunnel);
+        connector = new TaskConnector(role.nodeId(), folder, machine, tunnel, new PathReports(this::reportPaths));
         if (objection().isEmpty()) {
             Files.createDirectories(folder);
             encryption = encryption(machine, tunnel, config.wireguard_port());
@@ -134,6 +137,12 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
         closeLeaderCalls();
     }
 
+    private void reportPaths(List<SilentPath> paths) {
+        if (leader instanceof NetworkLeaderCalls calls) {
+            calls.reportPaths(paths);
+        }
+    }
+
     private void closeLeaderCalls() {
         NetworkLeaderCalls former = leader;
         leader = null;
@@ -185,8 +194,8 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
 
     @Override
     public Duration awaitWithdrawal(String taskId) throws InterruptedException {
-        long end = System.nanoTime() + drainTimeout.toNanos();
-        for (long left = drainTimeout.toNanos(); left > 0; left = end - System.nanoTime()) {
+        long end = RunningTime.nanos() + drainTimeout.toNanos();
+        for (long left = drainTimeout.toNanos(); left > 0; left = end - RunningTime.nanos()) {
             NetworkLeaderCalls calls = leader;
             Optional<Duration> delay =
                     calls == null ? Optional.empty() : calls.awaitWithdrawal(taskId, Duration.ofNanos(left));

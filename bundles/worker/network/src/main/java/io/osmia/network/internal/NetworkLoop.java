@@ -5,14 +5,15 @@ import io.osmia.network.internal.dns.ExternalResolver;
 import io.osmia.network.internal.dns.NameDirectory;
 import io.osmia.network.internal.dns.NameServer;
 import io.osmia.network.internal.dns.UpstreamDns;
-import io.osmia.network.internal.facts.KnownNetwork;
 import io.osmia.network.internal.facts.NetworkState;
 import io.osmia.network.internal.facts.SavedFacts;
+import io.osmia.network.internal.facts.SilentNodes;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.ResolvConf;
 import io.osmia.network.internal.overlay.Gateway;
+import io.osmia.network.internal.probes.PathReports;
 import io.osmia.network.internal.probes.PeerProbes;
-import io.osmia.network.internal.probes.Peers;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.wire.osmia.NetworkNews;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -57,6 +58,7 @@ final class NetworkLoop implements AutoCloseable {
     private final KernelSync kernel;
     private final NetworkFailures problems;
     private final SavedFacts saved;
+    private final PathReports paths;
     private final DnsResolver answers =
             new DnsResolver(new ExternalResolver(ResolvConf.MACHINE, Path.of("/etc/hosts"), new UpstreamDns()));
     private final PeerProbes probes = new PeerProbes(silent -> inbox.add(() -> avoid(silent)));
@@ -66,6 +68,7 @@ final class NetworkLoop implements AutoCloseable {
     private final Timer machineAudit = new Timer();
     private final Timer retry = new Timer();
     private final Timer save = new Timer();
+    private final Timer report = new Timer();
     private @Nullable NameServer names;
     private int namesGeneration;
     private @Nullable Runnable confirmation;
@@ -85,12 +88,13 @@ final class NetworkLoop implements AutoCloseable {
 
     private record Waiting(Step step, CompletableFuture<Boolean> done) {}
 
+    /** Counts running time, so a starved node audits and retries less often (rule 8.1.2). */
     private static final class Timer {
         private boolean running;
         private long end;
 
         void start(Duration after) {
-            end = running ? end : System.nanoTime() + after.toNanos();
+            end = running ? end : RunningTime.nanos() + after.toNanos();
             running = true;
         }
 
@@ -102,15 +106,16 @@ final class NetworkLoop implements AutoCloseable {
         }
 
         long left() {
-            return running ? end - System.nanoTime() : Long.MAX_VALUE;
+            return running ? end - RunningTime.nanos() : Long.MAX_VALUE;
         }
     }
 
-    NetworkLoop(NetworkState state, KernelSync kernel, NetworkFailures problems, SavedFacts saved) {
+    NetworkLoop(NetworkState state, KernelSync kernel, NetworkFailures problems, SavedFacts saved, PathReports paths) {
         this.state = state;
         this.kernel = kernel;
         this.problems = problems;
         this.saved = saved;
+        this.paths = paths;
     }
 
     void start() {
@@ -147,12 +152,13 @@ final class NetworkLoop implements AutoCloseable {
         }
     }
 
-    private void avoid(Set<String> silent) {
+    private void avoid(SilentNodes silent) {
         if (state.setSilent(silent)) {
             LOG.info("networks: nodes that do not answer, and get no new connections: {}", silent);
             changed = true;
             namesChanged = true;
         }
+        paths.observe(state.joined());
     }
 
     /** Runs the step on the thread until it is done, fails, or the result is cancelled. */
@@ -174,7 +180,7 @@ final class NetworkLoop implements AutoCloseable {
                 long work = firstNews.running
                         ? firstNews.left()
                         : Math.min(retry.left(), Math.min(audit.left(), machineAudit.left()));
-                long next = Math.min(work, save.left());
+                long next = Math.min(work, Math.min(save.left(), report.left()));
                 Runnable message = inbox.poll(next, TimeUnit.NANOSECONDS);
                 for (; message != null; message = inbox.poll()) {
                     message.run();
@@ -182,6 +188,12 @@ final class NetworkLoop implements AutoCloseable {
                 firstNews.expires();
                 if (!firstNews.running) {
                     act();
+                }
+                if (report.expires()) {
+                    paths.send();
+                }
+                if (paths.isNeeded()) {
+                    report.start(PathReports.pause());
                 }
                 if (save.expires() && !problems.attempt("saved facts", () -> saved.save(state.facts()))) {
                     save.start(RETRY);
@@ -208,6 +220,7 @@ final class NetworkLoop implements AutoCloseable {
     }
 
     private void act() throws InterruptedException {
+        long start = RunningTime.nanos();
         if (audit.expires()) {
             kernel.audit();
             if (hasCompleteState) {
@@ -231,7 +244,8 @@ final class NetworkLoop implements AutoCloseable {
             machineAudit.start(MACHINE_AUDIT);
         }
         if (problems.any()) {
-            retry.start(RETRY);
+            // Programs that run into their time limit must not keep a slow machine busy.
+            retry.start(RETRY.plusNanos(RunningTime.nanos() - start));
         }
     }
 
@@ -248,8 +262,8 @@ final class NetworkLoop implements AutoCloseable {
         }
         if (kernel.gatewayGeneration() > 0) {
             problems.attempt("name server", () -> listen(kernel.gatewayGeneration()));
-            Peers peers = Peers.of(state.joined().stream().map(KnownNetwork::ring).toList());
-            problems.attempt("probes of other nodes", () -> probes.keep(peers, kernel.gatewayGeneration()));
+            paths.observe(state.joined());
+            problems.attempt("probes of other nodes", () -> probes.keep(state.joined(), kernel.gatewayGeneration()));
         }
     }
 

@@ -16,8 +16,10 @@ import io.osmia.network.internal.kernel.ResolvConf;
 import io.osmia.network.internal.overlay.Tunnel;
 import io.osmia.network.internal.ports.HostPortTable;
 import io.osmia.network.internal.ports.HostPortTable.PortInUseException;
+import io.osmia.network.internal.probes.PathReports;
 import io.osmia.network.internal.task.TaskNamespace;
 import io.osmia.network.internal.task.TaskNamespace.Link;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.settings.PortAddresses;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
@@ -28,6 +30,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +38,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -46,7 +48,7 @@ import org.slf4j.LoggerFactory;
 final class TaskConnector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TaskConnector.class);
-    private static final int TIMEOUT_SECONDS = 15;
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /** A valid search domain or option. A blank or a line end would inject another entry into {@code resolv.conf}. */
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_.:-]+");
@@ -59,14 +61,14 @@ final class TaskConnector implements AutoCloseable {
     private final NetworkLoop loop;
 
     /** @param folder the node's folder for networks */
-    TaskConnector(String nodeId, Path folder, Machine machine, Tunnel tunnel) {
+    TaskConnector(String nodeId, Path folder, Machine machine, Tunnel tunnel, PathReports paths) {
         NetworkFailures problems = new NetworkFailures();
         this.folder = folder;
         this.machine = machine;
         this.state = new NetworkState(nodeId);
         this.hostPorts = new HostPortTable(folder, ListeningPort::isFree);
         this.kernel = new KernelSync(machine, state, tunnel, hostPorts, problems, folder);
-        this.loop = new NetworkLoop(state, kernel, problems, new SavedFacts(folder));
+        this.loop = new NetworkLoop(state, kernel, problems, new SavedFacts(folder), paths);
     }
 
     void start() throws IOException {
@@ -174,7 +176,7 @@ final class TaskConnector implements AutoCloseable {
     private void await(Task task, Step step) throws ExecutorException, InterruptedException {
         CompletableFuture<Boolean> done = loop.submit(step);
         try {
-            done.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            RunningTime.get(done, TIMEOUT);
         } catch (TimeoutException e) {
             throw ExecutorException
                     .temporary("task " + task.getId() + " waits for its networks: the leader has not sent them"
@@ -208,7 +210,7 @@ final class TaskConnector implements AutoCloseable {
 
     void leave() throws InterruptedException {
         try {
-            loop.leave().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            RunningTime.get(loop.leave(), TIMEOUT);
         } catch (TimeoutException | ExecutionException e) {
             LOG.warn("networks: not all interfaces and rules are removed: {}", e.toString());
         }

@@ -22,15 +22,19 @@ import io.osmia.wire.osmia.ConfirmNetworksResponse;
 import io.osmia.wire.osmia.FollowNetworksRequest;
 import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.osmia.NodeNetworksGrpc;
+import io.osmia.wire.osmia.ReportPathsRequest;
+import io.osmia.wire.osmia.ReportPathsResponse;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** Serves {@code osmia.v1.NodeNetworks} on the leader. */
-@Component(service = BindableService.class)
+@Component(service = {BindableService.class, NodeNetworksComponent.class})
 public final class NodeNetworksComponent implements BindableService {
 
+    private final Store store;
+    private final BlockedPaths paths = new BlockedPaths();
     private final NetworkFeed feed;
     private final StoreLoop loop;
     private final LoopInbox inbox;
@@ -42,6 +46,7 @@ public final class NodeNetworksComponent implements BindableService {
             @Reference Store store,
             @Reference Clock clock,
             @Reference Membership membership) {
+        this.store = store;
         feed = new NetworkFeed(new NetworkFacts(id -> machine(membership, id)), store.view());
         loop = new StoreLoop("node-networks", store, clock, feed);
         inbox = new LoopInbox("node networks", loop::post);
@@ -59,6 +64,10 @@ public final class NodeNetworksComponent implements BindableService {
                 .findFirst()
                 .map(member -> NetworkFacts.ip(HostPort.parse(member.address()).host()))
                 .orElse("");
+    }
+
+    BlockedPaths paths() {
+        return paths;
     }
 
     @Override
@@ -84,6 +93,15 @@ public final class NodeNetworksComponent implements BindableService {
                     String nodeId = Caller.current().nodeId();
                     inbox.post(() -> feed.confirm(nodeId, request.getVersion()));
                     observer.onNext(ConfirmNetworksResponse.getDefaultInstance());
+                    observer.onCompleted();
+                }
+            }
+
+            @Override
+            public void reportPaths(ReportPathsRequest request, StreamObserver<ReportPathsResponse> observer) {
+                if (CallerCheck.known(observer)) {
+                    paths.report(store.view(), Caller.current().nodeId(), request.getPathsList());
+                    observer.onNext(ReportPathsResponse.getDefaultInstance());
                     observer.onCompleted();
                 }
             }

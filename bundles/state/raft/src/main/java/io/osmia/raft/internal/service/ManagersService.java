@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.osmia.roles.Channels;
+import io.osmia.roles.JoinAttempts;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
@@ -27,7 +28,10 @@ import io.osmia.wire.osmia.TransferLeadershipResponse;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -35,13 +39,15 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Changes of the group of managers on request (rule 8.4). Exists on the leader; others pass calls on to it. */
-@Component(service = BindableService.class)
-public final class ManagersService implements BindableService {
+@Component(service = {BindableService.class, JoinAttempts.class})
+public final class ManagersService implements BindableService, JoinAttempts {
 
     private final MemberChanges changes;
     private final Membership membership;
     private final Store store;
     private final Newcomer.Check reachable;
+    /** By node id. */
+    private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
 
     @Activate
     public ManagersService(
@@ -65,6 +71,11 @@ public final class ManagersService implements BindableService {
         return new Calls().bindService();
     }
 
+    @Override
+    public Optional<Attempt> lastOf(String nodeId) {
+        return Optional.ofNullable(attempts.get(nodeId));
+    }
+
     private List<ManagerMember> join(JoinRequest request) {
         Caller caller = Caller.current();
         if (request.getRaftId() <= 0) {
@@ -72,9 +83,17 @@ public final class ManagersService implements BindableService {
         }
         Member newcomer = Newcomer.of(request, caller);
         requireManager(newcomer.nodeId());
-        requireFeatures(newcomer, request.getFeatureLevel());
-        reachable.require(newcomer.address());
-        changes.add(newcomer);
+        attempts.keySet().removeIf(id -> store.view().get(Table.NODES, id) == null);
+        attempts.putIfAbsent(newcomer.nodeId(), new Attempt(newcomer, ""));
+        try {
+            requireFeatures(newcomer, request.getFeatureLevel());
+            reachable.require(newcomer.address());
+            changes.add(newcomer);
+        } catch (MembershipException | StatusRuntimeException e) {
+            attempts.put(newcomer.nodeId(), new Attempt(newcomer, String.valueOf(e.getMessage())));
+            throw e;
+        }
+        attempts.remove(newcomer.nodeId());
         return membership.members().stream().map(ManagersService::wire).toList();
     }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public final class KnownNetwork {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
     private final String self;
-    private final Set<String> silent;
+    private final Supplier<SilentNodes> silent;
     private @Nullable OverlayNetwork info;
     private final Map<String, NetworkPeer> peers = new TreeMap<>();
     private final Map<String, NetworkEndpoint> endpoints = new TreeMap<>();
@@ -33,9 +34,9 @@ public final class KnownNetwork {
 
     /**
      * @param self id of this node
-     * @param silent a live view of the ids of the nodes that do not answer
+     * @param silent the nodes that do not answer at present
      */
-    KnownNetwork(String self, Set<String> silent) {
+    KnownNetwork(String self, Supplier<SilentNodes> silent) {
         this.self = self;
         this.silent = silent;
     }
@@ -78,7 +79,7 @@ public final class KnownNetwork {
         Map<String, KnownNetwork> parts = new TreeMap<>();
         Function<String, KnownNetwork> part =
                 stack -> parts.computeIfAbsent(stack, _ -> new KnownNetwork(self, silent));
-        endpoints.forEach((id, task) -> part.apply(task.getStack()).endpoints.put(id, task));
+        endpoints().forEach(task -> part.apply(task.getStack()).endpoints.put(task.getTaskId(), task));
         services.forEach((id, service) -> part.apply(service.getStack()).services.put(id, service));
         parts.values().forEach(each -> each.info = info);
         return parts;
@@ -147,8 +148,25 @@ public final class KnownNetwork {
         return remotes;
     }
 
+    /** The leader lets some tasks on DOWN nodes serve. That holds only while their machine answers (rule 3.13.6). */
     public Collection<NetworkEndpoint> endpoints() {
-        return endpoints.values();
+        return endpoints.values().stream()
+                .map(task -> isGone(task.getNodeId()) ? task.toBuilder().setServing(false).setLeaving(true).build()
+                        : task)
+                .toList();
+    }
+
+    private boolean isGone(String nodeId) {
+        return isSilent(nodeId) && peers.get(nodeId) instanceof NetworkPeer peer && peer.getDown();
+    }
+
+    private boolean isSilent(String nodeId) {
+        return (encrypted() ? silent.get().encrypted() : silent.get().plain()).contains(nodeId);
+    }
+
+    /** The nodes that do not answer although they are not DOWN. */
+    public List<NetworkPeer> unreached() {
+        return peers.values().stream().filter(peer -> isSilent(peer.getNodeId()) && !peer.getDown()).toList();
     }
 
     public Optional<NetworkEndpoint> endpoint(String taskId) {
@@ -207,9 +225,9 @@ public final class KnownNetwork {
     public Map<String, List<String>> backends() {
         Map<String, List<String>> backends = new TreeMap<>();
         Map<String, List<String>> onSilentNodes = new TreeMap<>();
-        for (NetworkEndpoint endpoint : endpoints.values()) {
+        for (NetworkEndpoint endpoint : endpoints()) {
             if (endpoint.getServing()) {
-                (silent.contains(endpoint.getNodeId()) ? onSilentNodes : backends)
+                (isSilent(endpoint.getNodeId()) ? onSilentNodes : backends)
                         .computeIfAbsent(endpoint.getServiceId(), any -> new ArrayList<>()).add(endpoint.getAddress());
             }
         }

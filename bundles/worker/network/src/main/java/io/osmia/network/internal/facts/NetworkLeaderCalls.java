@@ -3,6 +3,7 @@ package io.osmia.network.internal.facts;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.roles.loops.RunningTime;
 import io.osmia.settings.StopDelay;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
@@ -14,12 +15,15 @@ import io.osmia.wire.osmia.ContainerNetworksGrpc;
 import io.osmia.wire.osmia.FollowNetworksRequest;
 import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.osmia.NodeNetworksGrpc;
+import io.osmia.wire.osmia.ReportPathsRequest;
+import io.osmia.wire.osmia.SilentPath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +33,7 @@ public final class NetworkLeaderCalls implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkLeaderCalls.class);
     private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(200), Duration.ofMinutes(1));
-    private static final int CONFIRM_SECONDS = 10;
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * Entries in a full message. Leaders of earlier versions do not mark a message as continued, so this size implies
@@ -79,13 +83,22 @@ public final class NetworkLeaderCalls implements AutoCloseable {
 
     /** Tells the leader that this version is applied. A failure is not retried, because the next leader asks again. */
     private void confirm(long version) {
-        Thread.ofVirtual().name("network-confirm").start(() -> {
+        tell("network-confirm",
+                leader -> leader.confirm(ConfirmNetworksRequest.newBuilder().setVersion(version).build()));
+    }
+
+    /** Does not wait. A failure is not retried: the next report follows, or the last one expires. */
+    public void reportPaths(List<SilentPath> paths) {
+        tell("network-paths", leader -> leader.reportPaths(ReportPathsRequest.newBuilder().addAllPaths(paths).build()));
+    }
+
+    private void tell(String name, Consumer<NodeNetworksGrpc.NodeNetworksBlockingStub> call) {
+        Thread.ofVirtual().name(name).start(() -> {
             try {
-                NodeNetworksGrpc.newBlockingStub(manager)
-                        .withDeadlineAfter(CONFIRM_SECONDS, TimeUnit.SECONDS)
-                        .confirm(ConfirmNetworksRequest.newBuilder().setVersion(version).build());
+                call.accept(
+                        NodeNetworksGrpc.newBlockingStub(manager).withDeadlineAfter(RunningTime.stretch(CALL_TIMEOUT)));
             } catch (StatusRuntimeException e) {
-                LOG.debug("networks: version {} is not confirmed: {}", version, e.getStatus());
+                LOG.debug("networks: the call {} has failed: {}", name, e.getStatus());
             }
         });
     }

@@ -19,7 +19,7 @@ public final class NetworkState {
     private final String self;
     private final Map<String, NetworkFact> facts = new HashMap<>();
     private final Map<String, KnownNetwork> networks = new TreeMap<>();
-    private final Set<String> silent = new HashSet<>();
+    private SilentNodes silent = SilentNodes.NONE;
 
     public NetworkState(String self) {
         this.self = self;
@@ -51,16 +51,15 @@ public final class NetworkState {
         return changed;
     }
 
-    /** Replaces the ids of the nodes that do not answer, and returns whether that changes the backends of a service. */
-    public boolean setSilent(Set<String> nodeIds) {
+    /** Replaces the nodes that do not answer, and returns whether that changes the backends of a service. */
+    public boolean setSilent(SilentNodes nodes) {
         List<?> before = joined().stream().map(KnownNetwork::backends).toList();
-        silent.clear();
-        silent.addAll(nodeIds);
+        silent = nodes;
         return !before.equals(joined().stream().map(KnownNetwork::backends).toList());
     }
 
     private KnownNetwork network(String id) {
-        return networks.computeIfAbsent(id, any -> new KnownNetwork(self, silent));
+        return networks.computeIfAbsent(id, any -> new KnownNetwork(self, () -> silent));
     }
 
     public Collection<NetworkFact> facts() {

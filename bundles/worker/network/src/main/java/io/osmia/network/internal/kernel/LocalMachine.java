@@ -1,5 +1,6 @@
 package io.osmia.network.internal.kernel;
 
+import io.osmia.roles.loops.RunningTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ public final class LocalMachine implements Machine {
         this(Duration.ofSeconds(20));
     }
 
-    /** @param limit the time after which a program is killed */
+    /** @param limit the running time after which a program is killed */
     public LocalMachine(Duration limit) {
         this.limit = limit;
     }
@@ -53,7 +54,7 @@ public final class LocalMachine implements Machine {
                 process.waitFor();
                 return all;
             });
-            output = new String(read.get(limit.toNanos(), TimeUnit.NANOSECONDS), StandardCharsets.UTF_8);
+            output = new String(RunningTime.get(read, limit), StandardCharsets.UTF_8);
         } catch (TimeoutException e) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             throw new IOException(String.join(" ", command) + " has not ended within " + limit.toSeconds() + " s", e);

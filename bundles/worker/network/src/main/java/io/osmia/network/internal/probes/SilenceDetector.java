@@ -1,6 +1,8 @@
 package io.osmia.network.internal.probes;
 
 import io.osmia.network.internal.kernel.EchoSocket.Packet;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +21,10 @@ final class SilenceDetector {
     private static final int SUCCESSORS = 2;
     private static final int SUSPECT = 2;
     private static final int SILENT = 4;
+    /** After this many missed replies, a node is only probed in slow rounds. */
+    private static final int LONG_SILENT = 50;
+    /** One of so many rounds is a slow round. */
+    private static final int SLOW = 5;
 
     /** As {@code EchoSocket.send}. */
     interface Sender {
@@ -29,13 +35,22 @@ final class SilenceDetector {
 
     /** By node id: the probes since its last reply. */
     private final Map<String, Integer> unanswered = new HashMap<>();
+    /** The nodes that the present sweep has yet to probe. */
+    private final Deque<String> sweep = new ArrayDeque<>();
+    private Set<String> down = Set.of();
+    private long rounds;
 
     SilenceDetector(Sender socket) {
         this.socket = socket;
     }
 
-    /** Takes the packets since the last round, sends the next probes, and returns the ids of the silent nodes. */
-    Set<String> round(Peers peers, List<Packet> packets) {
+    /**
+     * Takes the packets since the last round, sends the next probes, and returns the ids of the silent nodes.
+     *
+     * @param late whether this process was held up before the round; its machine may then be slow with the replies too
+     */
+    Set<String> round(Peers peers, List<Packet> packets, boolean late) {
+        boolean slow = ++rounds % SLOW == 0;
         for (Packet packet : packets) {
             if (peers.nodes().get(packet.source()) instanceof String sender) {
                 if (packet.isReply()) {
@@ -45,19 +60,34 @@ final class SilenceDetector {
                 }
             }
         }
+        addBeyondSuccessors(peers, slow && !late);
         unanswered.keySet().retainAll(peers.addresses().keySet());
         Set<String> silent =
                 unanswered.keySet().stream().filter(node -> missed(node) >= SILENT).collect(Collectors.toSet());
-        boolean counts = packets.size() < FLOOD;
+        boolean counts = !late && packets.size() < FLOOD;
         Set<String> watched = successors(peers);
         // The second hint makes up for a lost one.
         List<String> hints =
                 watched.stream().filter(node -> counts && (missed(node) == SUSPECT || missed(node) == SILENT)).toList();
         watched.forEach(node -> unanswered.putIfAbsent(node, 0));
-        unanswered
-                .replaceAll((node, missed) -> probe(peers, node) && counts ? Math.min(missed + 1, SILENT + 1) : missed);
+        unanswered.replaceAll((node, missed) -> {
+            boolean sent = (missed < LONG_SILENT || slow) && probe(peers, node);
+            return sent && counts ? Math.min(missed + 1, LONG_SILENT) : missed;
+        });
         hints.forEach(node -> peers.addresses().values().forEach(addresses -> socket.send(addresses.getFirst(), node)));
         return silent;
+    }
+
+    /** No hint tells of a path that fails only for this node, nor of a machine that died before this process began. */
+    private void addBeyondSuccessors(Peers peers, boolean sweeps) {
+        peers.down().stream().filter(node -> !down.contains(node)).forEach(node -> unanswered.putIfAbsent(node, 0));
+        down = peers.down();
+        if (sweep.isEmpty()) {
+            peers.rings().stream().flatMap(List::stream).distinct().forEach(sweep::add);
+        }
+        if (sweeps && !sweep.isEmpty()) {
+            unanswered.putIfAbsent(sweep.remove(), 0);
+        }
     }
 
     private int missed(String node) {

@@ -1,8 +1,10 @@
 package io.osmia.network.internal.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkNews;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NetworkStateTest {
@@ -21,6 +23,18 @@ class NetworkStateTest {
         assertThat(state.get("back").orElseThrow().remotes())
                 .isEqualTo(Map.of("10.0.0.3", "192.168.0.2", "10.0.0.5", "192.168.0.2"));
         assertThat(state.ownTasks()).containsOnlyKeys("t1");
+    }
+
+    @Test
+    void theOnlyTaskOnADownNodeServesWhileItsMachineAnswers() {
+        NetworkFact.Builder down = Facts.peer("back", "other", "10.0.0.3", "192.168.0.2").toBuilder();
+        down.getPeerBuilder().setDown(true);
+        state.learn(Facts.news(down.build(), Facts.task("back", "t4", "db", "other", "10.0.0.8", true)));
+
+        state.setSilent(new SilentNodes(Set.of(), Set.of("other")));
+        assertThat(state.get("back").orElseThrow().backends()).containsKey("db");
+        assertThat(state.setSilent(new SilentNodes(Set.of("other"), Set.of()))).isTrue();
+        assertThat(state.get("back").orElseThrow().backends()).doesNotContainKey("db");
     }
 
     @Test

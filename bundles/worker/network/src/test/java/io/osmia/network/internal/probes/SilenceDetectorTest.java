@@ -22,19 +22,21 @@ class SilenceDetectorTest {
     private final Map<String, List<Packet>> arrived = new HashMap<>();
     private final Map<String, Function<List<Packet>, Set<String>>> running = new HashMap<>();
     private int sent;
+    private Set<String> blocked = Set.of();
+    private boolean late;
 
     SilenceDetectorTest() {
         IntStream.range(0, NODES).forEach(number -> {
             Peers peers = Peers.of(List.of(IntStream.range(1, NODES).mapToObj(i -> "n" + (number + i) % NODES)
                     .map(id -> NetworkPeer.newBuilder().setNodeId(id).setAddress(id).build()).toList()));
             SilenceDetector detector = new SilenceDetector((to, text) -> send("n" + number, to, text));
-            running.put("n" + number, packets -> detector.round(peers, packets));
+            running.put("n" + number, packets -> detector.round(peers, packets, late));
         });
     }
 
     private boolean send(String from, String to, String text) {
         sent++;
-        if (!dead.contains(to)) {
+        if (!dead.contains(to) && !blocked.equals(Set.of(from, to))) {
             arrived.computeIfAbsent(to, _ -> new ArrayList<>()).add(new Packet(from, false, text));
             arrived.computeIfAbsent(from, _ -> new ArrayList<>()).add(new Packet(to, true, ""));
         }
@@ -58,9 +60,40 @@ class SilenceDetectorTest {
     }
 
     @Test
-    void eachNodeSendsTwoProbesInARound() {
+    void eachNodeSendsTwoProbesInARoundAndOneMoreInEachFifth() {
+        after(10);
+        sent = 0;
         assertThat(after(10)).containsExactly(Set.of());
-        assertThat(sent).isEqualTo(10 * 2 * NODES);
+        assertThat(sent).isEqualTo((10 * 2 + 2) * NODES);
+    }
+
+    @Test
+    void bothEndsFindABlockedPathAcrossTheRing() {
+        blocked = Set.of("n7", "n150");
+        running.keySet().retainAll(Set.of("n7", "n8", "n150"));
+        assertThat(after(5 * NODES)).containsExactlyInAnyOrder(Set.of(), Set.of("n7"), Set.of("n150"));
+    }
+
+    @Test
+    void lateRoundsCountAgainstNobody() {
+        dead.add("n7");
+        late = true;
+        assertThat(after(20)).containsExactly(Set.of());
+    }
+
+    @Test
+    void aNodeThatStaysSilentGetsFewerProbes() {
+        dead.add("n1");
+        Peers peers = Peers.of(List.of(List.of(NetworkPeer.newBuilder().setNodeId("n1").setAddress("n1").build())));
+        SilenceDetector detector = new SilenceDetector((to, text) -> send("n0", to, text));
+        running.clear();
+        running.put("n0", packets -> detector.round(peers, packets, false));
+        after(50);
+        sent = 0;
+        assertThat(after(50)).containsExactly(Set.of("n1"));
+        assertThat(sent).isEqualTo(10);
+        dead.clear();
+        assertThat(after(6)).containsExactly(Set.of());
     }
 
     @Test
