@@ -82,6 +82,7 @@ final class Rules {
                 QuotaRules.look(commit.after());
                 staging.look(commit);
                 data.look(cluster, commit);
+                TrafficRules.look(commit, data);
                 deployments.look(commit);
                 limits.replaceAll(
                         (id, known) -> known.narrowed(commit.after(), id, emptied.getOrDefault(id, List.of()).size()));

@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.RecordKind.JOB_RUNS;
+import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
@@ -73,6 +74,7 @@ public final class Script {
      * after 30s                        time passes
      * repeat 3 after 1m; run sum       commands, several times
      * alerts                           a receiver of alerts is added; show alerts: the new ones
+     * show traffic                     the tasks that the leader lets nodes connect to
      * show history                     the revisions of all services
      * show                             all tasks that are wanted; show all: the ended ones too; show nodes: nodes and their load
      * </pre>
@@ -196,6 +198,8 @@ public final class Script {
                                     ? ", former"
                                     : "")))
                     .toList();
+            case "show traffic" -> cluster.view().find(Table.TASKS, By.ALL).stream()
+                    .filter(task -> NetworkFacts.serves(cluster.view(), task)).map(this::line).sorted().toList();
             case "show nodes" -> nodes();
             case "show scaling" -> scaling();
             case "show alerts" -> Objects.requireNonNull(problems, "no command 'alerts'").takeAlerts();

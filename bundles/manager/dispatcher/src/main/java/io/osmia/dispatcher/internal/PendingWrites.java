@@ -3,6 +3,7 @@ package io.osmia.dispatcher.internal;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NodeLossPolicy;
+import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.swarmkit.Service;
@@ -137,7 +138,7 @@ final class PendingWrites {
     private static boolean isKept(Tx tx, Task task) {
         Service service = tx.get(Table.SERVICES, task.getServiceId());
         NodeLossPolicy policy = service == null ? NodeLossPolicy.REPLACE : NodeLossPolicy.of(service.getSpec());
-        return policy.equals(NodeLossPolicy.KEEP)
+        return policy.equals(NodeLossPolicy.KEEP) || PinnedTasks.isKept(tx, task)
                 || (!policy.replacesAtOnce() && task.getDesiredState().getNumber() <= TaskState.RUNNING_VALUE);
     }
 

@@ -8,6 +8,7 @@ import io.osmia.settings.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
+import io.osmia.store.PinnedTasks;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Store;
 import io.osmia.store.Subscription;
@@ -90,6 +91,7 @@ final class ConvergenceSource implements FeedLoop.Source<ConvergenceSource.Round
                 view.find(Table.TASKS, By.service(serviceId)).stream()
                         .filter(task -> staged.getPhase() != Phase.STANDBY
                                 || TaskRole.of(staged, task) == TaskRole.LIVE)
+                        .map(task -> PinnedTasks.asCounted(view, task))
                         .toList(),
                 task -> !dirtyCheck.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId())),
                 ConvergenceRules.needsNodes(service) ? view.find(Table.NODES, By.ALL) : List.of(),

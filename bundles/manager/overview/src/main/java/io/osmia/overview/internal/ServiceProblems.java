@@ -11,6 +11,7 @@ import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
+import io.osmia.store.PinnedTasks;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -33,6 +34,7 @@ import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -325,11 +327,21 @@ final class ServiceProblems {
     }
 
     private Optional<Concern> lost() {
-        int lost = facts.index().lost(service);
-        return lost == 0 ? Optional.empty()
-                : withTask(problem(TASKS_LOST, lost == counts.getRunning(),
-                        lost + " of " + counts.getRunning() + " tasks are on nodes that are down.")
-                        .next("Start those nodes again, or remove them.", command("ps")), null);
+        Map<String, Integer> byNode = facts.index().lost(service);
+        if (byNode.isEmpty()) {
+            return Optional.empty();
+        }
+        int lost = byNode.values().stream().mapToInt(Integer::intValue).sum();
+        String nodes = byNode.keySet().stream().flatMap(id -> Stream.ofNullable(facts.view().get(Table.NODES, id)))
+                .map(Texts::name).sorted().collect(Collectors.joining(", "));
+        String cause = lost + " of " + counts.getRunning() + " tasks are on nodes that are down: " + nodes + ".";
+        String step = "Start those nodes again, or remove them.";
+        if (byNode.keySet().stream().flatMap(id -> facts.view().find(Table.TASKS, By.node(id)).stream()).anyMatch(
+                task -> task.getServiceId().equals(service.getId()) && PinnedTasks.isKept(facts.view(), task))) {
+            cause += " They stay with their data, and get traffic while their machines answer.";
+            step = "Start those nodes again. If a machine is off for good, use 'osmia volume restore' or 'osmia volume release'.";
+        }
+        return withTask(problem(TASKS_LOST, lost == counts.getRunning(), cause).next(step, command("ps")), null);
     }
 
     private boolean isLongAgo(Timestamp time) {

@@ -160,7 +160,8 @@ final class Summaries {
                 .setWanted(ConvergenceRules.isJob(service)
                         ? counts.getWaiting() + counts.getStarting() + counts.getRunning()
                         : desired(service.getSpec(), tally))
-                .setRunning(counts.getRunning() - index.lost(service));
+                .setRunning(
+                        counts.getRunning() - index.lost(service).values().stream().mapToInt(Integer::intValue).sum());
         if (UNFINISHED.contains(service.getUpdateStatus().getState())) {
             view.find(Table.TASKS, By.service(service.getId())).stream().filter(TaskFacts::isRunning)
                     .map(task -> Texts.image(task.getSpec()))

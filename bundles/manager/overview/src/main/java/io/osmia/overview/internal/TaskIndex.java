@@ -200,11 +200,16 @@ final class TaskIndex {
                 .containsKey(new ServiceName(service.getId(), service.getSpec().getAnnotations().getName()));
     }
 
-    /** The number of tasks that count as running, but whose nodes are down. */
-    int lost(Service service) {
+    /** By the id of a node that is down, the number of its tasks that count as running. */
+    Map<String, Integer> lost(Service service) {
         ServiceName name = new ServiceName(service.getId(), service.getSpec().getAnnotations().getName());
-        return downNodes.stream().map(id -> node(id).services.get(name))
-                .mapToInt(tally -> tally == null ? 0 : tally.counts().getRunning()).sum();
+        Map<String, Integer> lost = new HashMap<>();
+        for (String id : downNodes) {
+            if (node(id).services.get(name) instanceof Tally tally && tally.counts().getRunning() > 0) {
+                lost.put(id, tally.counts().getRunning());
+            }
+        }
+        return lost;
     }
 
     TaskCounts all() {

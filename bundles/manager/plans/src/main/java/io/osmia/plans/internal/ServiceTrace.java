@@ -9,6 +9,7 @@ import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.DataUse;
+import io.osmia.store.PinnedTasks;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -198,7 +199,8 @@ final class ServiceTrace {
     /** The plan without its nodes and steps. */
     ServicePlan.Builder summary(View end, PendingReasons reasons) {
         List<Task> live = end.find(Table.TASKS, By.service(id)).stream().filter(TaskFacts::isAlive).toList();
-        List<Task> pending = live.stream().filter(task -> task.getStatus().getState() != TaskState.RUNNING).toList();
+        List<Task> pending = live.stream().map(task -> PinnedTasks.asCounted(end, task))
+                .filter(task -> task.getStatus().getState() != TaskState.RUNNING).toList();
         long wanted = wanted(end, live);
         boolean awaitsPromotion =
                 end.get(Table.SERVICES, id) instanceof Service service && StagingLabels.awaitsPromotion(service);

@@ -13,6 +13,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
+import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.templates.TaskData;
@@ -50,7 +51,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the network facts for nodes from the state of the store. */
-final class NetworkFacts {
+public final class NetworkFacts {
 
     private static final int HIGHEST_PORT = 65_535;
 
@@ -259,14 +260,14 @@ final class NetworkFacts {
     }
 
     /** Whether nodes send new connections to the task. */
-    static boolean serves(View view, Task task) {
+    public static boolean serves(View view, Task task) {
         return task.getStatus().getState() == TaskState.RUNNING && !leaves(view, task);
     }
 
     private static boolean leaves(View view, Task task) {
         return task.getDesiredState().getNumber() > TaskState.COMPLETE_VALUE
                 || Interruptions.isWithdrawn(task.getStatus())
-                || isDown(view.get(Table.NODES, task.getNodeId()));
+                || (isDown(view.get(Table.NODES, task.getNodeId())) && !PinnedTasks.isKept(view, task));
     }
 
     private static String hostname(Task task, Node node) {

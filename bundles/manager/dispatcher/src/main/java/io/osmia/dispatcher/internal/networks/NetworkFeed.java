@@ -8,6 +8,7 @@ import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
+import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
@@ -19,6 +20,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,6 +38,9 @@ final class NetworkFeed implements Reactor {
     private final NetworkFacts facts;
     private final Map<String, NodeFeed> nodeFeeds = new LinkedHashMap<>();
     private final Withdrawals withdrawals = new Withdrawals(nodeFeeds);
+    /** By the id of a task with local data on a DOWN node, whether it serves. Other objects decide that too (rule 3.13.6). */
+    private final Map<String, Boolean> onDownNodes = new LinkedHashMap<>();
+    private long reviewedVersion;
     private View view;
 
     NetworkFeed(NetworkFacts facts, View view) {
@@ -45,12 +50,15 @@ final class NetworkFeed implements Reactor {
 
     @Override
     public Set<Table<?>> tables() {
-        return Set.of(Table.NETWORKS, Table.NODES, Table.SERVICES, Table.TASKS, Table.RESOURCES);
+        return Set.of(Table.NETWORKS, Table.NODES, Table.SERVICES, Table.TASKS, Table.RESOURCES, Table.CLUSTERS);
     }
 
     @Override
     public void start(View from, Instant now) {
         view = from;
+        onDownNodes.clear();
+        view.find(Table.NODES, By.ALL).stream().filter(NetworkFacts::isDown)
+                .forEach(node -> view.find(Table.TASKS, By.node(node.getId())).forEach(this::changed));
         nodeFeeds.forEach((node, nodeFeed) -> nodeFeed.restart(view, networks(node)));
     }
 
@@ -102,7 +110,7 @@ final class NetworkFeed implements Reactor {
         for (Change<?> change : commit.changes()) {
             switch (change.object()) {
                 case Network network -> changed(new Key(network.getId(), Table.NETWORKS, network.getId()));
-                case Task task -> changed(NetworkFacts.networks(task), change);
+                case Task task -> changed(task);
                 case Service service -> {
                     Set<String> networks = new TreeSet<>(NetworkFacts.networks(service));
                     if (change.former() instanceof Service former) {
@@ -127,7 +135,21 @@ final class NetworkFeed implements Reactor {
         view.find(Table.TASKS, By.service(serviceId)).forEach(this::changed);
     }
 
+    private void reviewDownNodes() {
+        for (String id : List.copyOf(onDownNodes.keySet())) {
+            if (!(view.get(Table.TASKS, id) instanceof Task task) || !PinnedTasks.isCandidate(view, task)) {
+                onDownNodes.remove(id);
+            } else if (NetworkFacts.serves(view, task) != onDownNodes.getOrDefault(id, false)) {
+                changed(task);
+            }
+        }
+        reviewedVersion = view.version();
+    }
+
     private void changed(Task task) {
+        if (PinnedTasks.isCandidate(view, task)) {
+            onDownNodes.put(task.getId(), NetworkFacts.serves(view, task));
+        }
         NetworkFacts.networks(task).forEach(network -> changed(new Key(network, Table.TASKS, task.getId())));
     }
 
@@ -157,6 +179,9 @@ final class NetworkFeed implements Reactor {
 
     @Override
     public void tick(Instant now) {
+        if (view.version() != reviewedVersion) {
+            reviewDownNodes();
+        }
         withdrawals.answer(view);
         nodeFeeds.values().forEach(nodeFeed -> nodeFeed.flush(view));
     }

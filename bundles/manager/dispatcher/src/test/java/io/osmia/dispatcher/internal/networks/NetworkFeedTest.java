@@ -14,6 +14,7 @@ import io.osmia.wire.osmia.AwaitWithdrawalResponse;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkNews;
+import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.Node;
@@ -191,6 +192,30 @@ class NetworkFeedTest {
         assertThat(known.facts.get("back/task/t1").getEndpoint().getServing()).isFalse();
         change(Table.TASKS, "t1", task -> state(task, TaskState.SHUTDOWN, TaskState.SHUTDOWN));
         assertThat(known.facts).doesNotContainKey("back/task/t1");
+    }
+
+    @Test
+    void aTaskOnADownNodeServesAsLongAsItStaysWithItsData() {
+        Known known = follow("manager");
+        Cluster.Builder cluster = Cluster.newBuilder().setId("c");
+        cluster.getSpecBuilder().getAnnotationsBuilder().setName("default").putLabels("osmia.volumes", "stay");
+        create(Table.CLUSTERS, cluster.build());
+        Task.Builder db =
+                state(task("db", "worker", "10.0.0.9/24"), TaskState.RUNNING, TaskState.RUNNING).toBuilder().setSlot(1);
+        db.getSpecBuilder().getContainerBuilder().addMountsBuilder().setSource("/data");
+        create(Table.TASKS, db.build());
+        change(Table.SERVICES, "web", service -> {
+            Service.Builder next = service.toBuilder();
+            next.getSpecBuilder().mergeTask(db.getSpec()).getReplicatedBuilder().setReplicas(1);
+            return next.build();
+        });
+        change(Table.NODES, "worker",
+                node -> node.toBuilder().setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.DOWN)).build());
+        assertThat(known.facts.get("back/task/db").getEndpoint().getServing()).isTrue();
+
+        cluster.getSpecBuilder().getAnnotationsBuilder().clearLabels();
+        change(Table.CLUSTERS, "c", stored -> stored.toBuilder().setSpec(cluster.getSpec()).build());
+        assertThat(known.facts.get("back/task/db").getEndpoint().getServing()).isFalse();
     }
 
     private static Task state(Task task, TaskState observed, TaskState desired) {

@@ -152,6 +152,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
 
     @Override
     public void commit(Commit commit, Instant now) {
+        lost.storeChanged();
         for (Change<?> change : commit.changes()) {
             evictions.touched(commit.after(), change.object());
             switch (change.object()) {
@@ -259,6 +260,13 @@ public abstract class ServiceOrchestrator implements Reconciler {
         for (Task expired : lost.takeExpired(view, now)) {
             mark(expired);
             restarts.starts().taskTouched(expired.getId(), now);
+        }
+        // Only here, so that the eviction of a released task comes before its restart policy.
+        if (next == Part.EVICTIONS) {
+            for (Task unpinned : lost.takeUnpinned(view)) {
+                mark(unpinned);
+                mark(unpinned.getServiceId()); // an update may have skipped the slot
+            }
         }
         staged.markDue(now);
         Part part = next;

@@ -6,6 +6,7 @@ import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.By;
 import io.osmia.store.Change;
+import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.DeadlineQueue;
@@ -35,9 +36,14 @@ public final class LostNodes {
     private final DeadlineQueue deadlines = new DeadlineQueue();
 
     private final SortedSet<String> withoutEngine = new TreeSet<>();
+    /** Ids of the tasks that are kept for their local data (rule 3.13.6). */
+    private final SortedSet<String> pinned = new TreeSet<>();
+    private boolean pinnedDue;
 
     public void start(View view, Instant now) {
         withoutEngine.clear();
+        pinned.clear();
+        pinnedDue = false;
         since.clear();
         deadlines.clear();
         view.find(Table.NODES, By.ALL).stream().filter(TaskStates::down).forEach(node -> since(node, now));
@@ -71,6 +77,10 @@ public final class LostNodes {
                 || !(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service)) {
             return false;
         }
+        if (PinnedTasks.isKept(view, task)) {
+            pinned.add(task.getId());
+            return true;
+        }
         boolean ended = !Rejections.isOnNode(task);
         Instant lost = ended ? TaskStates.reported(task) : since(node, now); // the start of a plan lists no nodes
         NodeLossPolicy policy = NodeLossPolicy.of(service.getSpec());
@@ -99,12 +109,27 @@ public final class LostNodes {
         return ids;
     }
 
+    /** Notes a commit. Services, the cluster, other tasks and the records of data all decide whether a task is pinned. */
+    public void storeChanged() {
+        pinnedDue = !pinned.isEmpty();
+    }
+
+    /** Removes and returns the tasks that were kept for their local data, and no longer are. */
+    public List<Task> takeUnpinned(View view) {
+        pinnedDue = false;
+        pinned.removeIf(id -> view.get(Table.TASKS, id) == null);
+        List<Task> unpinned = pinned.stream().flatMap(id -> Stream.ofNullable(view.get(Table.TASKS, id)))
+                .filter(task -> !PinnedTasks.isKept(view, task)).toList();
+        unpinned.forEach(task -> pinned.remove(task.getId()));
+        return unpinned;
+    }
+
     /** Removes and returns the tasks whose time has ended. */
     public List<Task> takeExpired(View view, Instant now) {
         return deadlines.takeAllDue(now).stream().flatMap(id -> Stream.ofNullable(view.get(Table.TASKS, id))).toList();
     }
 
     public @Nullable Instant deadline() {
-        return deadlines.first();
+        return pinnedDue ? Instant.EPOCH : deadlines.first();
     }
 }

@@ -1,0 +1,61 @@
+package io.osmia.store;
+
+import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.Collections;
+
+/** The running tasks that outlast a DOWN node with their traffic, since a replacement could only wait for that node (rule 3.13.6). */
+public final class PinnedTasks {
+
+    private PinnedTasks() {}
+
+    /** The part of {@link #isKept} that only a change of the task or of its node's state can alter. */
+    public static boolean isCandidate(View view, Task task) {
+        return NamedVolumes.anyMounted(task.getSpec()) && TaskFacts.isWanted(task) && TaskFacts.isRunning(task)
+                && view.get(Table.NODES, task.getNodeId()) instanceof Node node
+                && node.getStatus().getState() == NodeStatus.State.DOWN;
+    }
+
+    public static boolean isKept(View view, Task task) {
+        return isCandidate(view, task) && !isDrained(view, task) && !SlotHomes.isEvicted(view, task)
+                && isPinned(view, task) && !hasSuccessor(view, task);
+    }
+
+    /** The task as plans and waiting commands count it: no node vouches for a kept one, so it waits. Never stored. */
+    public static Task asCounted(View view, Task task) {
+        if (!isKept(view, task)) {
+            return task;
+        }
+        Task.Builder waiting = task.toBuilder();
+        waiting.getStatusBuilder().setState(TaskState.PENDING)
+                .setErr("it waits for its " + NamedVolumes.text(DataUse.of(view, task).names()) + " on "
+                        + SlotHomes.nodeName(view, task.getNodeId()) + ": the node is DOWN");
+        return waiting.build();
+    }
+
+    private static boolean isDrained(View view, Task task) {
+        return view.get(Table.NODES, task.getNodeId()) instanceof Node node
+                && node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN;
+    }
+
+    /** An update may have given the service other volumes, with which its next task can start anywhere. */
+    private static boolean isPinned(View view, Task task) {
+        DataUse use = DataUse.of(view, task);
+        return use.stays() && use.hasHome() && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
+                && !Collections.disjoint(use.written(), DataUse.of(view, service, task.getSlot()).written())
+                && SlotHomes.current(view, service.getId(), task.getSlot()).getNodeId().equals(task.getNodeId());
+    }
+
+    private static boolean hasSuccessor(View view, Task task) {
+        return view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
+                .anyMatch(other -> TaskFacts.isWanted(other) && Rejections.isOnNode(other)
+                        && !other.getNodeId().equals(task.getNodeId()));
+    }
+}

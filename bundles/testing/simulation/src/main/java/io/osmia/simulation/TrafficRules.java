@@ -1,0 +1,63 @@
+package io.osmia.simulation;
+
+import io.osmia.dispatcher.internal.networks.NetworkFacts;
+import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
+import io.osmia.store.By;
+import io.osmia.store.Commit;
+import io.osmia.store.DataUse;
+import io.osmia.store.SlotHomes;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.List;
+
+/** Invariants of the traffic of tasks on DOWN nodes, which hold after every commit (rule 3.13.6). */
+final class TrafficRules {
+
+    private TrafficRules() {}
+
+    static void look(Commit commit, DataRules data) {
+        View view = commit.after();
+        for (Node node : view.find(Table.NODES, By.ALL)) {
+            if (node.getStatus().getState() == NodeStatus.State.DOWN) {
+                view.find(Table.TASKS, By.node(node.getId())).stream().filter(TaskFacts::isRunning)
+                        .forEach(task -> look(commit, data, node, task));
+            }
+        }
+    }
+
+    private static void look(Commit commit, DataRules data, Node node, Task task) {
+        View view = commit.after();
+        String what = Rules.slot(task) + " " + Rules.id(task) + " on " + node.getId();
+        List<Task> others = view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
+                .filter(other -> !other.getId().equals(task.getId())).toList();
+        DataUse use = DataUse.of(view, task);
+        if (NetworkFacts.serves(view, task)) {
+            Rules.require(use.stays() && !data.isGivenUp(task), "on a lost node, only a task that stays has traffic",
+                    what);
+            Rules.require(
+                    others.stream().noneMatch(
+                            other -> !other.getNodeId().equals(node.getId()) && NetworkFacts.serves(view, other)),
+                    "a task on a lost node has no traffic beside its successor", what);
+        } else if (use.stays() && use.hasHome() && isUndisturbed(commit, node, use)) {
+            Rules.require(others.stream().anyMatch(Rejections::isOnNode),
+                    "a task that nothing can replace keeps its traffic", what);
+        }
+    }
+
+    /** Whether the task had traffic before the commit, and no user has asked for its end. */
+    private static boolean isUndisturbed(Commit commit, Node node, DataUse use) {
+        Task task = use.task();
+        return commit.before().get(Table.TASKS, task.getId()) instanceof Task former
+                && NetworkFacts.serves(commit.before(), former)
+                && task.getDesiredState() != TaskState.REMOVE && !SlotHomes.isEvicted(commit.after(), task)
+                && StagingRules.isLive(commit, task) && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN
+                && task.getSpec().getContainer().getMountsList()
+                        .equals(use.service().getTask().getContainer().getMountsList());
+    }
+}
