@@ -14,6 +14,7 @@ public enum NodeCondition {
     /** The node gets no new tasks. */
     DISK_STALLED("osmia.condition.disk-stalled"),
     LOOP_FAILING("osmia.condition.loop-failing"),
+    DEGRADED("osmia.condition.degraded"),
     /** The other conditions are out of date. */
     UNMEASURED("osmia.condition.unmeasured"),
     MEMORY_LOW("osmia.condition.memory-low"),

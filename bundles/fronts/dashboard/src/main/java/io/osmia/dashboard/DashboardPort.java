@@ -12,6 +12,7 @@ import io.osmia.roles.ApiUser;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.ServerCertificates;
+import io.osmia.roles.loops.Defects;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Endpoints;
@@ -45,6 +46,7 @@ public final class DashboardPort implements SocketHandler {
     private static final Set<String> LOOPBACK_NAMES = Set.of("localhost", "127.0.0.1", "::1");
 
     private final Endpoints endpoints;
+    private final Defects defects = new Defects();
     private final Clock clock;
     private final HostPort wanted;
     private final String linkHost;
@@ -83,6 +85,7 @@ public final class DashboardPort implements SocketHandler {
         try {
             listen();
         } catch (IOException e) {
+            defects.begin("port", "the dashboard cannot listen on " + wanted);
             LOG.error("{}. The node runs without it", e.getMessage());
         }
     }
@@ -97,6 +100,7 @@ public final class DashboardPort implements SocketHandler {
             bound = (InetSocketAddress) socket.getLocalAddress();
             dashboard = new Dashboard(endpoints, clock);
             listener = HttpListener.start(socket, tls, this);
+            defects.clear();
             LOG.info("dashboard on {}", wanted.withPort(bound.getPort()));
         }
         return bound;
@@ -145,6 +149,7 @@ public final class DashboardPort implements SocketHandler {
 
     @Deactivate
     synchronized void stop() {
+        defects.clear();
         stopped = true;
         if (listener != null) {
             listener.close();

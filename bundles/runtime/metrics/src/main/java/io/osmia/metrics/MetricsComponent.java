@@ -6,6 +6,7 @@ import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.NodeUsage;
 import io.osmia.roles.WorkerRole;
+import io.osmia.roles.loops.Defects;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.text.HostPort;
@@ -54,6 +55,7 @@ public final class MetricsComponent {
     volatile @Nullable ClusterHealth health;
 
     private final SchedulingDelay delay;
+    private final Defects defects = new Defects();
     private final LogDelays log;
     private final @Nullable MetricsServer server;
 
@@ -74,6 +76,7 @@ public final class MetricsComponent {
             LOG.info("metrics on http://{}/metrics", opened.address());
             return opened;
         } catch (IOException e) {
+            defects.begin("port", "the metrics cannot be served on " + address);
             LOG.error("metrics: {}; the node goes on without them", e.getMessage());
             return null;
         }
@@ -113,6 +116,7 @@ public final class MetricsComponent {
 
     @Deactivate
     void close() {
+        defects.clear();
         if (server != null) {
             server.close();
         }

@@ -1,5 +1,6 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.roles.loops.Defects;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Tx;
@@ -112,6 +113,9 @@ public final class StatusWriter {
         pending.putBack(batch);
         written.addAll(0, then);
         retryAt = now.plus(RETRY);
+        if (!(cause instanceof StoreException)) {
+            Defects.recurs("it cannot store the states of tasks and nodes", RETRY);
+        }
         boolean begins = trouble.begins(cause.toString());
         if (begins && !(cause instanceof StoreException)) {
             LOG.error("{} status reports cannot be written, tried again each second", batch.size(), cause);

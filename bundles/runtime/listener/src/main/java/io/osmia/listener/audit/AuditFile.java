@@ -2,6 +2,7 @@ package io.osmia.listener.audit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
+import io.osmia.roles.loops.Defects;
 import io.osmia.wire.osmia.AuditRecord;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
@@ -39,6 +40,7 @@ public final class AuditFile implements AutoCloseable {
     private static final int MOST_WAITING = 10_000;
 
     private final BlockingQueue<AuditRecord> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
+    private final Defects defects = new Defects();
     private final AtomicBoolean writerStarted = new AtomicBoolean();
     private final Path file;
     private final Path former;
@@ -80,9 +82,11 @@ public final class AuditFile implements AutoCloseable {
         try {
             write((JsonFormat.printer().omittingInsignificantWhitespace().print(record) + "\n")
                     .getBytes(StandardCharsets.UTF_8));
+            defects.end("file");
             failing = false;
         } catch (IOException e) {
             if (!failing) {
+                defects.begin("file", "audit records are lost, because their file cannot be written");
                 LOG.warn("audit records are lost until {} can be written: {}", file, e.toString());
             }
             failing = true;
@@ -167,6 +171,7 @@ public final class AuditFile implements AutoCloseable {
     @Override
     public synchronized void close() {
         addWaiting();
+        defects.clear();
         closed = true;
         release();
     }

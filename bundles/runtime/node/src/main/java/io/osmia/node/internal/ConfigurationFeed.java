@@ -1,6 +1,7 @@
 package io.osmia.node.internal;
 
 import io.osmia.raft.StateException;
+import io.osmia.roles.loops.Defects;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.node.NodeSetting;
 import java.io.IOException;
@@ -62,6 +63,7 @@ public final class ConfigurationFeed
     private static final Pattern PLUGIN_NAME = Pattern.compile("name\\s*=\\s*\"?([a-z0-9-]+)");
 
     private final ConfigurationAdmin admin;
+    private final Defects defects = new Defects();
     private final Settings settings;
     private final BundleTracker<Map<String, SortedMap<String, DeclaredSetting>>> bundles;
     private final Ticker watch;
@@ -102,6 +104,7 @@ public final class ConfigurationFeed
     void close() {
         watch.close();
         bundles.close();
+        defects.clear();
     }
 
     @Override
@@ -186,7 +189,9 @@ public final class ConfigurationFeed
     private void takeAgain() {
         try {
             take(settings.readConf(), true);
+            defects.end("files");
         } catch (StateException | IOException e) {
+            defects.begin("files", "its changed settings cannot be read, so the previous ones stay in effect");
             LOG.error("settings: the previous settings stay in effect: {}", e.getMessage());
         }
     }
@@ -244,11 +249,18 @@ public final class ConfigurationFeed
         ComponentConfiguration now = described == null ? ComponentConfiguration.asTheyStand(written)
                 : ComponentConfiguration.of(written, described);
         now.faults().forEach(fault -> LOG.error("settings: {}", fault));
+        boolean valid = now.faults().isEmpty();
         now.hints().forEach(hint -> LOG.warn("settings: {}", hint));
         try {
             admin.getConfiguration(pid, LOCATION).updateIfDifferent(now.properties());
         } catch (IllegalArgumentException e) {
             LOG.error("settings: {}.cfg cannot be applied: {}", pid, e.getMessage());
+            valid = false;
+        }
+        if (valid) {
+            defects.end(pid);
+        } else {
+            defects.begin(pid, pid + " has an invalid setting");
         }
     }
 
@@ -264,6 +276,7 @@ public final class ConfigurationFeed
         if (remembered != null) {
             for (Configuration configuration : remembered) {
                 if (!pids.contains(configuration.getPid())) {
+                    defects.end(configuration.getPid());
                     configuration.delete();
                 }
             }

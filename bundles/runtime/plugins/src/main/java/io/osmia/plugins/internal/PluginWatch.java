@@ -29,6 +29,7 @@ import io.osmia.roles.PluginConfiguration;
 import io.osmia.roles.PluginDemand;
 import io.osmia.roles.PluginFaults;
 import io.osmia.roles.PluginPolicy;
+import io.osmia.roles.loops.Defects;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.transport.StandingCall.Pauses;
@@ -260,6 +261,7 @@ public final class PluginWatch implements BindableService, PluginDemand {
                     loadConfigured();
                 } catch (Throwable e) {
                     // Catches everything, because plugins run on this thread; the next scan tries again.
+                    Defects.recurs("the plugin folders cannot be scanned", POLL_INTERVAL);
                     LOG.error("plugins: cannot scan the plugin folders", e);
                 }
                 firstScan.countDown();

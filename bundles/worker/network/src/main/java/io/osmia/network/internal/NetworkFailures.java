@@ -1,5 +1,6 @@
 package io.osmia.network.internal;
 
+import io.osmia.roles.loops.Defects;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +29,7 @@ public final class NetworkFailures {
             return true;
         } catch (IOException | RuntimeException e) { // a fact that this version cannot read must not end the loop
             String reason = e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString();
+            Defects.recurs("its networks are not up to date (" + subject + ")", NetworkLoop.RETRY);
             if (!reason.equals(reasons.put(subject, reason))) {
                 LOG.warn("networks: {}: {}; trying again", subject, reason);
             }

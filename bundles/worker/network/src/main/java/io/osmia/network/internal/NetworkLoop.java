@@ -8,6 +8,7 @@ import io.osmia.network.internal.dns.UpstreamDns;
 import io.osmia.network.internal.facts.NetworkState;
 import io.osmia.network.internal.facts.SavedFacts;
 import io.osmia.network.internal.facts.SilentNodes;
+import io.osmia.network.internal.kernel.InstalledTable;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.ResolvConf;
 import io.osmia.network.internal.overlay.Gateway;
@@ -38,9 +39,9 @@ import org.slf4j.LoggerFactory;
 final class NetworkLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkLoop.class);
-    private static final Duration AUDIT = Duration.ofMinutes(1);
+    private static final Duration AUDIT = InstalledTable.AUDIT;
     private static final Duration MACHINE_AUDIT = Duration.ofSeconds(10);
-    private static final Duration RETRY = Duration.ofSeconds(5);
+    static final Duration RETRY = Duration.ofSeconds(5);
     private static final Duration SAVE = Duration.ofSeconds(1);
 
     /**

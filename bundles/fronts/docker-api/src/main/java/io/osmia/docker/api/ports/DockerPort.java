@@ -16,6 +16,7 @@ import io.osmia.roles.ApiUser;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.ServerCertificates;
+import io.osmia.roles.loops.Defects;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Endpoints;
@@ -44,6 +45,7 @@ public final class DockerPort implements SocketHandler {
     private static final Logger LOG = LoggerFactory.getLogger(DockerPort.class);
 
     private final HttpFront front;
+    private final Defects defects = new Defects();
     private final Endpoints endpoints;
     private @Nullable HttpListener listener;
 
@@ -70,6 +72,7 @@ public final class DockerPort implements SocketHandler {
                     new MachineTls(credentials, certificates, names, clock, ClientAuth.REQUIRE), this);
             LOG.info("Docker API on {}", address.withPort(socket.socket().getLocalPort()));
         } catch (IOException e) {
+            defects.begin("port", "the Docker API cannot listen on " + address);
             LOG.error(
                     "the Docker API cannot listen on {}: {}; {} with --listen-docker HOST:PORT. The node runs without it",
                     address, e.getMessage(), HostPort.remedy(String.valueOf(e.getMessage())));
@@ -109,6 +112,7 @@ public final class DockerPort implements SocketHandler {
 
     @Deactivate
     void stop() {
+        defects.clear();
         if (listener != null) {
             listener.close();
         }

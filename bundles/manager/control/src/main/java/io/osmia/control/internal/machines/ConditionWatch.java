@@ -26,6 +26,9 @@ final class ConditionWatch implements AutoCloseable {
 
     /** Problem: periodic work or a control loop of a node has failed five times in a row. */
     private static final String LOOP_FAILING_CODE = "loop-failing";
+    /** Problem: a node runs on although a part of it does not work. */
+    private static final String DEGRADED_CODE = "node-degraded";
+
     /** Problem: a node sends heartbeats, but has missed five measurements in a row. */
     private static final String UNMEASURED_CODE = "node-unmeasured";
     /** Problem: a node's disk is filling. */
@@ -116,6 +119,8 @@ final class ConditionWatch implements AutoCloseable {
             case LOOP_FAILING -> Problem.warning(LOOP_FAILING_CODE, "node", id, name, cause)
                     .next("The log of that node has the exception. Save a report there, and restart the node.",
                             "osmia node report report.txt");
+            case DEGRADED -> Problem.warning(DEGRADED_CODE, "node", id, name, cause)
+                    .next("The log of that node has the cause.", "journalctl -u osmia -p warning");
             case UNMEASURED -> Problem.warning(UNMEASURED_CODE, "node", id, name, cause)
                     .next("Look for a file system that hangs on that machine.", "osmia node report report.txt");
             case MEMORY_LOW -> Problem.warning(MEMORY_LOW_CODE, "node", id, name, cause)

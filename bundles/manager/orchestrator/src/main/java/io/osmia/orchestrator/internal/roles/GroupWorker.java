@@ -3,6 +3,7 @@ package io.osmia.orchestrator.internal.roles;
 import io.osmia.roles.MemberChanges;
 import io.osmia.roles.MemberChanges.QuorumLoss;
 import io.osmia.roles.MembershipException;
+import io.osmia.roles.loops.Defects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
@@ -33,10 +34,18 @@ final class GroupWorker implements AutoCloseable {
 
     void request(MemberRequest request) {
         try {
-            thread.execute(() -> answers.accept(request, carryOut(request)));
+            thread.execute(() -> answer(request));
         } catch (RejectedExecutionException e) {
             LOG.debug("request dropped, this manager no longer leads: {}", request);
         }
+    }
+
+    private void answer(MemberRequest request) {
+        Optional<String> refusal = carryOut(request);
+        if (refusal.isPresent()) {
+            Defects.recurs("it cannot take node " + request.nodeId() + " out of the managers", RoleManager.RETRY);
+        }
+        answers.accept(request, refusal);
     }
 
     /** Carries out the request, and returns the reason if it was refused. */

@@ -9,6 +9,7 @@ import io.osmia.plugins.internal.PluginWatch;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.PluginConfiguration;
+import io.osmia.roles.loops.Defects;
 import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
@@ -90,6 +91,7 @@ public final class Controllers {
                 try {
                     reconcile(host);
                 } catch (RuntimeException e) {
+                    Defects.recurs("the controllers of plugins cannot be started", Duration.ofSeconds(1));
                     LOG.warn("controllers: cannot be started, trying again", e);
                 }
                 if (changes.tryAcquire(1, TimeUnit.SECONDS)) {

@@ -14,6 +14,7 @@ import io.osmia.plugins.internal.install.PluginStatus.State;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.NotAPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.roles.loops.Defects;
 import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.osmia.DesiredPlugin;
 import io.osmia.wire.osmia.Plugin;
@@ -107,6 +108,7 @@ public final class ClusterFollower {
                 follow();
             } catch (Throwable e) {
                 // Catches everything, because plugins run on this thread and the loop must go on.
+                Defects.recurs("the cluster's plugins cannot be installed", POLL_INTERVAL);
                 LOG.error("plugins: cannot install the cluster's desired plugins, trying again", e);
             }
             awaitNews();
@@ -140,7 +142,15 @@ public final class ClusterFollower {
                     failed(one, e.toString());
                 }
             }
+            if (hasFailed(one)) {
+                Defects.recurs("the cluster's change of plugin " + one.getSymbolicName() + " fails here",
+                        POLL_INTERVAL);
+            }
         }
+    }
+
+    private synchronized boolean hasFailed(DesiredPlugin wanted) {
+        return failed.containsKey(wanted.getSymbolicName());
     }
 
     private synchronized boolean isDue(DesiredPlugin wanted) {

@@ -3,6 +3,7 @@ package io.osmia.ca.internal.client;
 import io.osmia.ca.CaException;
 import io.osmia.ca.KeyFile;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.loops.Defects;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -65,6 +66,7 @@ final class UnlockKeyReconciler implements Reactor {
             keyFile.unlockKey(unlockKey(cluster), cluster.getMeta().getVersion().getIndex());
             want(null);
         } catch (CaException e) {
+            Defects.recurs("its key file does not get the cluster's unlock key", RETRY);
             LOG.warn("cluster {}: the unlock key of version {} is not applied to the key file: {}", clusterId,
                     cluster.getMeta().getVersion().getIndex(), e.getMessage());
             retryAt = now.plus(RETRY);

@@ -1,6 +1,7 @@
 package io.osmia.ca.internal.server;
 
 import io.osmia.ca.CaException;
+import io.osmia.roles.loops.Defects;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -94,6 +95,7 @@ final class RootRotationReconciler implements Reactor {
         try {
             target = RootTarget.of(cluster.getRootCa().getRootRotation());
         } catch (CaException unreadable) {
+            Defects.recurs("the cluster's root cannot be rotated", INTERVAL);
             LOG.error("cluster {}: its root cannot be rotated: {}", clusterId, unreadable.getMessage());
             return;
         }

@@ -2,6 +2,7 @@ package io.osmia.ca.internal.server;
 
 import com.google.protobuf.ByteString;
 import io.osmia.roles.Clock;
+import io.osmia.roles.loops.Defects;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -180,6 +181,7 @@ final class Signing implements Reactor {
     }
 
     private void later(SigningOrder order, String why, Instant now) {
+        Defects.recurs("it cannot issue certificates, so nodes can neither join nor renew theirs", RETRY);
         if (trouble.begins(why)) {
             LOG.warn("node {}: no certificate can be issued now, tried again every {} s: {}", order.nodeId(),
                     RETRY.toSeconds(), why);

@@ -9,6 +9,7 @@ import io.osmia.api.executor.Mount;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.Registration;
+import io.osmia.roles.loops.Defects;
 import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -28,6 +29,7 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
     private static final Logger LOG = LoggerFactory.getLogger(NodeSockets.class);
 
     private final Path stateDir;
+    private final Defects defects = new Defects();
     private final DockerSockets server;
     private final ExecutorRegistry executors;
     private final Supplier<List<Task>> tasks;
@@ -49,6 +51,7 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
                     prepare(task);
                 }
             } catch (ExecutorException e) {
+                reportBroken(task);
                 LOG.warn("{}", e.getMessage());
             }
         }
@@ -95,6 +98,7 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
             Optional<Path> model = replaced ? Optional.of(file.path())
                     : DockerSocket.of(task) == DockerSocket.SWARM ? engine(task) : Optional.empty();
             open.put(task.getId(), server.serve(file.bind(model), task, this));
+            defects.end(task.getId());
         } catch (IOException e) {
             throw new ExecutorException("task " + task.getId() + ": its Docker socket cannot be opened: " + e, true, e);
         }
@@ -103,10 +107,15 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
                 StaleMounts.cover(file.path());
             }
         } catch (IOException e) {
+            reportBroken(task);
             LOG.warn("task {}: its Docker socket does not work since the node restarted, because the new one cannot be"
                     + " mounted into it ({}); replace the task with 'docker service update --force {}'",
                     task.getId(), e.getMessage(), task.getServiceAnnotations().getName());
         }
+    }
+
+    private void reportBroken(Task task) {
+        defects.begin(task.getId(), "the Docker socket of task " + task.getId() + " does not work");
     }
 
     @Override
@@ -117,6 +126,7 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
     }
 
     private synchronized void delete(Task task) {
+        defects.end(task.getId());
         Optional.ofNullable(open.remove(task.getId())).ifPresent(Registration::close);
         try {
             file(task).delete();
@@ -159,5 +169,6 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
     public synchronized void close() {
         open.values().forEach(Registration::close);
         open.clear();
+        defects.clear();
     }
 }

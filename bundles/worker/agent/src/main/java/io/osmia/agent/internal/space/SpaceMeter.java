@@ -2,6 +2,7 @@ package io.osmia.agent.internal.space;
 
 import io.osmia.agent.internal.session.MachineMemory;
 import io.osmia.model.NodeCondition;
+import io.osmia.roles.loops.Defects;
 import io.osmia.roles.loops.LoopFailures;
 import io.osmia.wire.osmia.DiskSpace;
 import io.osmia.wire.osmia.NodeSpace;
@@ -58,6 +59,7 @@ final class SpaceMeter {
             check(found, NodeCondition.DISK_FULL, name, one.getFreeBytes(), reserve);
         }
         check(found, NodeCondition.MEMORY_LOW, "the memory", availableMemory, memory.of(totalMemory));
+        Defects.summary().ifPresent(defects -> found.put(NodeCondition.DEGRADED.label(), defects));
         LoopFailures.summary().ifPresent(loops -> found.put(NodeCondition.LOOP_FAILING.label(), loops));
         conditions = found;
         return NodeSpace.newBuilder().addAllDisks(disks).setAvailableMemoryBytes(availableMemory)

@@ -8,6 +8,7 @@ import io.osmia.api.executor.FileRenewal;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskSignals;
 import io.osmia.model.ProvidedSecrets;
+import io.osmia.roles.loops.Defects;
 import io.osmia.settings.RenewalAction;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.Secret;
@@ -97,10 +98,12 @@ final class SecretRenewals implements AutoCloseable {
 
     private void renew(TaskRunner runner) throws InterruptedException {
         boolean logged = false;
+        // After a final refusal the loop only reports it, until the next value or the end of the task.
+        boolean refused = false;
         while (!runner.removing() && !TaskMachine.ended(runner.status().getState())) {
             try {
                 // A task that is being prepared may be writing the former value.
-                if (runner.status().getStateValue() >= TaskState.READY_VALUE && attempt(runner)) {
+                if (!refused && runner.status().getStateValue() >= TaskState.READY_VALUE && attempt(runner)) {
                     return;
                 }
             } catch (ExecutorException e) {
@@ -108,9 +111,16 @@ final class SecretRenewals implements AutoCloseable {
                     logged = true;
                     LOG.warn("task {}: a renewed secret has not reached it: {}", runner.id(), ExecutorCall.text(e));
                 }
-                if (!e.temporary()) {
+                if (!e.temporary() && runner.status().getState() != TaskState.RUNNING) {
                     return;
                 }
+                refused = !e.temporary();
+            }
+            if (refused && outdated.getOrDefault(runner, false)) {
+                return;
+            }
+            if (logged) {
+                Defects.recurs("a renewed secret has not reached task " + runner.id(), context.retry());
             }
             Thread.sleep(context.retry());
         }

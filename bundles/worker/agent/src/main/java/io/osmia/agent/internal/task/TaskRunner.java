@@ -8,6 +8,7 @@ import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.agent.internal.task.RunnerRequests.Force;
 import io.osmia.agent.internal.task.RunnerRequests.Request;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.roles.loops.Defects;
 import io.osmia.roles.loops.RunningTime;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -236,6 +237,7 @@ final class TaskRunner {
             life.pause(request);
         } catch (RuntimeException | Error e) {
             // The runner must survive: without it the task could not even be stopped.
+            Defects.recurs("the agent keeps failing on task " + id, context.retry());
             LOG.error("task {}: the runner failed, trying again", id, e);
             life.pause(request);
         }

@@ -1,6 +1,8 @@
 package io.osmia.network.internal.kernel;
 
+import io.osmia.roles.loops.Defects;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +16,9 @@ import org.slf4j.LoggerFactory;
 public final class InstalledTable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstalledTable.class);
+
+    /** The longest time between two calls of {@link #audit}. */
+    public static final Duration AUDIT = Duration.ofMinutes(1);
 
     private final Machine machine;
 
@@ -84,6 +89,7 @@ public final class InstalledTable {
                 int half = parts.size() / 2;
                 return bisect(bisect(base, next, parts.subList(0, half)), next, parts.subList(half, parts.size()));
             }
+            Defects.recurs("the kernel refuses rules of the nftables table " + next.name(), AUDIT);
             if (refusals.addAll(parts)) {
                 LOG.warn("networks: the kernel refuses the rules {} of table {}: {}", parts, next.name(),
                         e.getMessage());

@@ -9,6 +9,7 @@ import io.osmia.network.internal.kernel.Machine;
 import io.osmia.network.internal.kernel.MachineFacts;
 import io.osmia.network.internal.kernel.Namespaces;
 import io.osmia.network.internal.overlay.Gateway;
+import io.osmia.roles.loops.Defects;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,6 +74,9 @@ public final class PortPublisher {
     private void open(List<PortPublication> publications) throws IOException, InterruptedException {
         MachineRules rules = rules(publications);
         for (ListeningPort listener : rules.conflicts()) {
+            Defects.recurs(
+                    "another program listens on the published port " + listener.port() + "/" + listener.protocol(),
+                    InstalledTable.AUDIT);
             if (!conflicts.contains(listener)) {
                 LOG.warn("networks: this node does not forward port {}/{} to the service that publishes it: another"
                         + " program of the machine listens there; publish another port, or end the program",
