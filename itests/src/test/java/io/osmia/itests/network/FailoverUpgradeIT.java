@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clusters of a release that stored its founder's raft address as 0.0.0.0. */
+/** Managers with default flags can fail over after an upgrade in any order. Level 4 stored the founder's raft address as 0.0.0.0. */
 @EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
 @ExtendWith(NodeLogs.class)
 class FailoverUpgradeIT {
@@ -19,17 +19,17 @@ class FailoverUpgradeIT {
     Path dir;
 
     @Test
-    void theyHealWithTheFounderFirst() throws Exception {
+    void theyUpgradeWithTheFounderFirst() throws Exception {
         upgrade(1, 2, 3);
     }
 
     @Test
-    void theyHealWithAFollowerFirst() throws Exception {
+    void theyUpgradeWithAFollowerFirst() throws Exception {
         upgrade(2, 1, 3);
     }
 
     @Test
-    void theyHealWhenTheFounderIsDead() throws Exception {
+    void theyUpgradeWhenTheFounderIsDead() throws Exception {
         try (DefaultManagers cluster = new DefaultManagers(dir)) {
             startReleased(cluster);
             cluster.on(1).kill();
@@ -58,6 +58,10 @@ class FailoverUpgradeIT {
     private static void startReleased(DefaultManagers cluster) throws IOException {
         cluster.all().forEach(node -> node.of(Path.of(System.getProperty("osmia.released"))));
         cluster.start();
-        assertThat(DefaultManagers.storedMembers(cluster.on(2))).contains("0.0.0.0:4243");
+        if (Boolean.getBoolean("osmia.released.level4")) {
+            assertThat(DefaultManagers.storedMembers(cluster.on(2))).contains("0.0.0.0:4243");
+        } else {
+            cluster.awaitStoredAddresses();
+        }
     }
 }

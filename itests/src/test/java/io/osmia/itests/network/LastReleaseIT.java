@@ -101,7 +101,7 @@ class LastReleaseIT {
         restore(backup, specs);
     }
 
-    /** With a new engine, the former tasks keep their pause containers, and the added ones have none. */
+    /** With a new engine, the two tasks of a release of level 4 keep their pause containers, and all others have none. */
     private void scaleOverSwapsAndAKill(HostCluster cluster, PrivateDocker docker) throws Throwable {
         Node node = cluster.on(1);
         osmia(node, "service scale shop_web=8");
@@ -114,8 +114,9 @@ class LastReleaseIT {
         cluster.awaitRunning("shop_web", 20);
         osmia(node, "plugin rollback docker");
 
+        int formerPauses = Boolean.getBoolean("osmia.released.level4") ? 2 : 0;
         assertThat(JsonParser.parseString(docker.get("/containers/json")).getAsJsonArray())
-                .hasSize(docker.hasCdi() ? 22 : 40);
+                .hasSize(docker.hasCdi() ? 20 + formerPauses : 40);
         for (Task task : cluster.running("shop_web")) {
             assertThat(Distribution
                     .run(Map.of(), Stream.concat(inside(task).stream(), Stream.of("nc", "web", "80")).toList()).out())
