@@ -2,7 +2,9 @@ package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,20 +13,24 @@ import java.util.stream.Collectors;
 /** Users outside the cluster: two HTTPS requests a second to each machine, each on a new connection, and a writer of numbered rows. */
 final class Clients {
 
-    private static final String PSQL = "timeout 10 $(ls /usr/lib/postgresql/*/bin/psql | tail -1) -qAt"
-            + " 'host=10.0.5.1,10.0.5.2,10.0.5.3 user=postgres connect_timeout=2' -c ";
+    private static final String PSQL = psql("10.0.5.1,10.0.5.2,10.0.5.3");
     private static final String ROWS = "rows.log";
+    private static final String FAILED_ROWS = "failed-rows.log";
 
     private final Site site;
+    private final List<Machine> machines;
+    private final Set<String> lostRows = new HashSet<>();
 
     /** The number of lines in each log at the last {@link #mark}. */
-    private final Map<String, Integer> marks = new HashMap<>(Map.of(ROWS, 0));
+    private final Map<String, Integer> marks = new HashMap<>(Map.of(ROWS, 0, FAILED_ROWS, 0));
 
     Clients(Site site, List<Machine> machines) throws IOException {
         this.site = site;
+        this.machines = machines;
+        Files.createFile(site.dir.resolve(FAILED_ROWS));
         Site.await("the database", () -> site.sh(PSQL + "'create table if not exists numbers (n int)'"));
         site.start(ROWS, "n=0; while sleep 1; do n=$((n + 1)); " + PSQL
-                + "\"insert into numbers values ($n)\" 2>/dev/null && echo $n; done");
+                + "\"insert into numbers values ($n)\" 2>/dev/null && echo $n || date +%T >>" + FAILED_ROWS + "; done");
         for (Machine machine : machines) {
             marks.put(log(machine), 0);
             site.start(log(machine),
@@ -33,6 +39,11 @@ final class Clients {
                             + machine.address
                             + ": 'https://shop.example.org/[1-1000000]' >/dev/null");
         }
+    }
+
+    private static String psql(String hosts) {
+        return "timeout 10 $(ls /usr/lib/postgresql/*/bin/psql | tail -1) -qAt 'host=" + hosts
+                + " user=postgres connect_timeout=2' -c ";
     }
 
     private static String log(Machine machine) {
@@ -47,6 +58,19 @@ final class Clients {
 
     private List<String> sinceMark(String log) throws IOException {
         return site.lines(log).stream().skip(marks.getOrDefault(log, 0)).toList();
+    }
+
+    /** The number of failed requests and writes since the last {@link #mark}. */
+    long failures() throws IOException {
+        long failures = sinceMark(FAILED_ROWS).size();
+        for (Machine machine : machines) {
+            failures += sinceMark(log(machine)).stream().filter(answer -> !answer.startsWith("200")).count();
+        }
+        return failures;
+    }
+
+    void assertNoWriteFailed() throws IOException {
+        assertThat(sinceMark(FAILED_ROWS)).as("the times of failed writes").isEmpty();
     }
 
     void assertNoRequestFailed(List<Machine> machines) throws IOException {
@@ -69,12 +93,18 @@ final class Clients {
         site.sh(PSQL + "'insert into numbers values (0)'");
     }
 
-    /** Returns the number of confirmed rows. */
+    void assertDatabaseWritesThrough(Machine machine) throws IOException, InterruptedException {
+        site.sh(psql(machine.address) + "'insert into numbers values (0)'");
+    }
+
+    /** Returns the number of confirmed rows. A lost row fails only one call. */
     int assertNoRowIsLost() throws IOException, InterruptedException {
         Site.await("a new row", () -> assertThat(sinceMark(ROWS)).isNotEmpty());
         List<String> confirmed = site.lines(ROWS);
         Set<String> stored = site.sh(PSQL + "'select n from numbers'").lines().collect(Collectors.toSet());
-        assertThat(confirmed).as("lost rows").filteredOn(row -> !stored.contains(row)).isEmpty();
+        List<String> lost = confirmed.stream().filter(row -> !stored.contains(row) && !lostRows.contains(row)).toList();
+        lostRows.addAll(lost);
+        assertThat(lost).as("lost rows").isEmpty();
         return confirmed.size();
     }
 }

@@ -6,39 +6,35 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Things that happen to machines. An event removes its fault before it returns; the test then waits for a whole cluster. */
+/** Things that happen to machines. After an event the test runs the repairs that it has registered, and waits for a whole cluster. */
 enum Event {
 
     /** From the last release. It comes first, since the other events need this build. The leader is last, as upgrades.md advises. */
-    UPGRADE(true) {
+    UPGRADE(Target.EACH) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             Machine founder = cluster.machines.getFirst();
             founder.sh(cluster.commands("Upgrade", 0) + "rm before-upgrade.backup");
-            // upgrades.md has this step for nodes of level 4, which cannot ask for time.
-            founder.sh("osmia cluster update --heartbeat-period 40s");
             String containers = machine.sh("docker ps -q");
             machine.sh("ln -sf /media/osmia.deb .\n"
                     + cluster.commands("Upgrade", 1));
             machine.awaitTraining();
-            machine.sh("osmia cluster update --heartbeat-period 5s");
             cluster.awaitWhole();
             assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
             cluster.clients.assertNoRequestFailed(cluster.machines);
         }
     },
 
-    KILL(true) {
+    KILL(Target.EACH) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
-            machine.kill();
-            machine.awaitOff();
+            machine.switchOff();
+            cluster.afterEvent(machine::boot);
             cluster.awaitServiceWithout(machine, "node-down", "is down");
-            machine.boot();
         }
     },
 
-    REBOOT(true) {
+    REBOOT(Target.EACH) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.sh("rm -f /mnt/stopped\n" + cluster.commands("Reboots and system updates", 0));
@@ -50,9 +46,10 @@ enum Event {
         }
     },
 
-    STOP_ENGINE(true) {
+    STOP_ENGINE(Target.EACH) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
+            cluster.afterEvent(() -> machine.sh("systemctl start docker"));
             machine.sh("systemctl stop docker.socket docker");
             cluster.awaitServiceWithout(machine, "engine-down", "engine");
             Site.await("the replacement of the site's tasks", () -> {
@@ -64,24 +61,23 @@ enum Event {
             });
             assertThat(machine.sh("journalctl -b -u osmia -p warning")).contains("engine is unavailable")
                     .doesNotContain(" INFO ");
-            machine.sh("systemctl start docker");
         }
     },
 
-    FILL_DISK(true) {
+    FILL_DISK(Target.EACH) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
+            cluster.afterEvent(() -> machine.sh("rm /var/filler"));
             machine.sh(FILL);
             cluster.awaitServiceWithout(machine, "disk-full", "no new tasks");
-            machine.sh("systemctl stop osmia\n" + FILL + "systemctl start osmia");
+            machine.sh("systemctl stop osmia\n" + FILL + "systemctl start --no-block osmia");
             Site.await("a start on the full disk",
                     () -> machine.sh("[ $(systemctl show -P NRestarts osmia) -gt 0 ] || ss -ltn | grep :4242"));
-            machine.sh("rm /var/filler");
         }
     },
 
     /** Replaces the files as dpkg would, with those of the test's Java. The machine's certificates stay. */
-    UPDATE_JAVA(true) {
+    UPDATE_JAVA(Target.EACH) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.sh("""
@@ -98,7 +94,7 @@ enum Event {
         }
     },
 
-    RESTART_ENGINE(false) {
+    RESTART_ENGINE(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.sh("rm -f /mnt/stopped; systemctl restart docker; test -e /mnt/stopped");
@@ -106,14 +102,15 @@ enum Event {
         }
     },
 
-    FREEZE_ENGINE(false) {
+    FREEZE_ENGINE(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             String containers = machine.sh("docker ps -q; systemctl kill --kill-whom=main --signal=STOP docker");
+            cluster.afterEvent(() -> machine.sh("systemctl kill --kill-whom=main --signal=CONT docker"));
             cluster.awaitServiceWithout(machine, "engine-down", "engine");
             Site.await("an alert", () -> assertThat(cluster.hasAlerted(machine + ".*engine")).isTrue());
             assertThat(machine.sh("osmia node doctor || true")).containsPattern("engine +PROBLEM");
-            machine.sh("systemctl kill --kill-whom=main --signal=CONT docker");
+            cluster.repair();
             cluster.awaitWhole();
             assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
             cluster.clients.assertNoRequestFailed(cluster.machines);
@@ -121,7 +118,7 @@ enum Event {
     },
 
     /** The package's restart takes longer than a new leader waits for heartbeats. */
-    SLOW_RESTART(false) {
+    SLOW_RESTART(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             String containers = machine.sh("docker ps -q");
@@ -137,7 +134,7 @@ enum Event {
     },
 
     /** Its stack file has the guide's order start-first, which must not put two servers on one volume. */
-    UPDATE_DATABASE(false) {
+    UPDATE_DATABASE(Target.DATABASE) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.sh("VERSION=2 osmia stack deploy -c /media/data.yml --wait data");
@@ -154,12 +151,13 @@ enum Event {
     },
 
     /** The task runs most of the time. */
-    CRASH_LOOP(false) {
+    CRASH_LOOP(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.sh("osmia service create --name leaky nginx:alpine sh -c 'sleep 30; exit 1'");
+            cluster.afterEvent(() -> machine.sh("osmia service rm leaky"));
             Site.await("an alert", () -> assertThat(cluster.hasAlerted("tasks-failing of service leaky")).isTrue());
-            machine.sh("osmia service rm leaky");
+            cluster.repair();
             // The shell ignores the stop signal, and the next event may compare the lists of containers.
             for (Machine each : cluster.machines) {
                 Site.await("the end of the task", () -> assertThat(each.sh("docker ps -q -f name=leaky")).isEmpty());
@@ -167,35 +165,117 @@ enum Event {
         }
     },
 
-    FAILOVER(false) {
+    FAILOVER(Target.FOUNDER) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             cluster.follow("Try a failover");
         }
     },
 
-    /** It comes last. */
-    ALL_OFF(false) {
+    RELEASE_SPINS(Target.ALL) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
-            for (Machine each : cluster.machines) {
-                each.kill();
-            }
-            cluster.machines.forEach(Machine::awaitOff);
-            machine.boot();
-            for (Machine other : cluster.beside(machine)) {
-                other.boot();
-            }
+            BadReleases.spin(cluster, machine);
+        }
+    },
+
+    RELEASE_EATS_MEMORY(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            BadReleases.eatMemory(cluster, machine);
+        }
+    },
+
+    RELEASE_SATURATES_DISK(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            BadReleases.saturateDisk(cluster, machine);
+        }
+    },
+
+    FREEZE_DISK(Target.LEADER) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PartialFaults.freezeDisk(cluster, machine);
+        }
+    },
+
+    CLONE_WORKER(Target.DATABASE) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PartialFaults.cloneWorker(cluster, machine);
+        }
+    },
+
+    CLONE_MANAGER(Target.DATABASE) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PartialFaults.cloneManager(cluster, machine);
+        }
+    },
+
+    BLOCK_VXLAN(Target.ANY) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PartialFaults.blockVxlan(cluster, machine);
+        }
+    },
+
+    BLOCK_RAFT(Target.ANY) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PartialFaults.blockRaft(cluster, machine);
+        }
+    },
+
+    NODE_DIES(Target.DATABASE) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PartialFaults.killNode(cluster, machine);
+        }
+    },
+
+    NODE_GETS_SIGTERM(Target.ANY) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PartialFaults.terminateNode(cluster, machine);
+        }
+    },
+
+    NODE_CANNOT_START(Target.ANY) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PartialFaults.preventStart(cluster, machine);
+        }
+    },
+
+    /** It comes last. */
+    ALL_OFF(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            cluster.powerCycle(machine);
         }
     };
 
     private static final String FILL = "fallocate -l 4G /var/filler || cat /dev/zero >>/var/filler || true\n";
 
-    /** Whether it happens to each machine in turn, or only once. */
-    final boolean onEach;
+    /** The machine to which an event happens, and which {@code status} has to name if requests fail. */
+    enum Target {
+        /** Each one in turn. */
+        EACH,
+        ANY,
+        FOUNDER,
+        LEADER,
+        /** The one that runs the database. */
+        DATABASE,
+        /** All at once. The event gets any of them for its commands. */
+        ALL
+    }
 
-    Event(boolean onEach) {
-        this.onEach = onEach;
+    final Target target;
+
+    Event(Target target) {
+        this.target = target;
     }
 
     abstract void happen(GuideCluster cluster, Machine machine) throws Exception;

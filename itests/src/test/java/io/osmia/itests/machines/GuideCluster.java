@@ -5,6 +5,10 @@ import io.osmia.itests.volumes.PostgresImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -23,10 +27,14 @@ final class GuideCluster {
             docker import -c 'CMD ["sh", "-e", "/start"]' -c 'STOPSIGNAL INT' /media/postgres.tar postgres
             """;
 
+    /** Prints the id of the database's container, on the machine that runs it. */
+    static final String DATABASE = "docker ps -q -f ancestor=postgres";
+
+    final Site site;
     final List<Machine> machines;
     final Clients clients;
 
-    private final Site site;
+    private final Deque<Site.Action> repairs = new ArrayDeque<>();
     private final String guide = Files.readString(Path.of("../distribution/docs/production.md"));
     private int earlierAlerts;
 
@@ -46,11 +54,8 @@ final class GuideCluster {
         Machine first = machines.getFirst();
         follow("Install");
         machines.forEach(Machine::awaitTraining);
-        // With default flags the followers of the last release never catch up for reads, so the wait would not end on them.
-        String join = firstPackage.equals(MachinesIT.PACKAGE) ? commands("Join", 0)
-                : commands("Join", 0).replaceFirst("until .*", "");
         for (Machine machine : beside(first)) {
-            machine.sh("echo " + first.sh("cat token") + " >token\n" + join);
+            machine.sh("echo " + first.sh("cat token") + " >token\n" + commands("Join", 0));
         }
         Site.await("three managers", this::assertThreeManagers);
         for (String section : List.of("Deploy", "HTTPS", "Alerts", "Backups")) {
@@ -62,6 +67,7 @@ final class GuideCluster {
 
     /** Runs each block of commands in a section on the machines that its first line names. */
     void follow(String section) throws IOException, InterruptedException {
+        Site.progress("the guide's section " + section);
         for (MatchResult block : blocks(section)) {
             for (Machine machine : machines) {
                 if (block.group(1).contains(machine.name)) {
@@ -88,6 +94,56 @@ final class GuideCluster {
         return machines.stream().filter(other -> other != machine).toList();
     }
 
+    /** The lines that a script prints on all machines. */
+    List<String> onAll(String script) throws IOException, InterruptedException {
+        List<String> lines = new ArrayList<>();
+        for (Machine machine : machines) {
+            machine.sh(script).lines().forEach(lines::add);
+        }
+        return lines;
+    }
+
+    Machine leader() throws IOException, InterruptedException {
+        return named(machines.getFirst().sh("osmia cluster status | grep '^n[1-3] .*LEADER' | cut -d ' ' -f 1"));
+    }
+
+    Machine withDatabase() throws IOException, InterruptedException {
+        return named(String.join(" ", onAll("[ -z \"$(" + DATABASE + ")\" ] || hostname")));
+    }
+
+    private Machine named(String name) {
+        return machines.stream().filter(machine -> machine.name.equals(name)).findFirst()
+                .orElseThrow(() -> new AssertionError("expected the name of one machine, but got '" + name + "'"));
+    }
+
+    /** Registers the removal of a fault, which also runs if the event fails. */
+    void afterEvent(Site.Action repair) {
+        repairs.push(repair);
+    }
+
+    /** Removes all faults, the last one first. */
+    void repair() throws Exception {
+        if (!repairs.isEmpty()) {
+            try {
+                repairs.pop().run();
+            } finally {
+                repair();
+            }
+        }
+    }
+
+    /** Switches all machines off at once, and boots them. */
+    void powerCycle(Machine first) throws IOException, InterruptedException {
+        for (Machine each : machines) {
+            each.kill();
+        }
+        machines.forEach(Machine::awaitOff);
+        first.boot();
+        for (Machine other : beside(first)) {
+            other.boot();
+        }
+    }
+
     /** From now on only new requests, rows and alerts count. */
     void mark() throws IOException {
         clients.mark();
@@ -95,13 +151,15 @@ final class GuideCluster {
     }
 
     /** Only a leader with a majority can confirm a change. */
-    private static void assertLeader(Machine asked) throws IOException, InterruptedException {
+    static void assertLeader(Machine asked) throws IOException, InterruptedException {
         asked.sh("osmia node update --label-add asked=$(date +%s) " + asked);
     }
 
-    void awaitProblem(Machine asked, String code, String object) {
-        Site.await(code + " of " + object, () -> assertThat(asked.sh("osmia problem ls").lines())
-                .anyMatch(line -> line.contains(code) && line.contains(object)));
+    void awaitProblem(Machine asked, String code, String... words) {
+        Site.await(code + " with " + List.of(words), Duration.ofMinutes(2),
+                () -> assertThat(asked.sh("osmia status").lines())
+                        .anyMatch(line -> line.contains(code) && Stream.of(words).allMatch(line::contains)));
+        Site.progress("status has " + code);
     }
 
     /** Whether an alert has told of the beginning of a problem with this text. */
@@ -138,7 +196,10 @@ final class GuideCluster {
             assertThat(first.sh("osmia service ls").lines().skip(2)).isNotEmpty()
                     .allMatch(
                             line -> line.matches(line.contains("global") ? ".*\\b3/3\\b.*" : ".*\\b([1-9])/\\1\\b.*"));
-            assertLeader(first);
+            // The stored state of a node that has just restarted is still that of its former process.
+            for (Machine machine : machines) {
+                assertLeader(machine);
+            }
         });
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A Debian system under systemd-nspawn, with a disk of its own on top of the system in {@code osmia.debian}. */
 final class Machine {
@@ -22,12 +23,27 @@ final class Machine {
         this.cgroup = site.cgroup.resolve(name);
     }
 
+    /** A manager that has had no leader since its start may know only the address. */
+    Stream<String> names() {
+        return Stream.of(name, address);
+    }
+
     void boot() throws IOException, InterruptedException {
+        bootUntil("multi-user.target");
+    }
+
+    /** Starts from a snapshot of a running machine's disk. Its node need not become ready. */
+    void bootAsCopyOf(Machine original) throws IOException, InterruptedException {
+        site.sh("sh %s/disk copy %s %s".formatted(Site.SCRIPTS, name, original));
+        bootUntil("docker.service");
+    }
+
+    private void bootUntil(String unit) throws IOException, InterruptedException {
         site.start(name + "-console.log",
                 "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s '%s'".formatted(Site.SCRIPTS, name, address,
                         System.getProperty("osmia.debian"), site.cgroup.getFileName(),
                         Path.of("target", "machines", "caches").toAbsolutePath()));
-        Site.await("the boot of " + name, () -> sh("systemctl is-active multi-user.target"));
+        Site.await("the boot of " + name, () -> sh("systemctl is-active " + unit));
         assertThat(sh("find /proc/sys/kernel /proc/sys/vm /proc/sys/fs /sys/kernel -maxdepth 2 -type f -writable"))
                 .as("writable settings of the host").isEmpty();
     }
@@ -42,6 +58,32 @@ final class Machine {
     /** Kills all processes at once. Unlike at a power cut, unsynced writes survive. */
     void kill() throws IOException {
         Files.writeString(cgroup.resolve("cgroup.kill"), "1");
+    }
+
+    void switchOff() throws IOException {
+        kill();
+        awaitOff();
+    }
+
+    /** @param action freeze or thaw */
+    void disk(String action) throws IOException, InterruptedException {
+        site.sh("sh %s/disk %s %s".formatted(Site.SCRIPTS, action, name));
+    }
+
+    /**
+     * Gives the running daemons and containers the OOM score of their unit plus 1000. That keeps their order on a host where no
+     * process may have a negative score.
+     */
+    void shiftOomScores() throws IOException, InterruptedException {
+        sh("""
+                cd /sys/fs/cgroup/system.slice
+                for unit in *.service *.scope; do
+                    score=$(systemctl show -P OOMScoreAdjust $unit)
+                    for pid in $(find $unit -name cgroup.procs -exec cat {} +); do
+                        echo $((${score:-0} + 1000)) >/proc/$pid/oom_score_adj || [ ! -e /proc/$pid ]
+                    done
+                done
+                """);
     }
 
     /** The package trains its class caches in the background. */

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -27,18 +26,27 @@ class MachinesIT {
 
     private final long seed = Long.getLong("osmia.seed", System.nanoTime());
 
-    /** A run is long, so it goes on after a failed event if the cluster becomes whole again. */
+    /** A run is long, so it goes on after a failed event. */
     private final List<String> failures = new ArrayList<>();
 
     @TempDir(factory = OnDisk.class)
     Path dir;
 
-    /** @param machine counted from 1 */
+    /** @param machine counted from 1; unused if the event's target determines it */
     private record Step(Event event, int machine) {
+
+        Machine machineIn(GuideCluster cluster) throws Exception {
+            return switch (event.target) {
+                case EACH, ANY, ALL -> cluster.machines.get(machine - 1);
+                case FOUNDER -> cluster.machines.getFirst();
+                case LEADER -> cluster.leader();
+                case DATABASE -> cluster.withDatabase();
+            };
+        }
 
         @Override
         public String toString() {
-            return event + ":n" + machine;
+            return event.target == Event.Target.EACH ? event + ":n" + machine : event.name();
         }
     }
 
@@ -46,7 +54,7 @@ class MachinesIT {
     void noEventCostsTheLeaderOrAConfirmedRow() throws Exception {
         List<Step> steps = steps();
         Path logs = Files.createDirectories(Path.of("target", "machines", Long.toString(seed)).toAbsolutePath());
-        System.out.printf("machines: seed %d, logs in %s, %s%n", seed, logs, steps);
+        Site.progress("seed %d, logs in %s, %s".formatted(seed, logs, steps));
         List<Step> upgrades = steps.stream().filter(step -> step.event() == Event.UPGRADE).toList();
         try (Site site = new Site(dir)) {
             try {
@@ -67,16 +75,48 @@ class MachinesIT {
     private void play(GuideCluster cluster, List<Step> steps) throws Exception {
         cluster.awaitWhole();
         for (Step step : steps) {
-            System.out.printf("machines: %tT %s%n", System.currentTimeMillis(), step);
-            cluster.mark();
-            try {
-                step.event().happen(cluster, cluster.machines.get(step.machine() - 1));
-            } catch (AssertionError | ConditionTimeoutException e) {
-                System.out.printf("machines: %s has failed: %s%n", step, e.getMessage());
-                failures.add(step + ": " + e.getMessage());
+            int earlier = failures.size();
+            long begun = System.nanoTime();
+            boolean whole = play(cluster, step);
+            Site.progress("%s %s after %d s".formatted(step, failures.size() == earlier ? "passed" : "FAILED",
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun)));
+            if (!whole) {
+                Site.progress("all machines restart, for the sake of the next events");
+                cluster.powerCycle(cluster.machines.getFirst());
+                cluster.awaitWhole();
             }
-            cluster.awaitWhole();
-            System.out.printf("machines: all %d confirmed rows are there%n", cluster.clients.assertNoRowIsLost());
+        }
+    }
+
+    /** Returns whether the cluster has become whole again. */
+    private boolean play(GuideCluster cluster, Step step) throws Exception {
+        Machine machine = step.machineIn(cluster);
+        Site.progress(step + " begins on " + machine);
+        cluster.mark();
+        StatusOracle oracle = new StatusOracle(cluster,
+                step.event().target == Event.Target.ALL ? cluster.machines : List.of(machine));
+        attempt(step, () -> step.event().happen(cluster, machine));
+        attempt(step, cluster::repair);
+        boolean whole = attempt(step, cluster::awaitWhole);
+        attempt(step, () -> Site.progress("status named no cause for %d s; %d requests failed"
+                .formatted(oracle.finish().toSeconds(), cluster.clients.failures())));
+        if (whole) {
+            attempt(step,
+                    () -> Site.progress("all " + cluster.clients.assertNoRowIsLost() + " confirmed rows are there"));
+        }
+        return whole;
+    }
+
+    private boolean attempt(Step step, Site.Action part) throws InterruptedException {
+        try {
+            part.run();
+            return true;
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (AssertionError | Exception e) {
+            Site.progress(step + " has a failure: " + e);
+            failures.add(step + ": " + e);
+            return false;
         }
     }
 
@@ -84,7 +124,7 @@ class MachinesIT {
         Random random = new Random(seed);
         List<Step> steps = new ArrayList<>();
         for (Event event : Event.values()) {
-            (event.onEach ? List.of(1, 2, 3) : List.of(random.nextInt(1, 4)))
+            (event.target == Event.Target.EACH ? List.of(1, 2, 3) : List.of(random.nextInt(1, 4)))
                     .forEach(machine -> steps.add(new Step(event, machine)));
         }
         Collections.shuffle(steps, random);

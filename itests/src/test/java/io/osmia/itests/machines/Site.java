@@ -3,9 +3,11 @@ package io.osmia.itests.machines;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.harness.Distribution;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +18,27 @@ import org.awaitility.core.ThrowingRunnable;
 /** Namespaces with the machines' network, their disks and their clients. Everything in them ends with this process at the latest. */
 final class Site implements AutoCloseable {
 
+    interface Action {
+        void run() throws Exception;
+    }
+
+    private static final Duration POLL = Duration.ofSeconds(3);
+
     static final Path SCRIPTS = Path.of("src/test/resources/machines").toAbsolutePath();
+
+    /** Processes that wait for a frozen disk cannot be killed, so the disks are thawed at the end. */
+    private static final String KEEPER = """
+            sh "$0/site" "$@" >&2
+            echo up
+            cat
+            for name in n?; do sh "$0/disk" thaw $name 2>/dev/null || true; done
+            """;
 
     final Path dir;
 
     /** The parent of the machines' control groups. */
     final Path cgroup;
+    final MemoryGroups memory;
 
     private final Process keeper;
 
@@ -29,9 +46,10 @@ final class Site implements AutoCloseable {
         this.dir = dir;
         String cgroups = run(List.of(), "findmnt -fn -t cgroup2 -o TARGET");
         cgroup = Files.createDirectory(Path.of(cgroups, "osmia-machines-" + ProcessHandle.current().pid()));
+        memory = MemoryGroups.create(cgroup);
         keeper = new ProcessBuilder("unshare", "--mount", "--net", "--pid", "--kill-child", "--mount-proc",
                 "tini-static", "--",
-                "sh", "-ec", "sh \"$@\" >&2; echo up; exec cat", "sh", SCRIPTS + "/site", cgroups)
+                "sh", "-ec", KEEPER, SCRIPTS.toString(), cgroups, memory.parent().toString())
                 .directory(dir.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         assertThat(keeper.inputReader().readLine()).isEqualTo("up");
     }
@@ -69,14 +87,41 @@ final class Site implements AutoCloseable {
     }
 
     static void await(String what, ThrowingRunnable assertion) {
-        Awaitility.await(what).atMost(Duration.ofMinutes(5)).pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(3))
-                .untilAsserted(assertion);
+        await(what, Duration.ofMinutes(5), assertion);
+    }
+
+    static void await(String what, Duration limit, ThrowingRunnable assertion) {
+        Awaitility.await(what).atMost(limit).pollDelay(Duration.ZERO).pollInterval(POLL).untilAsserted(assertion);
+    }
+
+    /** Repeats an assertion for that long; it has to pass each time. */
+    static void throughout(Duration time, Action assertion) {
+        long end = System.nanoTime() + time.toNanos();
+        Awaitility.await().atMost(time.plusMinutes(5)).pollDelay(Duration.ZERO).pollInterval(POLL).until(() -> {
+            assertion.run();
+            return System.nanoTime() - end > 0;
+        });
+    }
+
+    /** Also writes to a file, since Failsafe holds the output back. */
+    static void progress(String text) {
+        String line = "%tT %s%n".formatted(System.currentTimeMillis(), text);
+        System.out.print(line);
+        try {
+            Files.writeString(Path.of("target/machines/progress.log"), line, StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
     public void close() throws IOException {
         keeper.getOutputStream().close();
         await("the end of all processes", () -> run(List.of(), "find " + cgroup + " -depth -type d -delete"));
+        if (memory.legacy()) {
+            await("the end of the memory groups",
+                    () -> run(List.of(), "find " + memory.parent() + " -depth -type d -delete"));
+        }
     }
 }
