@@ -1,6 +1,5 @@
 package io.osmia.agent.internal.task;
 
-import io.osmia.agent.internal.hosting.ExecutorCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.journal.JournalEntry;
@@ -12,6 +11,7 @@ import io.osmia.roles.loops.RunningTime;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
+import io.osmia.wire.swarmkit.Object;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -43,14 +43,12 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     /** How long a task waits for a secret or config before it says so, in retry intervals. */
     private static final int PAYLOAD_TIMEOUT = 10;
 
-    /** Time limit for an executor to list its workloads. */
-    private static final Duration LIST = Duration.ofSeconds(10);
-
     private final TaskJournal journal;
     private final ExecutorRegistry executors;
     private final PayloadCache payloads;
     private final RunnerContext context;
     private final SecretRenewals renewals;
+    private final Strays strays;
     private final DepartureTimeouts departure;
     private final Map<String, TaskRunner> runners = new ConcurrentSkipListMap<>();
     private final Object assigning = new Object();
@@ -107,6 +105,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
                 new RunnerPermit.Queues(departure.returning()), crash, this::predecessor,
                 id -> runners.get(id) instanceof TaskRunner runner && !runner.ending(), this::ended);
         this.renewals = new SecretRenewals(context);
+        this.strays = new Strays(context, runners.keySet(), this::removeStray);
     }
 
     /** Resumes the tasks of the journal. */
@@ -167,7 +166,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
             held.clear();
             complete = true;
         }
-        removeStrays();
+        strays.search();
     }
 
     /** Takes an incremental change of the assignments. */
@@ -201,6 +200,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         } else if (TaskJournal.holds(task.getId())) {
             TaskRunner added = new TaskRunner(new JournalEntry(task, true, null, null), false, context);
             runners.put(added.id(), added);
+            strays.added(added.id());
             slots.add(added);
             added.start();
         } else {
@@ -208,47 +208,9 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         }
     }
 
-    /** Removes workloads of this node that belong to no known task. */
-    private void removeStrays() {
-        Thread.ofVirtual().name("agent-strays").start(() -> executors.offers().forEach(this::removeStrays));
-    }
-
-    private void removeStrays(ExecutorRegistry.Offer offer) {
-        try {
-            List<TaskHandle> listed = list(offer.installed(), LIST);
-            for (TaskHandle handle : listed) {
-                if (!TaskJournal.holds(handle.taskId())) {
-                    LOG.error(
-                            "executor {} lists a workload of task '{}', which cannot be the id of one; it is left alone",
-                            offer.installed(), handle.taskId());
-                    continue;
-                }
-                synchronized (assigning) {
-                    if (complete && !frozen && !runners.containsKey(handle.taskId())) {
-                        removeStray(handle);
-                    }
-                }
-            }
-        } catch (ExecutorException e) {
-            if (offer.description().available()) {
-                LOG.warn("executor {} cannot list its workloads: {}", offer.installed(), ExecutorCall.text(e));
-            } else {
-                // Most machines have one engine, or none.
-                LOG.debug("executor {} is not available: {}", offer.installed(), ExecutorCall.text(e));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** The workloads of this node that the executor knows. */
     List<TaskHandle> list(InstalledExecutor executor, Duration bound) throws ExecutorException, InterruptedException {
-        List<TaskHandle> listed =
-                executor.ask("list", bound, () -> executor.executor().list(context.nodeId()));
-        if (listed == null) {
-            throw new ExecutorException("it listed null", false);
-        }
-        return listed;
+        return strays.list(executor, bound);
     }
 
     /** Workloads that an executor of that kind has to recover. */
@@ -271,12 +233,18 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     record Held(TaskHandle handle, boolean runs) {}
 
     private void removeStray(TaskHandle handle) {
-        LOG.info("task {} is not known to the manager, its workload is removed", handle.taskId());
-        Task bare = Task.newBuilder().setId(handle.taskId()).build();
-        TaskRunner runner = new TaskRunner(new JournalEntry(bare, true, handle, null), false, context);
-        runners.put(runner.id(), runner);
-        runner.remove();
-        runner.start();
+        synchronized (assigning) {
+            if (frozen || runners.containsKey(handle.taskId())) {
+                return;
+            }
+            LOG.info("task {} is not known to the manager, its workload is removed", handle.taskId());
+            Task bare = Task.newBuilder().setId(handle.taskId()).build();
+            TaskRunner runner = new TaskRunner(new JournalEntry(bare, true, handle, null), false, context);
+            runners.put(runner.id(), runner);
+            strays.added(runner.id());
+            runner.remove();
+            runner.start();
+        }
     }
 
     @Override
@@ -287,7 +255,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
             known = complete;
         }
         if (known) {
-            removeStrays();
+            strays.search();
         }
     }
 

@@ -36,9 +36,7 @@ class CrashPointTest {
 
     private RecordingReports start(CrashPoint.Watcher watcher) throws IOException {
         ExecutorRegistry executors = new ExecutorRegistry();
-        FakeExecutor executor = new FakeExecutor(machine, "1");
-        executor.listless = true; // the journal alone has to suffice
-        executors.add(executor);
+        executors.add(new FakeExecutor(machine, "1"));
         RecordingReports reports = new RecordingReports();
         worker = new Worker(Tasks.ME, new TaskJournal(directory), executors, reports, () -> Instant.EPOCH,
                 Duration.ofMillis(20), watcher, Worker.DepartureTimeouts.DEFAULT);

@@ -31,7 +31,7 @@ public class FakeExecutor implements Executor, TaskOutput {
     private final Map<String, Queue<ExecutorException>> failures = new HashMap<>();
     volatile @Nullable Recovery recovery;
     volatile boolean detached;
-    /** Whether listing the workloads fails. Otherwise a workload that is listed during its removal may be removed again as a stray. */
+    /** Whether listing the workloads fails. */
     volatile boolean listless;
     /** The thread that is blocked while creating a controller. */
     volatile @Nullable Thread makes;

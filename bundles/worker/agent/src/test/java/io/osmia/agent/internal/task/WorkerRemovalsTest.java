@@ -2,11 +2,16 @@ package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.TaskHandle;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Which tasks a worker removes from its node, and when. */
@@ -15,7 +20,6 @@ class WorkerRemovalsTest extends WithWorker {
     @Test
     void aCompleteListRemovesWhatItDoesNotNameAndItsRemovalsMeanNothing() throws Exception {
         run("a", "b");
-        executor.listless = true;
         List<AssignmentChange> changes =
                 new ArrayList<>(Tasks.update(Tasks.task("b", TaskState.RUNNING)));
         changes.addAll(Tasks.remove("b"));
@@ -131,5 +135,37 @@ class WorkerRemovalsTest extends WithWorker {
         executors.remove(executor);
         assertThat(worker.leave(Duration.ofMillis(50))).isFalse();
         assertThat(worker.knows("t")).isTrue();
+    }
+
+    @Test
+    void aWorkloadThatIsRemovedWhileItIsListedIsNoStray() throws Exception {
+        run("stray");
+        worker.close();
+        journal.delete("stray");
+        restart();
+        CountDownLatch asked = new CountDownLatch(1);
+        CompletableFuture<List<TaskHandle>> answer = new CompletableFuture<>();
+        executors.add(new FakeExecutor(machine, "1") {
+            @Override
+            public List<TaskHandle> list(String nodeId) {
+                asked.countDown();
+                return answer.join();
+            }
+        });
+        run("before");
+        worker.assign(Tasks.update(Tasks.task("before", TaskState.RUNNING)));
+        assertThat(asked.await(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        run("during");
+        List<TaskHandle> listed = new ArrayList<>(executor.list(""));
+        listed.sort(Comparator.comparing(TaskHandle::taskId)); // the stray is last, and shows the end of the search
+        worker.update(Tasks.remove("before"));
+        worker.update(Tasks.remove("during"));
+        assertThat(worker.awaitRemovals(BOUND)).isTrue();
+
+        answer.complete(listed);
+
+        machine.awaitVerb("remove stray", 1);
+        assertThat(worker.awaitRemovals(BOUND)).isTrue();
+        assertThat(machine.verbs()).containsOnlyOnce("remove before", "remove during");
     }
 }

@@ -199,16 +199,13 @@ class WorkerTroublesTest {
         restart();
         executor.recovery = new Recovery.Unknown("not yet");
         executor.stick("controller", true);
-        executor.listless = true;
         executors.add(executor);
         worker.assign(List.of());
         machine.awaitVerb("controller t", 1);
         executors.remove(executor);
         executor.free("controller");
         assertThat(executor.makes.join(BOUND)).isTrue();
-        FakeExecutor next = new FakeExecutor(machine, "2");
-        next.listless = true;
-        executors.add(next);
+        executors.add(new FakeExecutor(machine, "2"));
         assertThat(worker.awaitRemovals(BOUND)).isTrue();
         assertThat(count("remove t")).isEqualTo(1);
     }
