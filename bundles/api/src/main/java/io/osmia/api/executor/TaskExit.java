@@ -10,8 +10,9 @@ import java.util.OptionalInt;
  * @param message additional information, e.g. {@code out of memory} when the memory limit was exceeded, {@code
  *     unhealthy container}, {@code exit status unknown}; empty otherwise
  * @param at time of the end, as precisely as it is known
+ * @param withEngine whether the workload ended because its engine stopped; such an end fails no update, and completes no task
  */
-public record TaskExit(OptionalInt code, String message, Instant at) {
+public record TaskExit(OptionalInt code, String message, Instant at, boolean withEngine) {
 
     /** Message for a workload that was killed because it exceeded its memory limit. */
     public static final String OUT_OF_MEMORY = "out of memory";
@@ -19,8 +20,13 @@ public record TaskExit(OptionalInt code, String message, Instant at) {
     /** Message for a workload that was stopped because its health check failed. */
     public static final String UNHEALTHY = "unhealthy container";
 
-    /** Message for a workload that ended with its engine. Such an end fails no update, and completes no task. */
+    /** Message for a workload that ended with its engine. */
     public static final String ENGINE_STOPPED = "its engine has stopped";
+
+    /** An end that counts as {@link #withEngine} if its message is {@link #ENGINE_STOPPED}, as released executors expect. */
+    public TaskExit(OptionalInt code, String message, Instant at) {
+        this(code, message, at, ENGINE_STOPPED.equals(message));
+    }
 
     /** An end with this exit code, at this moment. */
     public static TaskExit of(int code) {

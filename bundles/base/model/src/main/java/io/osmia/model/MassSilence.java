@@ -1,5 +1,7 @@
 package io.osmia.model;
 
+import io.osmia.wire.KnownTexts;
+import io.osmia.wire.UndeclaredField;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 
@@ -10,7 +12,15 @@ public final class MassSilence {
 
     private MassSilence() {}
 
+    /** Sets or removes the mark, after the status has got its message. */
+    public static void mark(NodeStatus.Builder status, boolean silent) {
+        status.setUnknownFields(UndeclaredField.MASS_SILENCE.mark(status.getUnknownFields(), status.getMessage(), silent));
+    }
+
     public static boolean includes(Node node) {
-        return node.getStatus().getState() == NodeStatus.State.UNKNOWN && node.getStatus().getMessage().equals(MESSAGE);
+        NodeStatus status = node.getStatus();
+        return status.getState() == NodeStatus.State.UNKNOWN
+                && (UndeclaredField.MASS_SILENCE.marks(status.getUnknownFields(), status.getMessage())
+                        || KnownTexts.isMassSilence(status));
     }
 }

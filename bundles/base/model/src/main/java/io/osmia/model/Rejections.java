@@ -1,10 +1,11 @@
 package io.osmia.model;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.wire.KnownTexts;
+import io.osmia.wire.UndeclaredField;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
-import java.util.Set;
 
 /**
  * Tasks that a manager rejects, because their node or a volume no longer suits them. Their node learns that later, and
@@ -12,10 +13,9 @@ import java.util.Set;
  */
 public final class Rejections {
 
+    // Managers up to release 1.0.0 recognize a rejection by these texts.
     public static final String BY_CONSTRAINTS = "task rejected by constraint enforcer";
     public static final String BY_VOLUMES = "task rejected by volume enforcer";
-
-    private static final Set<String> MESSAGES = Set.of(BY_CONSTRAINTS, BY_VOLUMES);
 
     private Rejections() {}
 
@@ -30,6 +30,7 @@ public final class Rejections {
         boolean accepted = status.getStateValue() > TaskState.ASSIGNED_VALUE;
         status.setState(TaskState.REJECTED)
                 .setMessage(message)
+                .setUnknownFields(UndeclaredField.REJECTED_BY_MANAGER.mark(status.getUnknownFields(), message, true))
                 .setErr(reason)
                 .setTimestamp(now)
                 .clearAppliedBy()
@@ -42,8 +43,10 @@ public final class Rejections {
 
     /** Whether a manager has rejected the task, and not its node. */
     public static boolean byManager(Task task) {
-        return task.getStatus().getState() == TaskState.REJECTED
-                && MESSAGES.contains(task.getStatus().getMessage());
+        TaskStatus status = task.getStatus();
+        return status.getState() == TaskState.REJECTED
+                && (UndeclaredField.REJECTED_BY_MANAGER.marks(status.getUnknownFields(), status.getMessage())
+                        || KnownTexts.isRejectionByManager(status));
     }
 
     /** Whether the task's node has rejected it, so that it has never run. */

@@ -1,28 +1,27 @@
 package io.osmia.model;
 
 import com.google.protobuf.UnknownFieldSet;
+import io.osmia.wire.UndeclaredField;
 import io.osmia.wire.swarmkit.TaskStatus;
 
 /**
- * The scheduler's mark on a pending task that would get a node if other tasks gave up their cluster volumes (rule 3.6.8). It is in a
- * field that SwarmKit's clients skip. An older leader keeps that field when it changes the error, so it holds a hash of the error.
+ * The scheduler's mark on a pending task that would get a node if other tasks gave up their cluster volumes (rule 3.6.8).
  */
 public final class VolumeWait {
 
-    private static final int FIELD = 1002;
+    /** Release 1.0.0 wrote the mark into this field, for which a pending task has no other use. */
+    private static final UndeclaredField FORMER = UndeclaredField.TASK_WITHDRAWN;
 
     private VolumeWait() {}
 
     /** The status with this error, and with or without the mark. */
     public static TaskStatus set(TaskStatus status, String error, boolean waits) {
-        UnknownFieldSet.Builder fields = status.getUnknownFields().toBuilder().clearField(FIELD);
-        if (waits) {
-            fields.addField(FIELD, UnknownFieldSet.Field.newBuilder().addFixed32(error.hashCode()).build());
-        }
-        return status.toBuilder().setErr(error).setUnknownFields(fields.build()).build();
+        UnknownFieldSet fields = FORMER.mark(status.getUnknownFields(), error, false);
+        return status.toBuilder().setErr(error).setUnknownFields(UndeclaredField.VOLUME_WAIT.mark(fields, error, waits)).build();
     }
 
     public static boolean is(TaskStatus status) {
-        return status.getUnknownFields().getField(FIELD).getFixed32List().contains(status.getErr().hashCode());
+        return UndeclaredField.VOLUME_WAIT.marks(status.getUnknownFields(), status.getErr())
+                || FORMER.marks(status.getUnknownFields(), status.getErr());
     }
 }

@@ -8,8 +8,8 @@ import io.osmia.wire.swarmkit.TaskStatus;
  */
 public final class Interruptions {
 
-    private static final int ENDED = 1001;
-    private static final int WITHDRAWN = 1002;
+    private static final int ENDED = UndeclaredField.TASK_INTERRUPTED.number;
+    private static final int WITHDRAWN = UndeclaredField.TASK_WITHDRAWN.number;
 
     private Interruptions() {}
 
@@ -23,7 +23,7 @@ public final class Interruptions {
     }
 
     public static boolean isWithdrawn(TaskStatus status) {
-        return status.getUnknownFields().hasField(WITHDRAWN);
+        return !status.getUnknownFields().getField(WITHDRAWN).getVarintList().isEmpty();
     }
 
     /** The status without the mark and the reason of {@link #withdrawn}. */

@@ -2,6 +2,7 @@ package io.osmia.wire;
 
 import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -83,6 +84,17 @@ public final class KnownTexts {
     /** Agents of all versions report these errors when nothing has recorded the exit of a workload. */
     static boolean hasUnseenEnd(TaskStatus status) {
         return status.getErr().equals("workload is gone") || status.getErr().startsWith("exit status unknown");
+    }
+
+    /** Leaders up to release 1.0.0 do not write {@link UndeclaredField#REJECTED_BY_MANAGER}. */
+    public static boolean isRejectionByManager(TaskStatus status) {
+        return status.getMessage().equals("task rejected by constraint enforcer")
+                || status.getMessage().equals("task rejected by volume enforcer");
+    }
+
+    /** Leaders up to release 1.0.0 do not write {@link UndeclaredField#MASS_SILENCE}. */
+    public static boolean isMassSilence(NodeStatus status) {
+        return status.getMessage().equals("silent together with many other nodes");
     }
 
     static UpdateCode update(String message) {

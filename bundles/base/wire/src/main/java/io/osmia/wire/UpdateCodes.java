@@ -13,7 +13,7 @@ import java.util.Objects;
 public final class UpdateCodes {
 
     /** A fixed64: the hash in the upper half, the code in the lower. */
-    private static final int FIELD = 1001;
+    private static final int FIELD = UndeclaredField.UPDATE_CODE.number;
 
     private UpdateCodes() {}
 

@@ -24,6 +24,7 @@ import io.osmia.store.View;
 import io.osmia.text.HostPort;
 import io.osmia.wire.osmia.StateCheck;
 import java.io.IOException;
+import java.lang.reflect.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -112,6 +113,11 @@ public final class RaftNode
     @Override
     public Optional<String> trouble() {
         return Optional.ofNullable(log.trouble());
+    }
+
+    /** Whether changes are refused for lack of disk space. May access the disk. */
+    public boolean lacksSpace() {
+        return log.lacksSpace();
     }
 
     /**

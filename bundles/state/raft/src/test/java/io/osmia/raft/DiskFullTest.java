@@ -79,6 +79,7 @@ class DiskFullTest {
             Path ballast = fillUpTo(8 * MIB);
             await().atMost(Duration.ofSeconds(10)).until(() -> node.raft.trouble().isPresent());
             assertThat(node.raft.trouble()).contains(Reason.NO_SPACE.text());
+            assertThat(node.raft.lacksSpace()).isTrue();
             assertThatThrownBy(() -> node.create("refused"))
                     .isInstanceOfSatisfying(
                             StoreException.class, e -> assertThat(e.reason()).isEqualTo(Reason.NO_SPACE));

@@ -183,7 +183,7 @@ final class SimulatedTask {
         if (runs()) {
             giveUp();
             done(Step.AWAIT,
-                    new StepOutcome.Exited(new TaskExit(OptionalInt.of(0), TaskExit.ENGINE_STOPPED, cluster.now())));
+                    new StepOutcome.Exited(new TaskExit(OptionalInt.of(0), TaskExit.ENGINE_STOPPED, cluster.now(), true)));
         }
     }
 

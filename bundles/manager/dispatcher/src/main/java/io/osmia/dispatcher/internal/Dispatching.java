@@ -193,7 +193,7 @@ public final class Dispatching implements Reactor {
     public void tick(Instant now) {
         discountOwnPause(now);
         for (Silent silent : states.expire(now)) {
-            writer.pending().node(NodeWrite.of(silent.nodeId(), silent.state(), silent.message()));
+            writer.pending().node(NodeWrite.of(silent));
             if (silent.state() == NodeStatus.State.DOWN) {
                 down(silent, now);
             }

@@ -1,5 +1,6 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.model.MassSilence;
 import io.osmia.model.NodeCondition;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -13,9 +14,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param addr address of the node; empty to keep the stored one
  * @param description the node's own description; null to keep the stored one
+ * @param massSilence whether the node is UNKNOWN by rule 6.5.5
  */
 record NodeWrite(
-        String nodeId, NodeStatus.State state, String message, String addr, @Nullable NodeDescription description) {
+        String nodeId, NodeStatus.State state, String message, String addr, @Nullable NodeDescription description,
+        boolean massSilence) {
+
+    NodeWrite(String nodeId, NodeStatus.State state, String message, String addr, @Nullable NodeDescription description) {
+        this(nodeId, state, message, addr, description, false);
+    }
+
+    static NodeWrite of(NodeStates.Silent silent) {
+        return new NodeWrite(silent.nodeId(), silent.state(), silent.message(), "", null,
+                silent.state() == NodeStatus.State.UNKNOWN);
+    }
 
     static NodeWrite of(String nodeId, NodeStatus.State state, String message) {
         return new NodeWrite(nodeId, state, message, "", null);
@@ -31,7 +43,8 @@ record NodeWrite(
                 state,
                 message,
                 addr.isEmpty() ? earlier.addr : addr,
-                description == null ? earlier.description : description);
+                description == null ? earlier.description : description,
+                massSilence);
     }
 
     /** Writes the status, unless the node is gone or nothing would change. */
@@ -41,7 +54,7 @@ record NodeWrite(
             return;
         }
         Node.Builder next = node.toBuilder();
-        next.getStatusBuilder().setState(state).setMessage(message);
+        MassSilence.mark(next.getStatusBuilder().setState(state).setMessage(message), massSilence);
         if (!addr.isEmpty()) {
             next.getStatusBuilder().setAddr(addr);
         }

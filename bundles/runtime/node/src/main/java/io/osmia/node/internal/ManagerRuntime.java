@@ -148,11 +148,10 @@ final class ManagerRuntime implements AutoCloseable {
 
     /** A leader with a full disk refuses the changes of the whole cluster, and replaces no task. Runs on the ticker's thread. */
     private void yieldIfFull() throws InterruptedException {
-        if (leadsOthers() && raft.trouble().filter(StoreException.Reason.NO_SPACE.text()::equals)
-                .orElse(null) instanceof String trouble) {
+        if (leadsOthers() && raft.lacksSpace()) {
             try {
                 raft.transferLeadership(OptionalLong.empty());
-                LOG.warn("node: has handed over the leadership: {}", trouble);
+                LOG.warn("node: has handed over the leadership: {}", StoreException.Reason.NO_SPACE.text());
                 Thread.sleep(AFTER_YIELDING);
             } catch (MembershipException e) {
                 LOG.debug("node: keeps the leadership for now: {}", e.getMessage());

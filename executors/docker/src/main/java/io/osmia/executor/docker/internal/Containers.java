@@ -103,7 +103,7 @@ final class Containers {
         TaskExit exit = settled(ended).exit();
         boolean withEngine =
                 exit.message().isEmpty() && (ended.exitCode() == 0 ? hasRestartedSince(ended, away) : away);
-        return withEngine ? new TaskExit(exit.code(), TaskExit.ENGINE_STOPPED, exit.at()) : exit;
+        return withEngine ? new TaskExit(exit.code(), TaskExit.ENGINE_STOPPED, exit.at(), true) : exit;
     }
 
     private boolean hasRestartedSince(Container ended, boolean away) throws EngineException, InterruptedException {

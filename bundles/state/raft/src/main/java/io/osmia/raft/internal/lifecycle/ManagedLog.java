@@ -128,6 +128,11 @@ public final class ManagedLog {
         };
     }
 
+    /** Whether the disk has too little space for changes other than removals. */
+    public boolean lacksSpace() {
+        return space.low();
+    }
+
     private @Nullable String troubleWithoutFailure() {
         if (space.low()) {
             return Reason.NO_SPACE.text();

@@ -142,7 +142,7 @@ final class TaskLifecycle {
             requests.awaitChange(request.version());
         } else if (endedWithEngine) {
             record(Step.AWAIT,
-                    new StepOutcome.Exited(new TaskExit(OptionalInt.empty(), TaskExit.ENGINE_STOPPED, known.now())));
+                    new StepOutcome.Exited(new TaskExit(OptionalInt.empty(), TaskExit.ENGINE_STOPPED, known.now(), true)));
         } else if (stopping && known.handle().isEmpty() && !known.mayExist()) {
             known.after(Step.SHUTDOWN, new StepOutcome.Done());
         } else if (binder.complete()) {

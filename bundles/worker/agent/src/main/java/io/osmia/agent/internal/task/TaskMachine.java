@@ -64,7 +64,7 @@ public final class TaskMachine {
             case StepOutcome.Done() -> to(status, step.result(), step.message(), "", now);
             case StepOutcome.Failed(String err, boolean temporary) ->
                 to(status, temporary ? status.getState() : failure(status.getState()), status.getMessage(), err, now);
-            case StepOutcome.Exited(TaskExit exit) when exit.message().equals(TaskExit.ENGINE_STOPPED) ->
+            case StepOutcome.Exited(TaskExit exit) when exit.withEngine() ->
                 Interruptions.marked(exited(status, exit, now));
             case StepOutcome.Exited(TaskExit exit) -> exited(status, exit, now);
         };
@@ -104,7 +104,7 @@ public final class TaskMachine {
 
     private static TaskStatus exited(TaskStatus status, TaskExit exit, Instant now) {
         // Many programs end with 0 at the stop signal of their engine (rule 6.14.10).
-        if (exit.code().isEmpty() || (exit.code().getAsInt() == 0 && exit.message().equals(TaskExit.ENGINE_STOPPED))) {
+        if (exit.code().isEmpty() || (exit.code().getAsInt() == 0 && exit.withEngine())) {
             String err = exit.message().isEmpty() ? "exit status unknown" : exit.message();
             return to(status, TaskState.FAILED, status.getMessage(), err, now);
         }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
+import io.osmia.wire.Interruptions;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Instant;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -162,6 +164,17 @@ class TaskMachineTest {
         assertThat(after.getState()).isEqualTo(result);
         if (found.equals("gone") && result == TaskState.FAILED) {
             assertThat(after.getErr()).isEqualTo("workload is gone");
+        }
+    }
+
+    @Test // rule 6.14.10
+    void anEndWithTheEngineIsKnownByItsFlagOrByTheMessageOfReleasedExecutors() {
+        TaskStatus running = TaskStatus.newBuilder().setState(TaskState.RUNNING).build();
+        for (TaskExit exit : List.of(new TaskExit(OptionalInt.of(0), "any text", Instant.EPOCH, true),
+                new TaskExit(OptionalInt.of(0), "its engine has stopped", Instant.EPOCH))) {
+            TaskStatus status = TaskMachine.after(running, Step.AWAIT, new StepOutcome.Exited(exit), Instant.EPOCH);
+            assertThat(status.getState()).isEqualTo(TaskState.FAILED);
+            assertThat(Interruptions.is(status)).isTrue();
         }
     }
 }

@@ -1,0 +1,51 @@
+package io.osmia.wire;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.TaskStatus;
+import io.osmia.wire.swarmkit.UpdateStatus;
+
+/**
+ * All fields that Osmia stores in SwarmKit's messages without declaring them; SwarmKit's clients skip them. They are stored state,
+ * so a number never gets another meaning.
+ */
+public enum UndeclaredField {
+    /** A varint; see {@link Interruptions}. */
+    TASK_INTERRUPTED(TaskStatus.class, 1001),
+    /** A varint; see {@link Interruptions}. Release 1.0.0 also wrote {@link #VOLUME_WAIT} here, as a fixed32. */
+    TASK_WITHDRAWN(TaskStatus.class, 1002),
+    /** A mark of the error. */
+    VOLUME_WAIT(TaskStatus.class, 1003),
+    /** A mark of the message. */
+    REJECTED_BY_MANAGER(TaskStatus.class, 1004),
+    /** A mark of the message. */
+    MASS_SILENCE(NodeStatus.class, 1001),
+    /** A fixed64; see {@link UpdateCodes}. */
+    UPDATE_CODE(UpdateStatus.class, 1001);
+
+    final Class<? extends Message> message;
+    final int number;
+
+    UndeclaredField(Class<? extends Message> message, int number) {
+        this.message = message;
+        this.number = number;
+    }
+
+    /**
+     * The fields with or without this mark. An older leader keeps unknown fields when it changes a status, so a mark is a fixed32
+     * with the hash of the text beside which it was written. The wording of that text does not matter.
+     */
+    public UnknownFieldSet mark(UnknownFieldSet fields, String text, boolean marked) {
+        UnknownFieldSet.Builder changed = fields.toBuilder().clearField(number);
+        if (marked) {
+            changed.addField(number, UnknownFieldSet.Field.newBuilder().addFixed32(text.hashCode()).build());
+        }
+        return changed.build();
+    }
+
+    /** Whether the fields have this mark, and the text is still the one given to {@link #mark}. */
+    public boolean marks(UnknownFieldSet fields, String text) {
+        return fields.getField(number).getFixed32List().contains(text.hashCode());
+    }
+}
