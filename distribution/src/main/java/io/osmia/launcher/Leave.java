@@ -62,7 +62,7 @@ final class Leave {
                             + ", so its tasks cannot be stopped; start the node and repeat this command. --force"
                             + " removes its identity anyway, and leaves its tasks running");
         }
-        out.println("node " + id + " has left its cluster; now run on a manager:");
+        out.println("node " + id + " has left its cluster; unless it was a clone, now run on a manager:");
         out.println("  osmia node rm --force " + id);
     }
 

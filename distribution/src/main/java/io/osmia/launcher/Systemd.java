@@ -5,6 +5,7 @@ import io.osmia.embed.NodeException;
 import io.osmia.embed.NodeState.Phase;
 import io.osmia.embed.flags.CertificateFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
@@ -58,11 +59,12 @@ final class Systemd {
         }
     }
 
-    /** A manager has an address once it has read its state and bound its ports. A worker needs neither. */
+    /** A manager has an address once it has read its state and bound its ports. A worker and a waiting clone do neither. */
     private static boolean isOpen(EmbeddedNode node) {
         try {
             String subject = CertificateFolder.of(node.stateDir()).read().getSubjectX500Principal().getName();
-            return subject.contains("OU=swarm-worker") || !node.address().isEmpty();
+            return subject.contains("OU=swarm-worker") || Files.exists(node.stateDir().resolve("worker/cloned"))
+                    || !node.address().isEmpty();
         } catch (NodeException | IOException notYet) {
             return false;
         }

@@ -13,7 +13,6 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Pki;
-import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.TlsChannels;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
@@ -35,7 +34,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -197,26 +195,6 @@ class JoinIT {
             moved.inJvm(false).launch();
             assertThat(moved.awaitEnd(Node.SOON)).isNotZero();
             assertThat(moved.logText()).doesNotContain("\n\tat ");
-        }
-    }
-
-    @Test
-    void aCopiedStateDirectoryIsNoticed() throws Exception {
-        Node original = cluster.joinWorker("original");
-        try (Node twin = cluster.add("twin")) {
-            // The twin has no join address, so it needs the list of managers in state.json. The original may write that
-            // list only after it is READY.
-            Path managers = original.stateDir().resolve("state.json");
-            Awaitility.await().atMost(Node.SOON)
-                    .until(() -> Files.exists(managers) && Files.readString(managers).contains("addr"));
-            original.terminate();
-            copy(original.stateDir(), twin.stateDir());
-            original.start(cluster::awaitReady);
-            twin.launch();
-            manager.awaitLog("node " + original.id().orElseThrow() + " registers again and again");
-            twin.awaitLog("exceeded rate limit count of registrations");
-            Services.create(manager, "beside-twins", 1, "sleep", "100000");
-            cluster.awaitRunning(1, Node.SOON);
         }
     }
 

@@ -278,7 +278,7 @@ public final class HostCluster implements AutoCloseable {
 
     /** The number of sessions that the node has had with managers. */
     public static long sessions(Node node) throws IOException {
-        return node.logText().lines().filter(line -> line.matches(".*session with .* at .*")).count();
+        return node.logText().lines().filter(line -> line.matches(".*(?<!no )session with .* at .*")).count();
     }
 
     public List<Task> running(String service) {

@@ -14,7 +14,8 @@ public final class MassSilence {
 
     /** Sets or removes the mark, after the status has got its message. */
     public static void mark(NodeStatus.Builder status, boolean silent) {
-        status.setUnknownFields(UndeclaredField.MASS_SILENCE.mark(status.getUnknownFields(), status.getMessage(), silent));
+        status.setUnknownFields(
+                UndeclaredField.MASS_SILENCE.mark(status.getUnknownFields(), status.getMessage(), silent));
     }
 
     public static boolean includes(Node node) {

@@ -17,7 +17,8 @@ public final class VolumeWait {
     /** The status with this error, and with or without the mark. */
     public static TaskStatus set(TaskStatus status, String error, boolean waits) {
         UnknownFieldSet fields = FORMER.mark(status.getUnknownFields(), error, false);
-        return status.toBuilder().setErr(error).setUnknownFields(UndeclaredField.VOLUME_WAIT.mark(fields, error, waits)).build();
+        return status.toBuilder().setErr(error).setUnknownFields(UndeclaredField.VOLUME_WAIT.mark(fields, error, waits))
+                .build();
     }
 
     public static boolean is(TaskStatus status) {

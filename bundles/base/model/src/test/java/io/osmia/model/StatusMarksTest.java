@@ -15,7 +15,8 @@ class StatusMarksTest {
 
     @Test
     void aRejectionByAManagerIsKnownByItsMarkOrItsReleasedText() {
-        Task.Builder task = Rejections.reject(Task.getDefaultInstance(), "any", "why", Timestamp.getDefaultInstance()).toBuilder();
+        Task.Builder task =
+                Rejections.reject(Task.getDefaultInstance(), "any", "why", Timestamp.getDefaultInstance()).toBuilder();
         assertThat(Rejections.byManager(task.build())).isTrue();
         task.getStatusBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance());
         assertThat(Rejections.byManager(task.build())).isFalse();

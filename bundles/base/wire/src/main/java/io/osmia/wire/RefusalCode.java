@@ -34,6 +34,8 @@ public enum RefusalCode {
     CALLER_REMOVED,
     WRONG_ROLE,
     NODE_UNKNOWN,
+    /** Another machine has the session of the caller's node. */
+    NODE_IN_USE,
     NO_SESSION,
     FOREIGN_TASK,
     LEADER_CHANGED,

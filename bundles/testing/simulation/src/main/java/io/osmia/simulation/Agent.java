@@ -319,7 +319,8 @@ final class Agent {
         lines.clear();
         Leader leader = cluster.leader();
         if (!cutOff && leader != null) {
-            cluster.after(cluster.latency(), () -> leader.tell(dispatching -> closed.forEach(dispatching::cancelled)));
+            cluster.after(cluster.latency(), () -> leader
+                    .tell(dispatching -> closed.forEach(line -> dispatching.cancelled(line, cluster.now()))));
         }
     }
 

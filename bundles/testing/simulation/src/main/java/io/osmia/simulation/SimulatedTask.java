@@ -183,7 +183,8 @@ final class SimulatedTask {
         if (runs()) {
             giveUp();
             done(Step.AWAIT,
-                    new StepOutcome.Exited(new TaskExit(OptionalInt.of(0), TaskExit.ENGINE_STOPPED, cluster.now(), true)));
+                    new StepOutcome.Exited(
+                            new TaskExit(OptionalInt.of(0), TaskExit.ENGINE_STOPPED, cluster.now(), true)));
         }
     }
 

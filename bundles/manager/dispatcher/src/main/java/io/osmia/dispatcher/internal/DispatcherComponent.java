@@ -8,8 +8,10 @@ import io.osmia.roles.Credentials;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.Membership;
+import io.osmia.roles.NodeInstance;
 import io.osmia.roles.Registration;
 import io.osmia.secrets.SecretValues;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.store.loop.StoreLoop;
 import java.net.InetAddress;
@@ -43,6 +45,7 @@ public final class DispatcherComponent implements BindableService {
             @Reference Ids ids,
             @Reference Membership membership,
             @Reference Credentials credentials,
+            @Reference NodeSettings settings,
             @Reference SecretValues secrets) {
         Timing timing = Timing.DEFAULT;
         Executor writing = task -> Thread.ofVirtual().name("dispatcher-write").start(task);
@@ -75,6 +78,7 @@ public final class DispatcherComponent implements BindableService {
             loop.post(dispatching::managersChanged);
             resolveHosts(membership);
         });
+        dispatching.ownInstance(NodeInstance.of(settings.stateDir()).id());
         loop.start();
         resolveHosts(membership);
     }

@@ -62,7 +62,7 @@ final class DispatcherService extends DispatcherGrpc.DispatcherImplBase {
         Sink<T> sink = new CallSink<>(
                 observer,
                 () -> loop.accept(() -> {}),
-                gone -> loop.accept(() -> dispatching.cancelled(gone)));
+                gone -> loop.accept(() -> dispatching.cancelled(gone, clock.now())));
         post(observer, () -> open.accept(sink));
     }
 

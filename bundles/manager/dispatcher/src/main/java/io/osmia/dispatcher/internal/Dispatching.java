@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.dispatcher.internal.NodeStates.Silent;
+import io.osmia.model.NodeMachine;
 import io.osmia.model.Rejections;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
@@ -77,6 +78,7 @@ public final class Dispatching implements Reactor {
     private final Streams streams = new Streams();
     private final Burst burst;
     private final Evidence evidence;
+    private final NodeClaims claims;
     private View view;
     /** Time of the last tick. */
     private Instant acted = Instant.MAX;
@@ -104,8 +106,14 @@ public final class Dispatching implements Reactor {
         this.writer = writer;
         this.burst = new Burst(timing.quiet());
         this.evidence = new Evidence(clock);
+        this.claims = new NodeClaims(writer.pending());
         this.view = store.view();
         this.states = new NodeStates(timing, new PeriodChooser(timing.heartbeat(), timing.epsilon(), random));
+    }
+
+    /** Names the instance of the leader's own node, which is never refused as a clone. Call it before the start. */
+    void ownInstance(String instance) {
+        claims.ownInstance(instance);
     }
 
     @Override
@@ -123,6 +131,7 @@ public final class Dispatching implements Reactor {
         }
         begun = true;
         acted = now;
+        claims.begin(states.periods().period(), now);
         // rule 6.2.2
         for (Node node : view.find(Table.NODES, By.ALL)) {
             if (node.getStatus().getState() == NodeStatus.State.DOWN) {
@@ -182,6 +191,7 @@ public final class Dispatching implements Reactor {
             states.forget(nodeId);
             orphaning.cancel(nodeId);
             evidence.forget(nodeId);
+            claims.forget(nodeId);
             addresses.disconnected(nodeId);
             streams.end(nodeId, NodeStates.NOT_REGISTERED);
         } else {
@@ -261,7 +271,15 @@ public final class Dispatching implements Reactor {
         }
         String nodeId = caller.nodeId();
         String sessionId = request.getSessionId();
+        NodeMachine machine = NodeMachine.of(request.getDescription(), addresses.of(caller));
         if (states.refusal(nodeId, sessionId).isPresent()) {
+            // This comes first, so that a clone does not use up the registrations of its original.
+            if (store.view().get(Table.NODES, nodeId) instanceof Node node
+                    && claims.refusal(node, machine, !sessionId.isEmpty(), now).orElse(null) instanceof Status inUse) {
+                streams.probe(nodeId);
+                sink.end(inUse);
+                return;
+            }
             Optional<Status> refusal = states.admit(nodeId, now);
             refusal.ifPresent(tooOften -> LOG.warn(
                     "dispatcher: node {} registers again and again, now from {}: its connection breaks, or a second node runs"
@@ -292,6 +310,7 @@ public final class Dispatching implements Reactor {
         }
         states.described(nodeId, request.getDescription());
         evidence.opened(nodeId);
+        claims.opened(nodeId, machine, states.periods().period(), now);
         orphaning.cancel(nodeId);
         NodeDescription description = request.hasDescription() ? request.getDescription() : null;
         writer.pending()
@@ -328,6 +347,7 @@ public final class Dispatching implements Reactor {
             writer.pending().node(NodeWrite.of(caller.nodeId(), NodeStatus.State.READY, ""));
         }
         java.time.Duration period = states.beat(caller.nodeId(), now);
+        claims.beat(caller.nodeId(), period, now);
         answer.onNext(HeartbeatResponse.newBuilder()
                 .setPeriod(Duration.newBuilder()
                         .setSeconds(period.getSeconds())
@@ -436,9 +456,10 @@ public final class Dispatching implements Reactor {
     }
 
     /** The client has cancelled the call. */
-    public void cancelled(Sink<?> sink) {
+    public void cancelled(Sink<?> sink, Instant now) {
         if (streams.remove(sink) instanceof SessionStream session && !session.replaced()) {
             evidence.closed(session.nodeId());
+            claims.closed(session.nodeId(), now);
         }
     }
 

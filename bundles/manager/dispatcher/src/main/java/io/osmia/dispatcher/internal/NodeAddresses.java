@@ -29,13 +29,22 @@ final class NodeAddresses {
 
     /** The address of a node that opens a session; empty to keep the stored one. */
     String connected(Caller caller) {
-        String seen = host(caller.remoteAddress());
-        if (!seen.matches("127\\..*|[0:]+:1")) {
+        if (isLoopback(host(caller.remoteAddress()))) {
+            overLoopback.add(caller.nodeId());
+        } else {
             overLoopback.remove(caller.nodeId());
-            return seen;
         }
-        overLoopback.add(caller.nodeId());
-        return advertised(caller.nodeId()).orElse(seen);
+        return of(caller);
+    }
+
+    /** The same address, for a caller that may get no session. */
+    String of(Caller caller) {
+        String seen = host(caller.remoteAddress());
+        return isLoopback(seen) ? advertised(caller.nodeId()).orElse(seen) : seen;
+    }
+
+    private static boolean isLoopback(String host) {
+        return host.matches("127\\..*|[0:]+:1");
     }
 
     void disconnected(String nodeId) {

@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal;
 
 import io.osmia.model.MassSilence;
 import io.osmia.model.NodeCondition;
+import io.osmia.model.NodeMachine;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.swarmkit.Node;
@@ -20,7 +21,8 @@ record NodeWrite(
         String nodeId, NodeStatus.State state, String message, String addr, @Nullable NodeDescription description,
         boolean massSilence) {
 
-    NodeWrite(String nodeId, NodeStatus.State state, String message, String addr, @Nullable NodeDescription description) {
+    NodeWrite(String nodeId, NodeStatus.State state, String message, String addr,
+            @Nullable NodeDescription description) {
         this(nodeId, state, message, addr, description, false);
     }
 
@@ -61,7 +63,8 @@ record NodeWrite(
         if (description != null) {
             next.setDescription(description);
         }
-        Node changed = NodeCondition.set(next.build(), node.getDescription().getEngine().getLabelsMap());
+        Node changed = NodeCondition.set(NodeMachine.withClones(next.build(), NodeMachine.clones(node)),
+                node.getDescription().getEngine().getLabelsMap());
         if (!changed.equals(node)) {
             tx.update(Table.NODES, changed);
         }

@@ -1,11 +1,13 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.model.NodeMachine;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -26,6 +28,7 @@ import java.util.function.Consumer;
 final class PendingWrites {
 
     private final Map<String, NodeWrite> nodes = new LinkedHashMap<>();
+    private final Map<String, List<NodeMachine>> clones = new LinkedHashMap<>();
     private final Map<String, TaskStatus> tasks = new LinkedHashMap<>();
     private final Set<String> orphans = new LinkedHashSet<>();
     private final Set<Unpublished> unpublished = new LinkedHashSet<>();
@@ -35,6 +38,10 @@ final class PendingWrites {
 
     void node(NodeWrite write) {
         nodes.merge(write.nodeId(), write, (earlier, later) -> later.after(earlier));
+    }
+
+    void clones(String nodeId, List<NodeMachine> machines) {
+        clones.put(nodeId, machines);
     }
 
     void task(String taskId, TaskStatus status) {
@@ -52,17 +59,19 @@ final class PendingWrites {
     }
 
     int size() {
-        return nodes.size() + tasks.size() + orphans.size() + unpublished.size();
+        return nodes.size() + clones.size() + tasks.size() + orphans.size() + unpublished.size();
     }
 
     /** Removes and returns everything. */
     PendingWrites take() {
         PendingWrites taken = new PendingWrites();
         taken.nodes.putAll(nodes);
+        taken.clones.putAll(clones);
         taken.tasks.putAll(tasks);
         taken.orphans.addAll(orphans);
         taken.unpublished.addAll(unpublished);
         nodes.clear();
+        clones.clear();
         tasks.clear();
         orphans.clear();
         unpublished.clear();
@@ -72,6 +81,7 @@ final class PendingWrites {
     /** Returns writes that failed. Writes that were added since take precedence. */
     void putBack(PendingWrites earlier) {
         earlier.nodes.forEach((id, write) -> nodes.merge(id, write, (later, former) -> later.after(former)));
+        earlier.clones.forEach(clones::putIfAbsent);
         earlier.tasks.forEach(tasks::putIfAbsent);
         orphans.addAll(earlier.orphans);
         unpublished.addAll(earlier.unpublished);
@@ -81,6 +91,7 @@ final class PendingWrites {
     List<Consumer<Tx>> steps(String appliedBy) {
         List<Consumer<Tx>> steps = new ArrayList<>(size());
         nodes.values().forEach(write -> steps.add(write::apply));
+        clones.forEach((id, machines) -> steps.add(tx -> storeClones(tx, id, machines)));
         tasks.forEach((id, status) -> steps.add(tx -> report(tx, id, status, appliedBy)));
         orphans.forEach(id -> steps.add(tx -> orphan(tx, id)));
         unpublished.forEach(report -> steps.add(tx -> unpublish(tx, report)));
@@ -91,10 +102,17 @@ final class PendingWrites {
     List<String> subjects() {
         List<String> subjects = new ArrayList<>(size());
         nodes.keySet().forEach(id -> subjects.add("node " + id));
+        clones.keySet().forEach(id -> subjects.add("node " + id));
         tasks.keySet().forEach(id -> subjects.add("task " + id));
         orphans.forEach(id -> subjects.add("task " + id));
         unpublished.forEach(report -> subjects.add("volume " + report.volumeId()));
         return subjects;
+    }
+
+    private static void storeClones(Tx tx, String nodeId, List<NodeMachine> machines) {
+        if (tx.get(Table.NODES, nodeId) instanceof Node node) {
+            tx.update(Table.NODES, NodeMachine.withClones(node, machines));
+        }
     }
 
     /**

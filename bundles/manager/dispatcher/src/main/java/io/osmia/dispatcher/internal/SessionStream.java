@@ -33,6 +33,12 @@ final class SessionStream extends NodeStream {
         replaced = true;
     }
 
+    /** Sends the message again although it is unchanged. */
+    void repeat() {
+        last = null;
+        changed = true;
+    }
+
     boolean replaced() {
         return replaced;
     }

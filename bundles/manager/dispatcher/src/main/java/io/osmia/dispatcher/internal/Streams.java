@@ -54,6 +54,15 @@ final class Streams {
         }
     }
 
+    /** Repeats the node's session message. A machine that has rebooted answers with a reset, which ends its stale stream. */
+    void probe(String nodeId) {
+        tell(nodeId, stream -> {
+            if (stream instanceof SessionStream session) {
+                session.repeat();
+            }
+        });
+    }
+
     /** This stream may have something to send. */
     void wake(NodeStream stream) {
         if (bySink.get(stream.sink()) == stream) {

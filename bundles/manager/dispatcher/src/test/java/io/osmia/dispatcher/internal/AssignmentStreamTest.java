@@ -107,7 +107,7 @@ class AssignmentStreamTest extends DispatcherScene {
         Objects.create(store, Objects.node("n", NodeStatus.State.READY));
         begin();
         RecordingSink<AssignmentsMessage> assignments = follow("n", register("n"));
-        dispatching.cancelled(assignments);
+        dispatching.cancelled(assignments, simulation.now());
         Objects.create(store, Objects.task("a", "n", TaskState.ASSIGNED));
         simulation.settle();
         assertThat(assignments.messages).hasSize(1);

@@ -120,7 +120,7 @@ class DriverSecretsTest extends DispatcherScene {
         assertThat(assignments.messages).hasSize(before + 1);
         assertThat(said(assignments.last())).containsExactly("+s hunter2");
 
-        dispatching.cancelled(assignments);
+        dispatching.cancelled(assignments, simulation.now());
         assertThat(watches).isEmpty();
     }
 
@@ -134,7 +134,7 @@ class DriverSecretsTest extends DispatcherScene {
         simulation.settle();
         int before = assignments.messages.size();
         answer("hunter2", true);
-        dispatching.cancelled(assignments);
+        dispatching.cancelled(assignments, simulation.now());
         simulation.advance(Duration.ofMinutes(1));
         assertThat(assignments.messages).hasSize(before);
     }

@@ -77,9 +77,9 @@ class EvidenceTest extends DispatcherScene {
         begin();
         RecordingSink<SessionMessage> first = open("n", "");
         RecordingSink<SessionMessage> second = open("n", first.last().getSessionId());
-        dispatching.cancelled(first);
+        dispatching.cancelled(first, simulation.now());
         assertThat(about("n").getLastError()).isEmpty();
-        dispatching.cancelled(second);
+        dispatching.cancelled(second, simulation.now());
         assertThat(about("n").getLastError())
                 .isEqualTo("2026-01-01T00:00:00Z the connection of its session was closed");
         open("n", first.last().getSessionId());

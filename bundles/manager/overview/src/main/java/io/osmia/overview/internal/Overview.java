@@ -245,8 +245,10 @@ public final class Overview {
         boolean member = members.stream().anyMatch(one -> one.nodeId().equals(id));
         problems.derive(id,
                 Stream.concat(node.flatMap(present -> ProblemRules.ofNode(present, member)).stream(),
-                        Optional.ofNullable(view.get(Table.NODES, id))
-                                .flatMap(stored -> ProblemRules.ofEngine(stored, view)).stream())
+                        Stream.ofNullable(view.get(Table.NODES, id))
+                                .flatMap(stored -> Stream.of(ProblemRules.ofEngine(stored, view),
+                                        ClonedNodes.problem(stored)))
+                                .flatMap(Optional::stream))
                         .map(ProblemMessages::of)
                         .toList());
         NodeStatus.State state = node.map(NodeSummary::getState).orElse(NodeStatus.State.UNKNOWN);

@@ -1,5 +1,6 @@
 package io.osmia.node.internal;
 
+import static io.osmia.settings.node.NodeSetting.FORCE_NEW_CLUSTER;
 import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
 import io.osmia.ca.CaException;
 import io.osmia.ca.CertificateRenewal;
@@ -81,6 +82,7 @@ final class NodeLoop implements AutoCloseable {
     private final Remotes remotes;
     private final CertificateRenewal renewal;
     private final RoleServices roles;
+    private final CloneGuard cloneGuard;
 
     /** The raft node of the current manager; read in handshakes of the raft port. */
     private volatile @Nullable RaftNode store;
@@ -109,6 +111,8 @@ final class NodeLoop implements AutoCloseable {
         this.events = events;
         this.certificates = certificates;
         this.remotes = remotes;
+        this.cloneGuard = new CloneGuard(settings.stateDir(), certificates.nodeId(), certificates.channels(), remotes,
+                settings.isOn(FORCE_NEW_CLUSTER));
         this.roles = new RoleServices(context);
         this.notice = new ReadyNotice(settings.path(LISTEN_CONTROL_API));
         this.renewal = new CertificateRenewal(certificates, remotes, clock, this::controlSocket);
@@ -203,7 +207,7 @@ final class NodeLoop implements AutoCloseable {
     private void certified() {
         boolean mayManage = certificates.role().equals(Credentials.MANAGER_NAME);
         if (mayManage) {
-            if (state instanceof State.Nothing) {
+            if (state instanceof State.Nothing && cloneGuard.mayManage()) {
                 beginManager();
             }
             return;
@@ -275,6 +279,9 @@ final class NodeLoop implements AutoCloseable {
     }
 
     private void told(SessionMessage message) {
+        if (cloneGuard.releasedBySession()) {
+            certified();
+        }
         if (message.hasNode()) {
             follow(message.getNode());
             rotate(message.getNode().getCertificate().getStatus().getState() == IssuanceStatus.State.ROTATE);

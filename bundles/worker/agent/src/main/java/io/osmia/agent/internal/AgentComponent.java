@@ -27,6 +27,7 @@ import io.osmia.roles.DockerSockets;
 import io.osmia.roles.ExecutorExchange;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerLink;
+import io.osmia.roles.NodeInstance;
 import io.osmia.roles.Registration;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.SessionNews;
@@ -109,6 +110,11 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
                 why -> bundle.registerService(StartFailure.class, () -> why, null),
                 clock,
                 new SplittableRandom());
+        NodeInstance instance = NodeInstance.of(settings.stateDir());
+        describer.identify(instance);
+        if (instance.mayBeCopy()) {
+            agent.worker().deferStarts();
+        }
         handOver = new HandOver(executors, agent.worker());
         sockets = new NodeSockets(settings.stateDir(), dockerSockets, executors, agent.worker()::tasks);
         executors.use(sockets);

@@ -8,9 +8,11 @@ import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeMachine;
 import io.osmia.model.NodeRestart;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.NodeInstance;
 import io.osmia.settings.HostAccessLabels;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.DockerFolders;
@@ -48,6 +50,7 @@ public final class NodeDescriber {
     private final Credentials credentials;
     private final ExecutorRegistry executors;
     private volatile boolean restarts;
+    private volatile String instance = "";
 
     /** @param resources the resources that tasks may use, without the processors */
     public NodeDescriber(
@@ -70,6 +73,11 @@ public final class NodeDescriber {
                 .setArchitecture(architecture(System.getProperty("os.arch", "")))
                 .setOs(system(System.getProperty("os.name", "")))
                 .build();
+    }
+
+    /** Lets the leader tell this node from its clones (rule 6.4.7). */
+    public void identify(NodeInstance own) {
+        instance = own.id();
     }
 
     void announceRestart() {
@@ -145,6 +153,9 @@ public final class NodeDescriber {
         }
         if (restarts) {
             labels.put(NodeRestart.LABEL, "true");
+        }
+        if (!instance.isEmpty()) {
+            labels.put(NodeMachine.INSTANCE, instance);
         }
         labels.computeIfAbsent(COMMIT, System::getProperty);
         labels.put(FeatureLevel.LABEL, Integer.toString(FeatureLevel.CURRENT));

@@ -14,6 +14,7 @@ import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
  * @param permits limit how many runners start or stop their task at a time
  * @param crash told of each {@link CrashPoint} that a task reaches
  * @param predecessor the id of a task that has to stop before the given one may start
+ * @param mayStart whether this node may start workloads
  * @param wanted whether this node has the task with this id, and has not been told to stop it
  * @param ended called on a runner's thread just before it ends
  */
@@ -40,6 +42,7 @@ record RunnerContext(
         RunnerPermit.Queues permits,
         CrashPoint.Watcher crash,
         Function<Task, Optional<String>> predecessor,
+        BooleanSupplier mayStart,
         Predicate<String> wanted,
         Consumer<TaskRunner> ended) {
 

@@ -142,7 +142,8 @@ final class TaskLifecycle {
             requests.awaitChange(request.version());
         } else if (endedWithEngine) {
             record(Step.AWAIT,
-                    new StepOutcome.Exited(new TaskExit(OptionalInt.empty(), TaskExit.ENGINE_STOPPED, known.now(), true)));
+                    new StepOutcome.Exited(
+                            new TaskExit(OptionalInt.empty(), TaskExit.ENGINE_STOPPED, known.now(), true)));
         } else if (stopping && known.handle().isEmpty() && !known.mayExist()) {
             known.after(Step.SHUTDOWN, new StepOutcome.Done());
         } else if (binder.complete()) {
@@ -206,7 +207,8 @@ final class TaskLifecycle {
             requests.awaitChange(request.version());
             return;
         }
-        if (step == Step.BEGIN_START && waitsForPredecessor()) {
+        if ((step == Step.BEGIN_START && waitsForPredecessor())
+                || ((step == Step.PREPARE || step == Step.START) && waitsForAdmission())) {
             pause(request);
             return;
         }
@@ -266,6 +268,14 @@ final class TaskLifecycle {
                 return new StepOutcome.Done();
             });
         }
+    }
+
+    private boolean waitsForAdmission() {
+        boolean waits = !context.mayStart().getAsBoolean();
+        if (waits) {
+            known.complain("waits until a manager has accepted this machine");
+        }
+        return waits;
     }
 
     private boolean waitsForPredecessor() {

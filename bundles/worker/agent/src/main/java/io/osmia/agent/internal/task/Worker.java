@@ -11,7 +11,6 @@ import io.osmia.roles.loops.RunningTime;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
-import io.osmia.wire.swarmkit.Object;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -59,6 +58,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     private boolean informed;
     private boolean complete;
     private boolean frozen;
+    private boolean deferred;
 
     /**
      * How long to wait for an executor's tasks when it leaves.
@@ -102,10 +102,23 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         this.payloads = new PayloadCache(retry.multipliedBy(PAYLOAD_TIMEOUT));
         this.context = new RunnerContext(
                 node, journal, executors, payloads, reports, clock, retry,
-                new RunnerPermit.Queues(departure.returning()), crash, this::predecessor,
+                new RunnerPermit.Queues(departure.returning()), crash, this::predecessor, this::mayStart,
                 id -> runners.get(id) instanceof TaskRunner runner && !runner.ending(), this::ended);
         this.renewals = new SecretRenewals(context);
         this.strays = new Strays(context, runners.keySet(), this::removeStray);
+    }
+
+    /** Starts no workload before the first complete list, since the journal may be that of another machine (rule 6.4.11). */
+    public void deferStarts() {
+        synchronized (assigning) {
+            deferred = true;
+        }
+    }
+
+    private boolean mayStart() {
+        synchronized (assigning) {
+            return complete || !deferred;
+        }
     }
 
     /** Resumes the tasks of the journal. */

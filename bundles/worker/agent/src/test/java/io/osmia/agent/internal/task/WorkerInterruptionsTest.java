@@ -137,4 +137,19 @@ class WorkerInterruptionsTest extends WithWorker {
         assertThat(BootRecord.lastReboot(file, BOOT)).isEqualTo(BOOT);
         assertThat(BootRecord.lastReboot(file, BOOT.plusSeconds(5))).isEqualTo(BOOT);
     }
+
+    @Test // rule 6.4.11
+    void aPossibleCopyStartsTheTasksOfItsJournalOnlyAfterAManagerHasSentThem() throws Exception {
+        worker.close();
+        journal.task(Tasks.task("t", TaskState.RUNNING), true, null, false);
+        worker = worker(Duration.ofMillis(20));
+        worker.deferStarts();
+        worker.start();
+        reports.awaitErrStarting("t", "waits until a manager has accepted this machine");
+        assertThat(machine.started()).isZero();
+
+        worker.assign(Tasks.update(Tasks.task("t", TaskState.RUNNING)));
+
+        assertThat(reports.await("t", TaskState.RUNNING).getErr()).isEmpty();
+    }
 }
