@@ -34,11 +34,11 @@ class DegradedNodeIT {
     @Test
     @LongTest
     void anInvalidSettingIsAProblemUntilItsFileIsGone() throws Exception {
-        Path file = Files.createDirectories(dir.resolve("m1/conf")).resolve("io.osmia.problems.cfg");
-        Files.writeString(file, "patience = endless\n");
+        Path file = Files.createDirectories(dir.resolve("m1/conf")).resolve("io.osmia.executor.process.cfg");
+        Files.writeString(file, "log.max.bytes = endless\n");
         try (Cluster cluster = Cluster.inJvm(dir)) {
             Operator operator = new Operator(cluster.found("m1"));
-            operator.awaits("status", "node m1: io.osmia.problems has an invalid setting .warning, node-degraded");
+            operator.awaits("status", "node m1: io.osmia.executor.process has an invalid setting.*node-degraded");
 
             Files.delete(file);
             operator.awaits("problem ls --ended", "node-degraded");
