@@ -167,6 +167,7 @@ class ControllersAndCommandsIT {
         assertThat(out("scripted", "get", "token")).isEqualTo("hunter2\n");
         assertThat(out("plugin", "settings", "scripted")).contains("secret:key");
         assertThat(out("shell", "scr:info scripted")).contains("secret:key").doesNotContain("hunter2");
+        assertThat(out("shell", "inspect cap service")).contains("secret:key").doesNotContain("hunter2");
         assertThat(cluster.leader().cli("scripted", "parse").err()).contains("secret:key").doesNotContain("hunter2");
         out("plugin", "set", "scripted", "mode=throw");
         soon(() -> assertThat(out("plugin", "ls")).contains("on purpose, with secret:key"));

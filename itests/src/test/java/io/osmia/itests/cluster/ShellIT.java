@@ -86,6 +86,61 @@ class ShellIT {
     }
 
     @Test
+    void felixUsersFindTheirCommands() {
+        assertThat(node.cli("shell", "lb -s").out()).contains("org.apache.felix.framework");
+        assertThat(node.cli("shell", "lb -l FELIX.framework").out()).contains("System Bundle").hasLineCount(2);
+        assertThat(node.cli("shell", "lb -x").code()).isEqualTo(2);
+        assertThat(node.cli("shell", "help lb; help scr:info; help").out())
+                .contains("felix:lb - lists", "-s, --symbolicname", "scr:info - Dump", "  gogo:each");
+        assertThat(node.cli("shell", "inspect cap service").out())
+                .contains("service; io.osmia.api.executor.Executor", "used by");
+        assertThat(node.cli("shell", "inspect r *.package io.osmia.strategy.spread").out())
+                .containsPattern("osgi.wiring.package; io.osmia.api.scheduling .* from ");
+        Map.of("stop 5", "remove", "felix:update 5", "update", "refresh", "update", "install a.jar", "install")
+                .forEach((line, verb) -> assertThat(node.cli("shell", line).err()).contains("'plugin " + verb));
+    }
+
+    @Test
+    void aScriptRunsByStatementsUntilASyntaxError() throws Exception {
+        Path script = Files.writeString(dir.resolve("script"), "\ufeff" + """
+                if { service ls | grep nothing } {
+                  echo wrong
+                }
+                each (service ls | where name=db | get name) {
+                  echo "found
+                $it"
+                }
+                }
+                echo wrong
+                """.replace("\n", "\r\n"));
+        for (List<String> shell : operatorShells()) {
+            Distribution.Result result =
+                    Distribution.run(Map.of(), List.of("sh", "-c", String.join(" ", shell) + " < " + script));
+            assertThat(result.out()).isEqualTo("found\ndb\n");
+            assertThat(result.err()).contains("line 8 is not understood");
+            assertThat(result.code()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aTerminalContinuesBlocksAndCompletesComponents() throws Exception {
+        for (List<String> shell : operatorShells()) {
+            try (Tmux tmux = new Tmux(dir.resolve("tmux-" + shell.size()), 120, 100, String.join(" ", shell))) {
+                tmux.awaitPrompt(PROMPT).type("if { service ls | grep nothing } {", "Enter").awaitPrompt("\n>");
+                tmux.type("echo wrong", "Enter", "} {", "Enter", "echo right", "Enter", "versi", "Tab", "}", "Enter");
+                assertThat(tmux.awaitText("osmia version")).contains("\nright").doesNotContain("\nwrong");
+                tmux.awaitPrompt(PROMPT).type("scr:", "Tab").awaitText("scr:list");
+                tmux.type("i", "Tab", "io.osmia.console.internal.gogo.Sh", "Tab", "Enter").awaitText("SATISFIED");
+            }
+        }
+    }
+
+    private static List<List<String>> operatorShells() {
+        return List.of(List.of(Distribution.launcher(), "--socket", node.socket().toString(), "shell"),
+                command(identity("operator")));
+    }
+
+    @Test
     void oneLineIsRunInsideTheNode() throws Exception {
         // Includes the blanks around the column, since a random id may contain any short name.
         Distribution.Result found = node.cli("shell", "osmia:service ls | grep ' web '");

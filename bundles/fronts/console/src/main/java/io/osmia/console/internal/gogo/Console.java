@@ -8,10 +8,9 @@ import io.osmia.text.Nearest;
 import io.osmia.text.Terminal;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.ClientRole;
-import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +21,6 @@ import java.util.OptionalInt;
 import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import org.apache.felix.gogo.runtime.CommandNotFoundException;
 import org.apache.felix.gogo.runtime.CommandSessionImpl;
 import org.apache.felix.gogo.runtime.SyntaxError;
@@ -40,8 +38,14 @@ import org.slf4j.LoggerFactory;
 final class Console implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
-    /** Group 1 is the sign after a number, outside single quotes, expressions and variables. */
-    private static final Pattern PERCENTAGE = Pattern.compile("'[^']*'|%\\([^)]*\\)|\\$\\{[^}]*}|(?<=\\d)(%)");
+
+    /** How a statement has ended, whatever its exit code. */
+    enum Ending {
+        FINISHED,
+        /** By a syntax error or an interruption. That ends a script, but no session at a terminal. */
+        ABORTED,
+        EXITED
+    }
 
     private final GogoCommands commands;
     private final ClientRole role;
@@ -56,6 +60,8 @@ final class Console implements AutoCloseable {
     private final AtomicLong inputSinceLine = new AtomicLong();
     private volatile Interruption interruption = new Interruption();
     private volatile int code;
+    /** The code for a bare {@code exit}: that of the previous statement, until a command of this one has ended. */
+    private volatile int codeForExit;
 
     /**
      * @param manager the channel of the shell, which {@link #close} shuts down
@@ -88,24 +94,43 @@ final class Console implements AutoCloseable {
         return commands;
     }
 
-    /** Runs a line. Returns the exit code of its last command. */
-    int execute(String line) {
+    /** Runs a text of one or more lines; none of them if one has a syntax error. {@link #lastCode} has the exit code. */
+    Ending execute(String text) {
+        return execute(text, 1);
+    }
+
+    /** @param firstLine the number of the text's first line in its script */
+    Ending execute(String text, int firstLine) {
+        inputSinceLine.set(0);
+        try {
+            String program = GogoSyntax.program(text, role == ClientRole.OPERATOR);
+            return program.isEmpty() ? Ending.FINISHED : evaluate(program, firstLine);
+        } catch (SyntaxError e) {
+            return notUnderstood(firstLine + (GogoSyntax.isEarlyEnd(e) ? 0 : e.line()), GogoSyntax.explain(e));
+        }
+    }
+
+    private Ending evaluate(String program, int firstLine) {
         Interruption own = new Interruption();
         interruption = own;
-        inputSinceLine.set(0);
+        codeForExit = code;
         code = ExitCode.DONE;
+        Ending ending = Ending.FINISHED;
         try {
-            @Nullable Object result = session.execute(
-                    role == ClientRole.OPERATOR ? withLiteralPercentages(line)
-                            : ViewerSyntax.parse(line, this::isCommand));
+            @Nullable Object result = session
+                    .execute(role == ClientRole.OPERATOR ? program : ViewerSyntax.parse(program, this::isCommand));
             if (result != null) {
                 out.println(session.format(result, Converter.INSPECT));
             }
+        } catch (ExitCommand.Exit e) {
+            ending = Ending.EXITED;
         } catch (LineRefusal e) {
             refuse(e);
         } catch (CommandNotFoundException e) {
-            say(unknown(e.getCommand()), ExitCode.USAGE);
-        } catch (SyntaxError | IOException e) {
+            say(GogoHelp.counterpart(e.getCommand()).orElseGet(() -> unknown(e.getCommand())), ExitCode.USAGE);
+        } catch (SyntaxError | EOFException e) { // Gogo parses the inside of a word only when it expands it
+            ending = notUnderstood(firstLine, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
             say("the line is not understood: " + e.getMessage(), ExitCode.USAGE);
         } catch (CancellationException | InterruptedException e) {
             own.trigger();
@@ -117,15 +142,16 @@ final class Console implements AutoCloseable {
         if (own.isTriggered()) {
             endLine();
             say("interrupted", ExitCode.REFUSED);
+            ending = Ending.ABORTED;
         }
         out.flush();
         err.flush();
-        return code;
+        return ending;
     }
 
-    /** For Gogo each percent sign begins an expression. */
-    private static String withLiteralPercentages(String line) {
-        return PERCENTAGE.matcher(line).replaceAll(match -> match.group(1) == null ? "$0" : "\\\\%");
+    private Ending notUnderstood(int line, String why) {
+        say("line " + line + " is not understood: " + why, ExitCode.USAGE);
+        return Ending.ABORTED;
     }
 
     private String unknown(String command) {
@@ -147,11 +173,17 @@ final class Console implements AutoCloseable {
         }
     }
 
-    /** The names of the commands that the role may run. */
+    /** The commands that the role may run. */
+    List<GogoCommands.Command> allowedCommands() {
+        return commands.all().stream().filter(this::mayRun).toList();
+    }
+
+    boolean mayRun(GogoCommands.Command command) {
+        return command.role() != null && role.may(command.role());
+    }
+
     private List<String> commandNames() {
-        return commands.all().stream()
-                .filter(command -> command.role() != null && role.may(command.role()))
-                .map(GogoCommands.Command::function).filter(this::isCommand)
+        return allowedCommands().stream().filter(command -> !command.needsScope()).map(GogoCommands.Command::function)
                 .toList();
     }
 
@@ -163,27 +195,15 @@ final class Console implements AutoCloseable {
     /** Resets the exit code, because a command that fails as a condition does not fail the line. */
     void succeeded() {
         code = ExitCode.DONE;
+        codeForExit = ExitCode.DONE;
+    }
+
+    void exitWith(OptionalInt given) {
+        code = given.orElse(codeForExit);
     }
 
     private boolean isCommand(String word) {
-        int colon = word.indexOf(':');
-        return commands
-                .find(colon < 0 ? GogoCommands.ANY : word.substring(0, colon), word.substring(colon + 1))
-                .isPresent();
-    }
-
-    /** Runs all lines of the stream. Returns the exit code of the last line. */
-    int executeAll(InputStream lines) throws IOException {
-        BufferedReader reader = new BufferedReader(new InputStreamReader(limited(lines), StandardCharsets.UTF_8));
-        int last = ExitCode.DONE;
-        try {
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                last = execute(line);
-            }
-        } catch (LineRefusal e) {
-            return refuse(e);
-        }
-        return last;
+        return commands.find(word).isPresent();
     }
 
     /** The input of an operator has no limit: it may go to a task, and the whole language can allocate any amount anyway. */
@@ -191,10 +211,9 @@ final class Console implements AutoCloseable {
         return role == ClientRole.OPERATOR ? input : new LimitedInput(input, inputSinceLine);
     }
 
-    /** Prints the reason, and returns the exit code. */
-    int refuse(LineRefusal refusal) {
+    /** Prints the reason, and sets the exit code. */
+    void refuse(LineRefusal refusal) {
         say(String.valueOf(refusal.getMessage()), refusal.exitCode());
-        return code;
     }
 
     private void say(String message, int exitCode) {
@@ -236,6 +255,7 @@ final class Console implements AutoCloseable {
     private void ended(GogoStage stage, int exitCode) {
         if (stage.isLast()) {
             code = exitCode;
+            codeForExit = exitCode;
         }
         stage.process().error(exitCode);
     }

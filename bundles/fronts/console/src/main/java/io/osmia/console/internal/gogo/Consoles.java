@@ -53,11 +53,16 @@ public final class Consoles {
         return new Console(offered, user.role(), manager, shell, in, out, err);
     }
 
-    /** Runs the line or, if it is empty, all lines of the input. Returns the exit code of the last command. */
+    /** Runs the line or, if it is empty, the input as a script. Returns the exit code of the last command. */
     public int run(ConsoleUser user, String line, InputStream in, OutputStream out, OutputStream err)
             throws IOException {
-        try (Console console = open(user, in, out, err)) {
-            return line.isEmpty() ? console.executeAll(in) : console.execute(line);
+        // A command that read from the script would take an arbitrary part of it away.
+        try (Console console = open(user, line.isEmpty() ? InputStream.nullInputStream() : in, out, err)) {
+            if (line.isEmpty()) {
+                return Script.run(console, in);
+            }
+            console.execute(line);
+            return console.lastCode();
         }
     }
 

@@ -45,7 +45,8 @@ record GogoStage(Process process, Interruption interruption, Map<Process, Table>
 
     @Override
     public OptionalInt columns() {
-        return width.get();
+        boolean captured = isLast() && !process.isTty(1);
+        return captured ? OptionalInt.empty() : width.get();
     }
 
     @Override

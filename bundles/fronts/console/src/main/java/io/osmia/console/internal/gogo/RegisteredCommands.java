@@ -37,10 +37,12 @@ final class RegisteredCommands implements GogoCommands {
 
     private final BundleContext bundles;
     private final PluginConfiguration configuration;
+    private final FrameworkNames names;
 
-    RegisteredCommands(BundleContext bundles, PluginConfiguration configuration) {
+    RegisteredCommands(BundleContext bundles, PluginConfiguration configuration, FrameworkNames names) {
         this.bundles = bundles;
         this.configuration = configuration;
+        this.names = names;
     }
 
     @Override
@@ -76,7 +78,26 @@ final class RegisteredCommands implements GogoCommands {
                 scope.toLowerCase(Locale.ROOT),
                 function.toLowerCase(Locale.ROOT),
                 (session, words) -> call(reference, function, session, words),
-                role.orElse(null));
+                role.orElse(null),
+                () -> help(reference, scope, function),
+                position -> names.arguments(scope + ":" + function, position));
+    }
+
+    private String help(ServiceReference<?> reference, String scope, String function) {
+        Object service = service(reference, function);
+        try {
+            return GogoHelp.describe(scope, function, service.getClass());
+        } finally {
+            bundles.ungetService(reference);
+        }
+    }
+
+    private Object service(ServiceReference<?> reference, String function) {
+        @Nullable Object service = bundles.getService(reference);
+        if (service == null) {
+            throw new IllegalStateException("the command " + function + " was uninstalled just now");
+        }
+        return service;
     }
 
     /** Declarative Services returns data objects, and has their formatter in the same service. */
@@ -91,10 +112,7 @@ final class RegisteredCommands implements GogoCommands {
     private @Nullable Object call(
             ServiceReference<?> reference, String function, CommandSession session, List<Object> words)
             throws Exception {
-        @Nullable Object service = bundles.getService(reference);
-        if (service == null) {
-            throw new IllegalStateException("the command " + function + " was uninstalled just now");
-        }
+        Object service = service(reference, function);
         try {
             return service instanceof Function body
                     ? body.execute(session, words)

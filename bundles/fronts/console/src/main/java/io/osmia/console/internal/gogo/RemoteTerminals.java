@@ -12,10 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jline.reader.Candidate;
+import org.jline.reader.EOFError;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.ParsedLine;
+import org.jline.reader.Parser;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Size;
@@ -25,10 +27,8 @@ import org.jline.terminal.impl.LineDisciplineTerminal;
 /** Interactive sessions with JLine. The terminal is at the other end of a connection, so no local device is opened. */
 public final class RemoteTerminals {
 
-    /** Commands that the session handles without Gogo. */
-    static final List<String> BUILT_IN = List.of("exit", "help");
-
-    private static final Set<String> LEAVE = Set.of("exit", "quit", "logout");
+    /** Other words for {@code exit}. */
+    private static final Set<String> LEAVE = Set.of("quit", "logout");
     private static final int LONGEST_SIDE = 10_000;
 
     /** Number of lines in a history file. */
@@ -72,32 +72,27 @@ public final class RemoteTerminals {
                 VisibleText.line(nodeName) + " osmia"
                         + (console.role() == ClientRole.OPERATOR ? "" : " (" + console.role().word() + ")")
                         + "> ";
-        int code = 0;
         while (true) {
             try {
                 String line = reader.readLine(prompt).strip();
-                if (LEAVE.contains(line)) {
-                    return code;
+                if (LEAVE.contains(line) || console.execute(line) == Console.Ending.EXITED) {
+                    return console.lastCode();
                 }
-                if (!line.isEmpty()) {
-                    code = console.execute(line);
-                    console.endLine();
-                }
+                console.endLine();
             } catch (UserInterruptException e) {
                 // Ctrl-C at the prompt discards the line; the session continues.
             } catch (EndOfFileException | IOError | IllegalStateException e) {
-                return code; // IOError and IllegalStateException: the terminal was closed during the read
+                return console.lastCode(); // IOError and IllegalStateException: the terminal was closed during the read
             }
         }
     }
 
     private static LineReader reader(Terminal terminal, LineCompletion completion, Optional<Path> history) {
-        DefaultParser parser = new DefaultParser();
-        parser.setEofOnUnclosedQuote(true);
         LineReaderBuilder builder = LineReaderBuilder.builder()
                 .terminal(terminal)
                 .appName("osmia")
-                .parser(parser)
+                .parser(new StatementParser())
+                .variable(LineReader.SECONDARY_PROMPT_PATTERN, "> ")
                 .completer((own, line, candidates) -> candidates.addAll(candidates(line, completion)))
                 // Keeps ! literal, instead of expanding it from the history.
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
@@ -112,8 +107,23 @@ public final class RemoteTerminals {
 
     private static List<Candidate> candidates(ParsedLine line, LineCompletion completion) {
         String begun = line.word().substring(0, line.wordCursor());
-        return completion.after(line.words().subList(0, line.wordIndex()), begun).stream()
+        String typed = line.line().substring(0, line.cursor()).replace("\\\n", " ");
+        String lastLine = typed.substring(typed.lastIndexOf('\n') + 1);
+        ParsedLine command = new DefaultParser().parse(lastLine, lastLine.length(), Parser.ParseContext.COMPLETE);
+        return completion.after(command.words().subList(0, command.wordIndex()), begun).stream()
                 .map(Candidate::new)
                 .toList();
+    }
+
+    /** Makes Enter begin another line while the statement is unfinished. */
+    private static final class StatementParser extends DefaultParser {
+
+        @Override
+        public ParsedLine parse(String line, int cursor, ParseContext context) {
+            if (context == ParseContext.ACCEPT_LINE && GogoSyntax.continues(line)) {
+                throw new EOFError(-1, -1, "the statement is unfinished");
+            }
+            return super.parse(line, cursor, context);
+        }
     }
 }

@@ -62,12 +62,13 @@ final class ShellCall implements StreamObserver<ShellInput> {
     }
 
     private void end() {
-        feed.end();
-        output.gone();
         Thread running = runner;
         if (running != null) {
             running.interrupt();
         }
+        // After the interruption, so that a script does not take a half line for its last one.
+        feed.end();
+        output.gone();
     }
 
     private void run(ShellStart start) {

@@ -23,6 +23,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.runtime.ServiceComponentRuntime;
 
 /**
  * Implements {@code osmia.v1.Shells}, and registers the commands of the command line as Gogo commands. The node offers the gRPC
@@ -39,14 +40,15 @@ public final class ShellService implements ShellsGrpc.AsyncService {
 
     @Activate
     public ShellService(BundleContext bundles, @Reference NodeSettings settings, @Reference Endpoints endpoints,
-            @Reference PluginConfiguration configuration) {
-        this.consoles = new Consoles(new RegisteredCommands(bundles, configuration), settings.path(LISTEN_CONTROL_API),
-                endpoints::openAs,
+            @Reference PluginConfiguration configuration, @Reference ServiceComponentRuntime components) {
+        GogoCommands commands = new RegisteredCommands(bundles, configuration, new FrameworkNames(bundles, components));
+        this.consoles = new Consoles(commands, settings.path(LISTEN_CONTROL_API), endpoints::openAs,
                 endpoints.audit(), settings.hostname(), new Histories(settings.stateDir().resolve("shell")));
         // Every role may type the first word; the shell checks the role of the whole command.
         EmbeddedShell.commands().forEach((name, available) -> register(bundles, name, available ? "viewer" : ""));
         registerForOperators(bundles, LanguageCommands.SCOPE, LanguageCommands.NAMES, new LanguageCommands());
-        registerForOperators(bundles, BundleCommands.SCOPE, BundleCommands.NAMES, new BundleCommands(bundles));
+        registerForOperators(bundles, BundleCommands.SCOPE, BundleCommands.NAMES,
+                new BundleCommands(bundles, configuration));
     }
 
     private void registerForOperators(BundleContext bundles, String scope, List<String> names, Object methods) {

@@ -124,7 +124,8 @@ final class TestConsoles {
             assertThat(waits.await(60, TimeUnit.SECONDS)).isTrue();
             console.interrupt();
             assertThat(first.join(Duration.ofSeconds(60))).isTrue();
-            int code = console.execute(line);
+            console.execute(line);
+            int code = console.lastCode();
             return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
         }
     }
@@ -135,7 +136,10 @@ final class TestConsoles {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         AtomicInteger code = new AtomicInteger(-1);
         try (Console console = consoles().open(user(role), InputStream.nullInputStream(), out, err)) {
-            Thread runs = Thread.startVirtualThread(() -> code.set(console.execute(line)));
+            Thread runs = Thread.startVirtualThread(() -> {
+                console.execute(line);
+                code.set(console.lastCode());
+            });
             assertThat(moment.await(60, TimeUnit.SECONDS)).isTrue();
             console.interrupt();
             assertThat(runs.join(Duration.ofSeconds(60))).isTrue();

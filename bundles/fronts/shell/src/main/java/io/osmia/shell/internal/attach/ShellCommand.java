@@ -14,8 +14,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code osmia shell}: a session inside the node, or one line of it. */
-@Command(name = "shell", description = "Open a shell inside the node, or run one line in it.", footer = {"",
+@Command(name = "shell", description = "Open a shell inside the node, or run a line or a script in it.", footer = {"",
     "As in: osmia shell 'service ls | where replicas=0/*'",
+    "A script: osmia shell < FILE. It stops at a syntax error, with exit code 2.",
     "Only through the node's socket: whoever may open it is an operator."})
 public final class ShellCommand implements Callable<Integer> {
 

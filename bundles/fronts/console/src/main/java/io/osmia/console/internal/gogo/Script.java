@@ -1,0 +1,53 @@
+package io.osmia.console.internal.gogo;
+
+import io.osmia.shell.ExitCode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+
+/** Runs the statements of a stream. Each runs as soon as it is complete, so a program can wait for its output before it sends the next. */
+final class Script {
+
+    /** In lines. A statement is parsed again after each of them. */
+    private static final int LONGEST_STATEMENT = 1_000;
+
+    private Script() {}
+
+    /** Stops at a syntax error, an interruption or {@code exit}. Returns the exit code of the last statement. */
+    static int run(Console console, InputStream input) throws IOException {
+        BufferedReader lines =
+                new BufferedReader(new InputStreamReader(console.limited(input), StandardCharsets.UTF_8));
+        int number = 1;
+        try {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                String statement = completed(line, number, lines);
+                if (console.execute(statement, number) != Console.Ending.FINISHED) {
+                    break;
+                }
+                number += statement.split("\n", -1).length;
+            }
+        } catch (LineRefusal e) {
+            console.refuse(e);
+        }
+        return console.lastCode();
+    }
+
+    /** The statement that begins with this line; unfinished if the input ends first. */
+    private static String completed(String first, int number, BufferedReader lines) throws IOException {
+        StringBuilder statement = new StringBuilder(first);
+        for (int count = 1; GogoSyntax.continues(statement.toString()); count++) {
+            if (count == LONGEST_STATEMENT) {
+                throw new LineRefusal(ExitCode.USAGE, "the statement at line " + number + " has more than "
+                        + LONGEST_STATEMENT + " lines; close its blocks and quotes, or divide it");
+            }
+            String next = lines.readLine();
+            if (next == null) {
+                break;
+            }
+            statement.append('\n').append(next);
+        }
+        return statement.toString();
+    }
+}

@@ -1,0 +1,171 @@
+package io.osmia.console.internal.gogo;
+
+import static io.osmia.wire.ClientRole.OPERATOR;
+import static io.osmia.wire.ClientRole.VIEWER;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.console.internal.gogo.TestConsoles.Result;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Statements of several lines, and what ends a script. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ScriptTest {
+
+    @TempDir
+    Path folder;
+
+    private FakeManager manager;
+    private TestConsoles consoles;
+
+    @BeforeEach
+    void startManager() throws IOException {
+        manager = new FakeManager(folder.resolve("s").toString());
+        consoles = new TestConsoles(folder.resolve("s"));
+        manager.addService("id1", "web");
+        manager.addService("id2", "db");
+    }
+
+    @AfterEach
+    void close() {
+        manager.close();
+    }
+
+    private Result script(String text) throws IOException {
+        return consoles.run(OPERATOR, "", text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "if { service ls | where name=nothing } {\n  service rm db\n}",
+        "if {\n  service ls | where name=nothing\n\n} { # it's a }\n  service rm db\n}",
+        "if { service ls } {\n} else {\n  service rm db\n}",
+        "while { not { service ls } } {\n  service rm db\n}",
+        "each (service ls | where name=nothing | get name) {\n  service rm db\n}",
+        "service ls | grep nothing &&\n  service rm db",
+        "service ls || # why\n\n  # and why\n  service rm db",
+        "try {\n  service ls | grep nothing &&\n  service rm db\n}",
+        "if { service ls } { service ls | grep nothing } && service rm db",
+        "echo 'a\nservice rm db\n'",
+        "echo \"a\nservice rm db\n\"",
+        "echo \\\nservice rm db",
+        "echo [\nservice rm db\n]",
+        "/*\nservice rm db\n*/",
+        "echo <<END\nservice rm db\nEND"
+    })
+    void aLineInsideAStatementDoesNotRunByItself(String statement) throws IOException {
+        String unix = statement + "\nversion\n";
+        String windows = "\ufeff" + unix.replace("\n", "\r\n");
+        for (Result result : new Result[] {script(unix), script(windows), consoles.run(OPERATOR, windows)}) {
+            assertThat(manager.services).hasSize(2);
+            assertThat(result.err()).isEmpty();
+            assertThat(result.out()).contains("osmia version").doesNotContain("\r");
+            assertThat(result.code()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"}", "if { version } {", "echo 'a", "echo (a", "if { version ) } {", "try { version | }",
+        "&& version", "| count", "version && ;", "version >", "if { version }", "if {version} {version}",
+        "each [a]", "each $unset { version }", "echo \"${a\"", "exit now", "exit 256"})
+    void nothingRunsAfterASyntaxError(String wrong) throws IOException {
+        Result result = script("echo 'a\nb'\n\n" + wrong + "\nservice rm db\n");
+        assertThat(manager.services).hasSize(2);
+        assertThat(result.out()).isEqualTo("a\nb\n");
+        assertThat(result.err()).startsWith("osmia: line 4 is not understood: ").hasLineCount(1);
+        assertThat(result.code()).isEqualTo(2);
+    }
+
+    @Test
+    void anErrorInABlockNamesItsLineAndNothingOfTheBlockRuns() throws IOException {
+        assertThat(script("\ntry {\n  service rm db\n  || version\n}\n"))
+                .isEqualTo(new Result(2, "", "osmia: line 4 is not understood: a command is missing before '||'\n"));
+    }
+
+    @Test
+    void eachTakesTheLinesOfACommand() throws IOException {
+        assertThat(script("""
+                each (
+                  service ls |
+                    sort name | get name
+                ) {
+                  # it's a percentage
+                  echo $it 50% 'of all'
+                }
+                """)).isEqualTo(new Result(0, "db 50% of all\nweb 50% of all\n", ""));
+        assertThat(script("each (service ls | where name=x | get name) { echo $it }")).isEqualTo(new Result(0, "", ""));
+        assertThat(script("each (service ls | get nmae) { echo $it }").code()).isEqualTo(2);
+        assertThat(script("each (service ls | where name=db | get name) { service rm $it }").code()).isZero();
+        assertThat(manager.services).hasSize(1);
+    }
+
+    @Test
+    void capturedOutputIsNotShortenedForTheTerminal() throws IOException {
+        manager.addService("abcdefghijklmnopqrstuvwx1", "long");
+        assertThat(consoles.shown(OPERATOR, "each (service ls) { echo $it }")).contains("abcdefghijklmnopqrstuvwx1");
+    }
+
+    @Test
+    void aCommandReadsAHereDocumentButNotTheScript() throws IOException {
+        assertThat(script("try {\n  secret create key - <<END\n5%\n\n# it's\nEND\n  echo next\n}\n").out())
+                .endsWith("next\n");
+        assertThat(manager.secrets.getFirst().getSpec().getData().toStringUtf8()).isEqualTo("5%\n\n# it's\n");
+        assertThat(script("secret create pw -\n" + "# filler\n".repeat(5_000) + "echo end\n").out()).endsWith("end\n");
+    }
+
+    @Test
+    void commentsAndEmptyLinesKeepTheExitCode() throws IOException {
+        assertThat(script("service inspect nobody\n\n# the end\n").code()).isEqualTo(1);
+        assertThat(script("service inspect nobody\nversion\n").code()).isZero();
+    }
+
+    @Test
+    void exitEndsTheScript() throws IOException {
+        assertThat(script("each [a b] {\n  echo $it\n  exit 7\n}\nservice rm db\n"))
+                .isEqualTo(new Result(7, "a\n", ""));
+        assertThat(script("service inspect nobody || exit\nservice rm db\n").code()).isEqualTo(1);
+        assertThat(consoles.run(VIEWER, "", "service inspect nobody\nexit\nversion\n").code()).isEqualTo(1);
+        assertThat(manager.services).hasSize(2);
+    }
+
+    @Test
+    void anInterruptionEndsTheScript() throws Exception {
+        FutureTask<Result> result = new FutureTask<>(() -> script("events\nservice rm db\n"));
+        Thread runner = Thread.startVirtualThread(result);
+        assertThat(manager.watched.await(60, TimeUnit.SECONDS)).isTrue();
+        runner.interrupt();
+        assertThat(result.get(60, TimeUnit.SECONDS).code()).isEqualTo(1);
+        assertThat(manager.services).hasSize(2);
+    }
+
+    @Test
+    void aViewerContinuesPipesButHasNoBlocks() throws IOException {
+        assertThat(consoles.run(VIEWER, "", "service ls |\n  count \\\n  --lines\n"))
+                .isEqualTo(new Result(0, "4\n", ""));
+        Result block = consoles.run(VIEWER, "", "try {\n  version\n}\n");
+        assertThat(block.out()).isEmpty();
+        assertThat(block.err()).contains("for the role operator");
+    }
+
+    @Test
+    void aStatementHasLimits() throws IOException {
+        assertThat(script("echo '" + "\n".repeat(1_000) + "'").err()).contains("line 1 has more than 1000 lines");
+        assertThat(script("(".repeat(60_000)).err()).contains("nested too deeply");
+    }
+
+    @Test
+    void aTerminalWaitsForTheEndOfABlockEvenAfterAnError() throws IOException {
+        assertThat(consoles.typed(OPERATOR, "if { service ls | where name=nothing } {\rservice rm db\r}\r"
+                + "if { version ) } {\rservice rm db\r}\recho %(6*7) # it's\rexit", "", "", "", "", "", "", "", ""))
+                .contains("line 1 is not understood", "42\r\n");
+        assertThat(manager.services).hasSize(2);
+    }
+}
