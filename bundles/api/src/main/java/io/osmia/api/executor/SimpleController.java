@@ -2,7 +2,7 @@ package io.osmia.api.executor;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -12,26 +12,35 @@ final class SimpleController implements TaskController {
 
     private final SimpleExecutor executor;
     private final WorkloadFiles files;
+    private final BlockingCalls calls;
     private final WorkloadFiles.Id id;
     private volatile ExecutorTask task;
 
-    SimpleController(SimpleExecutor executor, WorkloadFiles files, WorkloadFiles.Id id, ExecutorTask task) {
+    SimpleController(SimpleExecutor executor, WorkloadFiles files, BlockingCalls calls, WorkloadFiles.Id id,
+            ExecutorTask task) {
         this.executor = executor;
         this.files = files;
+        this.calls = calls;
         this.id = id;
         this.task = task;
     }
 
     @Override
     public void prepare() throws ExecutorException {
+        executor.requireAvailable();
         files.change(id, Recovery.Gone.class, new Recovery.Prepared());
     }
 
     @Override
     public void start() throws ExecutorException, InterruptedException {
+        calls.runAlone(id, this::startIfPrepared);
+    }
+
+    private void startIfPrepared() throws ExecutorException, InterruptedException {
         if (files.state(id) instanceof Recovery.Prepared) {
+            Instant begun = Instant.now();
             executor.start(task);
-            if (!(files.change(id, Recovery.Prepared.class, new Recovery.Running()) instanceof Recovery.Running)) {
+            if (!(files.started(id, begun) instanceof Recovery.Running)) {
                 // A shutdown has overtaken this start.
                 executor.stop(id.task(), Duration.ZERO);
             }
@@ -46,18 +55,11 @@ final class SimpleController implements TaskController {
                 case Recovery.Exited(TaskExit exit) -> { return exit; }
                 case Recovery.Running _ -> {
                     do {
-                        recordExit();
+                        executor.observe(id);
                     } while (!change.await(1, TimeUnit.SECONDS));
                 }
                 default -> throw ExecutorException.permanent("task " + id.task() + " was never started");
             }
-        }
-    }
-
-    private void recordExit() throws ExecutorException {
-        Optional<TaskExit> exit = executor.exit(id.task());
-        if (exit.isPresent()) {
-            files.change(id, Recovery.Running.class, new Recovery.Exited(exit.get()));
         }
     }
 
@@ -72,9 +74,20 @@ final class SimpleController implements TaskController {
     }
 
     private void stop(Duration grace) throws ExecutorException, InterruptedException {
-        files.change(id, Recovery.Prepared.class, new Recovery.Exited(TaskExit.of(0)));
-        executor.stop(id.task(), grace);
-        files.change(id, Recovery.Running.class, new Recovery.Exited(TaskExit.of(0)));
+        files.change(id, Recovery.Prepared.class, withoutCode("stopped before its start"));
+        calls.run(() -> executor.stop(id.task(), grace));
+        String unknown = "exit status unknown";
+        try {
+            executor.observe(id);
+        } catch (ExecutorException | RuntimeException e) {
+            // A subclass that removes the traces in its stop cannot answer any more; the stop has succeeded all the same.
+            unknown += ": " + e.getMessage();
+        }
+        files.change(id, Recovery.Running.class, withoutCode(unknown));
+    }
+
+    private static Recovery withoutCode(String message) {
+        return new Recovery.Exited(new TaskExit(OptionalInt.empty(), message, Instant.now()));
     }
 
     @Override
@@ -85,12 +98,13 @@ final class SimpleController implements TaskController {
     @Override
     public void remove() throws ExecutorException, InterruptedException {
         shutdown();
+        calls.run(() -> executor.removeTraces(id.task()));
         files.delete(id);
     }
 
     @Override
     public Status status() {
-        return new Status(id.task(), OptionalLong.empty(), Instant.EPOCH);
+        return new Status(id.task(), OptionalLong.empty(), files.startedAt(id));
     }
 
     @Override

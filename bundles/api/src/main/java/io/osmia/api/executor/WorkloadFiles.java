@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -30,7 +31,7 @@ final class WorkloadFiles {
 
         static Id of(String node, String task) throws ExecutorException {
             if (!node.matches("[a-z0-9]+") || !task.matches("[a-z0-9]+")) {
-                throw ExecutorException.permanent("the handle of the task has invalid ids");
+                throw ExecutorException.permanent("the ids of a task and its node must consist of a-z and 0-9");
             }
             return new Id(node, task);
         }
@@ -40,9 +41,44 @@ final class WorkloadFiles {
         return folder.resolve(id.node()).resolve(id.task());
     }
 
+    /** A separate, hidden file, so that release 1.0.0 can still read the folder. */
+    private Path startFile(Id id) {
+        return file(id).resolveSibling("." + id.task() + ".started");
+    }
+
+    static ExecutorException detached() {
+        return ExecutorException.temporary("the executor has left");
+    }
+
+    /** {@link Instant#EPOCH} before the start, and if the time is lost. */
+    Instant startedAt(Id id) {
+        try {
+            if (Files.exists(startFile(id))) {
+                return Instant.parse(Files.readString(startFile(id)));
+            }
+            // Release 1.0.0 wrote only the state at a start.
+            return state(id) instanceof Recovery.Running ? Files.getLastModifiedTime(file(id)).toInstant()
+                    : Instant.EPOCH;
+        } catch (IOException | ExecutorException | DateTimeParseException e) {
+            return Instant.EPOCH;
+        }
+    }
+
+    /** Records the start of a prepared workload. Returns the state afterwards. */
+    synchronized Recovery started(Id id, Instant at) throws ExecutorException {
+        if (state(id) instanceof Recovery.Prepared) {
+            try {
+                Files.writeString(startFile(id), at.toString());
+            } catch (IOException e) {
+                throw failed(e);
+            }
+        }
+        return change(id, Recovery.Prepared.class, new Recovery.Running());
+    }
+
     Recovery state(Id id) throws ExecutorException {
         if (closed) {
-            throw ExecutorException.temporary("the executor has left");
+            throw detached();
         }
         try {
             String[] words = Files.readString(file(id)).split(" ", 4);
@@ -108,6 +144,7 @@ final class WorkloadFiles {
 
     synchronized void delete(Id id) throws ExecutorException {
         try {
+            Files.deleteIfExists(startFile(id));
             Files.deleteIfExists(file(id));
             wake(id);
         } catch (IOException e) {
@@ -116,6 +153,9 @@ final class WorkloadFiles {
     }
 
     List<String> tasks(String nodeId) throws ExecutorException {
+        if (closed) {
+            throw detached();
+        }
         try (Stream<Path> files = Files.list(folder.resolve(nodeId))) {
             return files.map(file -> file.getFileName().toString()).filter(name -> !name.startsWith(".")).toList();
         } catch (NoSuchFileException e) {
