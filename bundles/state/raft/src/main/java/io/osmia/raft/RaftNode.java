@@ -24,7 +24,6 @@ import io.osmia.store.View;
 import io.osmia.text.HostPort;
 import io.osmia.wire.osmia.StateCheck;
 import java.io.IOException;
-import java.lang.reflect.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

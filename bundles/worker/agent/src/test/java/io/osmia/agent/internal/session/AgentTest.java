@@ -90,7 +90,8 @@ class AgentTest {
             }
         };
         dispatcher = new DispatcherComponent(
-                () -> TERM, store, Instant::now, this::nextId, membership, new FakeNode("me"), SecretValues.NONE);
+                () -> TERM, store, Instant::now, this::nextId, membership, new FakeNode("me"),
+                _ -> directory.toString(), SecretValues.NONE);
         listener = InProcessServerBuilder.forName(server)
                 .directExecutor()
                 .addService(ServerInterceptors.intercept(dispatcher.bindService(), new CallerIsMe()))

@@ -89,7 +89,7 @@ class VolumeCircleTest {
                 Map.of(STATE_DIR, folder.toString(), HOSTNAME, "host")::get);
         dispatcher = new DispatcherComponent(
                 () -> TERM, store, Instant::now, () -> "session" + ids.incrementAndGet(), new Alone(),
-                new FakeNode("me"), SecretValues.NONE);
+                new FakeNode("me"), _ -> folder.toString(), SecretValues.NONE);
         listener = InProcessServerBuilder.forName(server)
                 .directExecutor()
                 .addService(ServerInterceptors.intercept(dispatcher.bindService(), new CallerIsMe()))
