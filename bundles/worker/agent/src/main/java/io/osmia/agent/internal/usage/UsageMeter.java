@@ -116,7 +116,7 @@ public final class UsageMeter {
     /** One reading of the tasks, in their order. */
     public List<Sample> read(List<String> taskIds) throws InterruptedException {
         Map<String, Sample> samples = new ConcurrentHashMap<>();
-        long end = System.nanoTime() + timeLimit.toNanos();
+        long end = RunningTime.nanos() + timeLimit.toNanos();
         if (!taskIds.isEmpty() && round.tryAcquire(timeLimit.toNanos(), TimeUnit.NANOSECONDS)) {
             // The threads end with the round, and with them the thread locals of an executor that is replaced later.
             ThreadPoolExecutor threads =
@@ -139,8 +139,8 @@ public final class UsageMeter {
     /** Doubles the threads while the round is slow. A fast executor is cheaper with one thread than with many. */
     private static void await(ThreadPoolExecutor threads, CountDownLatch done, long end) throws InterruptedException {
         long before = done.getCount();
-        while (!done.await(STEP_MILLIS, TimeUnit.MILLISECONDS) && System.nanoTime() - end < 0) {
-            if (before - done.getCount() < TASKS_IN_A_STEP && !RunningTime.isStarved()) {
+        while (!done.await(STEP_MILLIS, TimeUnit.MILLISECONDS) && RunningTime.nanos() - end < 0) {
+            if (before - done.getCount() < TASKS_IN_A_STEP) {
                 threads.setCorePoolSize(Math.min(THREADS, 2 * threads.getCorePoolSize()));
             }
             before = done.getCount();
