@@ -24,9 +24,12 @@ final class BadReleases {
         // A node that has just started needs more CPU time, since its code is not compiled yet.
         for (Machine each : cluster.machines) {
             each.sh("systemctl restart osmia");
+            each.applyCpuWeight();
             cluster.awaitWhole();
         }
-        release(cluster, machine, "cpu", 30, () -> {});
+        // The problem may name no tasks: without controllers in the machines, Docker counts nothing.
+        release(cluster, machine, "cpu", 30, () -> assertThat(machine.sh("osmia status"))
+                .contains("node-pressure"));
     }
 
     static void eatMemory(GuideCluster cluster, Machine machine) throws Exception {

@@ -51,7 +51,9 @@ final class Machine {
     /** Runs a script that has to succeed, as the machine's root and without the test's environment. */
     String sh(String script) throws IOException, InterruptedException {
         String init = Site.run(List.of(), "grep -m 1 . " + cgroup.resolve("payload/init.scope/cgroup.procs"));
-        return Site.run(List.of("nsenter", "--all", "--target", init, "env", "-i", "--chdir=/root", "HOME=/root",
+        // Like a login, the script gets a share of the CPUs apart from the clients.
+        return Site.run(List.of("setsid", "--wait", "nsenter", "--all", "--target", init, "env", "-i", "--chdir=/root",
+                "HOME=/root",
                 "PATH=/usr/sbin:/usr/bin"), "# on " + name + "\n" + script);
     }
 
@@ -84,6 +86,16 @@ final class Machine {
                     done
                 done
                 """);
+    }
+
+    /**
+     * Gives the running node the CPU weight of its unit, on a host that cannot pass the CPU controller on. There the kernel weighs
+     * sessions: each daemon and container has one, and each step of its nice value is a factor of 1.25.
+     */
+    void applyCpuWeight() throws IOException, InterruptedException {
+        double factor = Integer.parseInt(sh("systemctl show -P CPUWeight osmia")) / 100.0;
+        sh("grep -qw cpu /sys/fs/cgroup/cgroup.controllers || echo %d >/proc/$(systemctl show -P MainPID osmia)/autogroup"
+                .formatted(-Math.round(Math.log(factor) / Math.log(1.25))));
     }
 
     /** The package trains its class caches in the background. */
