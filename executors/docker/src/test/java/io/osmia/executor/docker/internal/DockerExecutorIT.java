@@ -2,6 +2,7 @@ package io.osmia.executor.docker.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
@@ -21,6 +22,7 @@ import io.osmia.api.executor.TaskStatistics.Usage;
 import io.osmia.api.executor.Workload;
 import io.osmia.engines.InParallel;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.engines.TaskGate;
 import io.osmia.executor.shared.Pause;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -117,7 +119,7 @@ class DockerExecutorIT {
     @Test
     @DisplayName("prepared and started once, whoever asks again; ends with its code")
     void prepareAndStartHappenOnce() throws Exception {
-        ExecutorTask task = Tasks.shell("echo begun; while [ ! -e /tmp/go ]; do sleep 0.05; done; exit 3");
+        ExecutorTask task = Tasks.shell("echo begun; " + TaskGate.AWAIT + "; exit 3");
         assertThat(executor.recover(handle(task))).isEqualTo(new Recovery.Gone());
         TaskController controller = controller(task);
         controller.prepare();
@@ -126,7 +128,7 @@ class DockerExecutorIT {
         controller.start();
         controller.start();
         assertThat(executor.recover(handle(task))).isEqualTo(new Recovery.Running());
-        beside(task, "touch", "/tmp/go");
+        beside(task, TaskGate.OPEN.toArray(String[]::new));
         TaskExit exit = controller.await();
         assertThat(exit.code()).hasValue(3);
         assertThat(exit.message()).isEmpty();

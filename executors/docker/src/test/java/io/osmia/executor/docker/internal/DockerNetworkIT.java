@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.osmia.api.executor.Dns;
 import io.osmia.api.executor.ExecutorException;
@@ -19,6 +20,7 @@ import io.osmia.api.executor.TaskNetwork;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.engines.NetworkNamespace;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.engines.TaskGate;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,7 +154,7 @@ class DockerNetworkIT {
     @Test
     void theNamespaceOutlivesExecutorAndEngineAndGoesWithTheTask() throws Exception {
         assumeFalse(engine.hasCdi(), "this engine needs no pause container");
-        ExecutorTask task = task("while [ ! -e /tmp/go ]; do sleep 0.05; done; " + TELL_ADDRESSES);
+        ExecutorTask task = task(TaskGate.AWAIT + "; " + TELL_ADDRESSES);
         controller(task).prepare();
         start(task, "10.77.0.3/24");
         long holder = holder(task);
@@ -163,7 +165,7 @@ class DockerNetworkIT {
         attach();
         assertThat(holder(task)).isEqualTo(holder);
         assertThat(executor.recover(handle(task))).isEqualTo(new Recovery.Running());
-        ExecRequest go = new ExecRequest(List.of("touch", "/tmp/go"), List.of(), "", "", false, false, 0, 0);
+        ExecRequest go = new ExecRequest(TaskGate.OPEN, List.of(), "", "", false, false, 0, 0);
         try (var session = executor.exec(handle(task), go)) {
             assertThat(session.await()).isZero();
         }

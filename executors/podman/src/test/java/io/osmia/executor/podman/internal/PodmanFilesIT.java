@@ -2,6 +2,7 @@ package io.osmia.executor.podman.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExec.ExecRequest;
@@ -9,6 +10,7 @@ import io.osmia.api.executor.TaskFile;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.engines.PrivatePodman;
+import io.osmia.engines.TaskGate;
 import io.osmia.executor.shared.MountedFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +33,7 @@ class PodmanFilesIT {
             ExecutorTask task = Tasks.of(Tasks.shell("""
                     stat -c '%u %g %a' /run/secrets/pw; cat /run/secrets/pw /app.conf
                     (: >/app.conf) 2>/dev/null || echo read-only
-                    while [ ! -e /tmp/go ]; do sleep 0.05; done; cat /run/secrets/pw"""))
+                    """ + TaskGate.AWAIT + "; cat /run/secrets/pw"))
                     .withFiles(List.of(
                             new TaskFile("/run/secrets/pw", () -> "hunter2\n".getBytes(UTF_8), 7, 8, 0440, true),
                             new TaskFile("/app.conf", () -> "a=1\n".getBytes(UTF_8), 0, 0, 0644, false)));
@@ -46,7 +48,7 @@ class PodmanFilesIT {
             podman.run();
 
             PodmanExecutor second = attached(podman, memory);
-            ExecRequest go = new ExecRequest(List.of("touch", "/tmp/go"), List.of(), "", "", false, false, 0, 0);
+            ExecRequest go = new ExecRequest(TaskGate.OPEN, List.of(), "", "", false, false, 0, 0);
             try (var session = second.exec(handle, go)) {
                 assertThat(session.await()).isZero();
             }

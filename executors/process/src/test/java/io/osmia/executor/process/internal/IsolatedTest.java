@@ -5,6 +5,7 @@ import static io.osmia.executor.process.internal.ProcessExecutorTest.withUser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Mount;
@@ -15,6 +16,7 @@ import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskFile;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.api.executor.Workload.Ulimit;
+import io.osmia.engines.TaskGate;
 import io.osmia.executor.shared.MountedFiles;
 import io.osmia.executor.shared.SignalNumbers;
 import java.io.IOException;
@@ -81,7 +83,7 @@ class IsolatedTest {
     void secretsAndConfigsStayWhileTheExecutorIsReplaced() throws Exception {
         ExecutorTask plain = withUser(
                 task("sh", "-c", "stat -c '%u %g %a' /run/secrets/pw; grep -c hunter /run/secrets/pw; cat /app.conf;"
-                        + " while [ ! -e /tmp/go ]; do sleep 0.05; done; grep -c hunter /run/secrets/pw"),
+                        + TaskGate.AWAIT + "; grep -c hunter /run/secrets/pw"),
                 "nobody");
         ExecutorTask task = plain.withFiles(List.of(
                 new TaskFile("/run/secrets/pw", () -> "hunter2\n".getBytes(UTF_8), 65534, 12, 0400, true),
@@ -96,7 +98,7 @@ class IsolatedTest {
         ExecutorTask takenOver = plain.withFiles(task.files().stream().map(IsolatedTest::unreadable).toList());
         TaskController controller = controller(takenOver);
         controller.start();
-        assertThat(beside(task, "touch", "/tmp/go")).isZero();
+        assertThat(beside(task, TaskGate.OPEN.toArray(String[]::new))).isZero();
         assertThat(controller.await().code()).hasValue(0);
         assertThat(output(task)).hasSize(4).last().isEqualTo("1");
 
