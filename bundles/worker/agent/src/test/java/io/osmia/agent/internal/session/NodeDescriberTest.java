@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.agent.internal.hosting.DescribedExecutor;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.task.FakeExecutor;
@@ -44,7 +45,7 @@ class NodeDescriberTest {
         assertThat(description.getResources().getMemoryBytes()).isEqualTo(1 << 30);
         assertThat(description.getResources().getGenericList()).isEqualTo(resources.getGenericList());
         assertThat(description.getEngine().getEngineVersion()).isEqualTo("0.1.0");
-        assertThat(description.getEngine().getLabelsMap()).containsEntry("osmia.feature-level", "5");
+        assertThat(description.getEngine().getLabelsMap()).containsEntry("osmia.feature-level", "6");
         assertThat(description.getTlsInfo().getTrustRoot().toByteArray()).containsExactly(1);
         assertThat(description.getTlsInfo().getCertIssuerPublicKey().toByteArray()).containsExactly(3);
     }
