@@ -19,6 +19,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Copies an image to the nodes that lack it, without a registry. */
 public final class ImageCopy {
@@ -30,6 +32,11 @@ public final class ImageCopy {
     private static final List<String> SETTINGS =
             List.of("Cmd", "Entrypoint", "Env", "ExposedPorts", "Healthcheck", "Labels",
                     "OnBuild", "Shell", "StopSignal", "User", "Volumes", "WorkingDir");
+
+    /** Podman puts this before a name without a registry when it builds or loads an image, and writes it into archives. */
+    private static final String LOCAL = "localhost/";
+
+    private static final int SHORTEST_DIGEST = 12;
 
     public enum Result {
         COPIED,
@@ -116,7 +123,10 @@ public final class ImageCopy {
         List<Node> lacking = new ArrayList<>();
         for (EngineReply reply : engines.ask(EngineCall.request("", "GET", "/images/" + name + "/json"))) {
             String architecture = reply.node().getDescription().getPlatform().getArchitecture();
-            if (reply.isOk() && isSame(reply.json(), image)) {
+            if (reply.isOk() && (isSame(reply.json(), image) || isSameByTag(name, reply.json(), image))) {
+                if (NodeEngines.kind(reply.node()).equals("podman") && GoJson.texts(reply.json(), "RepoTags").contains(LOCAL + name)) {
+                    addDockerName(engines, reply.node(), name);
+                }
                 outcomes.add(new Outcome(reply.nodeName(), Result.PRESENT, ""));
             } else if (reply.status() == EngineReply.UNREACHABLE) {
                 outcomes.add(new Outcome(reply.nodeName(), Result.SKIPPED, reply.message()));
@@ -127,19 +137,38 @@ public final class ImageCopy {
             }
         }
         if (!lacking.isEmpty()) {
-            try (InputStream in = archive.open()) {
-                for (EngineReply reply : engines.only(lacking::contains).stream(
-                        EngineCall.request("", "POST", "/images/load").addQuery(EngineCall.pair("quiet", "1")), in,
-                        (_, _) -> {})) {
-                    if (reply.isOk()) {
-                        restoreName(engines, reply.node(), name);
-                    }
-                    outcomes.add(new Outcome(reply.nodeName(), reply.isOk() ? Result.COPIED : Result.FAILED,
-                            reply.message()));
-                }
-            }
+            outcomes.addAll(load(engines.only(lacking::contains), name, archive));
         }
         outcomes.sort(Comparator.comparing(Outcome::node));
+        return outcomes;
+    }
+
+    /**
+     * Podman's inspection lacks some settings, such as the health check. A tag that begins the {@link #contentDigest} vouches for
+     * them.
+     */
+    private static boolean isSameByTag(String name, JsonElement copy, JsonElement image) {
+        String tag = name.substring(name.lastIndexOf(':') + 1);
+        return tag.length() >= SHORTEST_DIGEST && contentDigest(image).startsWith(tag) && created(copy).equals(created(image));
+    }
+
+    private static List<Outcome> load(NodeEngines engines, String name, Archive archive) throws IOException {
+        Set<Node> misnamed = ConcurrentHashMap.newKeySet();
+        NodeEngines.Progress names = (node, message) -> {
+            if (GoJson.text(message, "stream").contains(" " + LOCAL + name)) {
+                misnamed.add(node);
+            }
+        };
+        List<Outcome> outcomes = new ArrayList<>();
+        try (InputStream in = archive.open()) {
+            for (EngineReply reply : engines.stream(
+                    EngineCall.request("", "POST", "/images/load").addQuery(EngineCall.pair("quiet", "1")), in, names)) {
+                if (reply.isOk() && misnamed.contains(reply.node())) {
+                    rename(engines, reply.node(), name);
+                }
+                outcomes.add(new Outcome(reply.nodeName(), reply.isOk() ? Result.COPIED : Result.FAILED, reply.message()));
+            }
+        }
         return outcomes;
     }
 
@@ -148,17 +177,26 @@ public final class ImageCopy {
      * means, which an older image may have.
      */
     public static void restoreName(NodeEngines engines, Node node, String name) throws IOException {
-        Optional<ImageReference> image =
-                ImageReference.parse(name).filter(parsed -> parsed.domain().equals("docker.io"));
-        if (image.isPresent() && !name.startsWith("docker.io/") && NodeEngines.kind(node).equals("podman")) {
-            NodeEngines podman = engines.only(node::equals);
-            String loaded = "/images/localhost/" + name;
-            if (podman.ask(EngineCall.request("", "POST", loaded + "/tag")
-                    .addQuery(EngineCall.pair("repo", image.get().repository()))
-                    .addQuery(EngineCall.pair("tag", image.get().tag()))).getFirst().isOk()) {
-                podman.ask(EngineCall.request("", "DELETE", loaded));
-            }
+        if (NodeEngines.kind(node).equals("podman")) {
+            rename(engines, node, name);
         }
+    }
+
+    private static void rename(NodeEngines engines, Node node, String name) throws IOException {
+        if (addDockerName(engines, node, name)) {
+            engines.only(node::equals).ask(EngineCall.request("", "DELETE", "/images/" + LOCAL + name));
+        }
+    }
+
+    /** Returns whether {@code localhost/NAME} has the name that tasks look for now. */
+    private static boolean addDockerName(NodeEngines engines, Node node, String name) throws IOException {
+        Optional<ImageReference> image = ImageReference.parse(name).filter(parsed -> parsed.domain().equals("docker.io"));
+        if (image.isEmpty() || name.startsWith("docker.io/")) {
+            return false;
+        }
+        return engines.only(node::equals).ask(EngineCall.request("", "POST", "/images/" + LOCAL + name + "/tag")
+                .addQuery(EngineCall.pair("repo", image.get().repository()))
+                .addQuery(EngineCall.pair("tag", image.get().tag()))).getFirst().isOk();
     }
 
     private static boolean isOtherArchitecture(String node, String image) {
