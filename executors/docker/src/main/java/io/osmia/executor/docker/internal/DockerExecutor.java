@@ -144,7 +144,8 @@ public final class DockerExecutor
                 version,
                 settings.enabled() && state.available(),
                 settings.enabled() ? state.why() : off,
-                Set.of("*"),
+                // Podman's own executor gets the new tasks then. This one stays available for those that it has started.
+                host.engine().isLinkToPodman() ? Set.of() : Set.of("*"),
                 Set.of(),
                 host.watch().facts().cdi() ? ContainerFields.withCdi(honoured) : honoured,
                 Set.of(ContainerHandles.VERSION),

@@ -45,6 +45,7 @@ final class Engine implements AutoCloseable {
     /** Null until the first call to a socket that exists: a node without an engine needs no client. */
     private @Nullable DockerHttpClient http;
     private volatile @Nullable ApiVersion api;
+    private volatile boolean podman;
     private volatile boolean closed;
 
     Engine(Settings settings) {
@@ -84,8 +85,14 @@ final class Engine implements AutoCloseable {
         JsonNode version = again(Request.Method.GET, "/version", null, settings.call(), "tell its version").body();
         ApiVersion agreed = ApiVersion.agree(
                 version.path("ApiVersion").asText(), version.path("MinAPIVersion").asText(), settings.host());
+        podman = version.path("Components").findValuesAsText("Name").contains("Podman Engine");
         api = agreed;
         return agreed;
+    }
+
+    /** Whether the socket is a link to that of Podman, as the package podman-docker makes it. */
+    boolean isLinkToPodman() {
+        return podman && settings.unix() && Files.isSymbolicLink(Path.of(settings.host().getPath()));
     }
 
     /** Makes the next call negotiate the version again, because another engine may answer. */
