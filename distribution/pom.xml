@@ -276,6 +276,14 @@
                   <mapper><type>perm</type><prefix>/usr/lib/systemd/system/system.slice.d</prefix></mapper>
                 </data>
                 <data>
+                  <type>file</type><src>${osmia.home}/systemd/libpod-.scope.d/10-osmia.conf</src>
+                  <mapper><type>perm</type><prefix>/usr/lib/systemd/system/libpod-.scope.d</prefix></mapper>
+                </data>
+                <data>
+                  <type>file</type><src>${osmia.home}/systemd/osmia-podman-stop.service</src>
+                  <mapper><type>perm</type><prefix>/usr/lib/systemd/system</prefix></mapper>
+                </data>
+                <data>
                   <type>directory</type><src>${osmia.home}/share</src>
                   <mapper><type>perm</type><prefix>/usr/share</prefix></mapper>
                 </data>

@@ -55,6 +55,7 @@ class PackageIT {
         assertThat(dpkg("--contents", PACKAGE.toString()))
                 .contains("usr/share/doc/osmia/doc/README.md", "usr/share/doc/osmia/examples/README.md")
                 .contains("usr/lib/systemd/system/system.slice.d/10-osmia.conf")
+                .contains("system/libpod-.scope.d/10-osmia.conf", "system/osmia-podman-stop.service")
                 .contains("usr/share/doc/osmia/NOTICE", "usr/share/doc/osmia/licenses/jline.txt");
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Wanted;
@@ -21,6 +22,15 @@ class ServiceUnitIT {
     void tasksOutliveTheServiceAndItsGroupsAreTheNodes() throws Exception {
         assertThat(Files.readAllLines(Distribution.HOME.resolve("systemd/osmia.service")))
                 .contains("KillMode=process", "Delegate=yes");
+    }
+
+    /** systemd stops units in the reverse of this order. */
+    @Test
+    void aShutdownStopsTheNodeThenPodmansContainersAndThenTheirScopes() throws Exception {
+        Path units = Distribution.HOME.resolve("systemd");
+        assertThat(units.resolve("libpod-.scope.d/10-osmia.conf")).content().containsPattern("\nBefore=.*osmia-podman-stop.service");
+        assertThat(units.resolve("osmia-podman-stop.service")).content().contains("\nBefore=osmia.service");
+        assertThat(units.resolve("osmia.service")).content().containsPattern("\nWants=.*osmia-podman-stop.service");
     }
 
     @Test
