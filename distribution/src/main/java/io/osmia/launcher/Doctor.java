@@ -196,7 +196,7 @@ final class Doctor {
 
     private void checkEngine() throws IOException, InterruptedException {
         String docker = setting("io.osmia.executor.docker", "host", "unix:///var/run/docker.sock");
-        String podman = "unix://" + setting("io.osmia.executor.podman", "socket", "/run/podman/podman.sock");
+        String podman = "unix://" + podmanSocket();
         List<String> listening = Stream.of(docker, podman).filter(Doctor::listens).toList();
         for (String address : listening) {
             if (address.startsWith("unix://") && !answers(address.substring("unix://".length()))) {
@@ -209,6 +209,19 @@ final class Doctor {
                     + ") accepts a connection, so the node runs no containers",
                     "apt install docker.io && systemctl enable --now docker"));
         }
+    }
+
+    /** The choice of Podman's executor, whose classes the launcher cannot load. */
+    private String podmanSocket() throws IOException {
+        String ofRoot = "/run/podman/podman.sock";
+        String socket = setting("io.osmia.executor.podman", "socket", ofRoot);
+        Path self = Path.of("/proc/self");
+        Object user = Files.exists(self) ? Files.getAttribute(self, "unix:uid") : 0;
+        if (user.equals(0) || !socket.equals(ofRoot) || Files.isWritable(Path.of(socket))) {
+            return socket;
+        }
+        String folder = System.getenv().getOrDefault("XDG_RUNTIME_DIR", "");
+        return (folder.isEmpty() ? "/run/user/" + user : folder) + "/podman/podman.sock";
     }
 
     private void require(Finding finding) {

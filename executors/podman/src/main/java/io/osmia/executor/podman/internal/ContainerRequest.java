@@ -82,7 +82,10 @@ final class ContainerRequest {
         Json.addUnlessEmpty(request, "entrypoint", workload.command());
         Json.addUnlessEmpty(request, "command", workload.args());
         addEnvironment(request, task.environment());
-        Json.addUnlessEmpty(request, "work_dir", workload.dir());
+        if (!workload.dir().isEmpty()) {
+            request.addProperty("work_dir", workload.dir());
+            request.addProperty("create_working_dir", true);
+        }
         Json.addUnlessEmpty(request, "user", workload.user());
         Json.addUnlessEmpty(request, "groups", workload.groups());
         request.addProperty("terminal", workload.tty());
@@ -155,7 +158,7 @@ final class ContainerRequest {
         }
     }
 
-    private static List<String> hosts(List<String> lines) throws ExecutorException {
+    static List<String> hosts(List<String> lines) throws ExecutorException {
         List<String> hosts = new ArrayList<>();
         for (String line : lines) {
             List<String> entries = EngineFormats.hosts(line);

@@ -3,15 +3,12 @@ package io.osmia.executor.podman.internal;
 import com.google.gson.JsonObject;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
-import java.time.Duration;
 import java.util.Locale;
 
 /**
  * Detects limits that this node cannot enforce: Podman creates the container without them, and adds a warning at best.
  */
 final class DiscardedLimits {
-
-    private static final Duration BOUND = Duration.ofSeconds(10);
 
     private DiscardedLimits() {}
 
@@ -20,7 +17,7 @@ final class DiscardedLimits {
         if (task.resources().memorySwappiness().orElse(-1) < 0) {
             return;
         }
-        JsonObject machine = Json.object(api.get(PodmanApi.at("info"), BOUND).object(), "host");
+        JsonObject machine = Json.object(api.info().get(), "host");
         if (Json.text(machine, "cgroupVersion").equals("v2")) {
             throw Refusals.never("this node cannot enforce the limits of task " + task.id()
                     + ": the second version of cgroups has no memory swappiness");

@@ -68,7 +68,7 @@ final class Images {
             }
             Answer answer = api.get(url.addPathSegment("json"), Containers.BOUND);
             if (answer.ok()) {
-                return Optional.of(new Local(name, Json.object(answer.object(), "Healthcheck")));
+                return Optional.of(new Local(name, new ImageHealthChecks(api.info()).of(name, answer.object())));
             }
             if (!answer.notFound()) {
                 throw ExecutorException.temporary("podman: cannot inspect image " + name + ": " + answer.complaint());

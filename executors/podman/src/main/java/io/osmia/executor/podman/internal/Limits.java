@@ -5,7 +5,10 @@ import com.google.gson.JsonObject;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Workload;
+import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -34,6 +37,22 @@ final class Limits {
         addUlimits(request, task.workload());
         if (task.workload().oomScoreAdj() != 0) {
             request.addProperty("oom_score_adj", task.workload().oomScoreAdj());
+        }
+    }
+
+    /**
+     * runc writes "no limit" into a file of the controller pids, and fails on a machine without it. It skips the value 0.
+     *
+     * @param controllers the list of the machine's controllers, which only cgroup v2 has
+     */
+    static void adaptTo(Path controllers, JsonObject request) {
+        JsonObject pids = Json.object(Json.object(request, "resource_limits"), "pids");
+        try {
+            if (Json.number(pids, "limit") < 0 && !Files.readString(controllers).contains("pids")) {
+                pids.addProperty("limit", 0);
+            }
+        } catch (IOException cgroupV1) {
+            // Podman drops the value by itself then.
         }
     }
 

@@ -6,6 +6,7 @@ import io.osmia.api.executor.ExecutorException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -15,8 +16,8 @@ import java.util.stream.Stream;
 /** Converts the log driver of a task, which is written for Docker, to Podman's format (rule 6.15.14). */
 final class LogSettings {
 
-    /** Docker's default driver. */
-    static final String JSON_FILE = "json-file";
+    /** Docker's drivers that write to files. */
+    static final List<String> DOCKER_FILES = List.of("json-file", "local");
 
     /** Podman's driver that writes to a file. */
     static final String FILE = "k8s-file";
@@ -33,15 +34,20 @@ final class LogSettings {
             return;
         }
         JsonObject log = new JsonObject();
-        long size = 0;
-        long files = 1;
+        // Docker's driver local keeps five files of 20 MiB by default.
+        boolean local = driver.name().equals("local");
+        long size = local ? 20L << 20 : 0;
+        long files = local ? 5 : 1;
         for (Map.Entry<String, String> option : driver.options().entrySet()) {
             switch (option.getKey()) {
                 case "max-size" -> size = size(option.getValue());
                 case "max-file" -> files = files(option.getValue());
                 case "tag" -> log.add("options", Json.object(Map.of("tag", option.getValue())));
-                default -> throw Refusals
-                        .never("log option '" + option.getKey() + "' is not one of max-size, max-file, tag");
+                case "compress", "mode", "max-buffer-size" -> {
+                    // Podman has no rotated files to compress, and no remote driver for which it would buffer.
+                }
+                default -> throw Refusals.never("log option '" + option.getKey()
+                        + "' is not one of max-size, max-file, tag, compress, mode, max-buffer-size");
             }
         }
         if (size > 0) {
@@ -49,7 +55,7 @@ final class LogSettings {
             log.addProperty("size", Math.min(size, Long.MAX_VALUE / files) * files);
         }
         // Podman's default driver may be journald, which ignores the size.
-        boolean toFile = driver.name().equals(JSON_FILE) || (driver.name().isEmpty() && size > 0);
+        boolean toFile = DOCKER_FILES.contains(driver.name()) || (driver.name().isEmpty() && size > 0);
         Json.addUnlessEmpty(log, "driver", toFile ? FILE : driver.name());
         request.add("log_configuration", log);
     }

@@ -73,13 +73,25 @@ final class Mounts {
         }
     }
 
-    /** A read-only tmpfs is there to hide the image's files, which Podman would copy into it. */
+    /** A tmpfs starts empty, as with Docker; Podman would copy the image's files into it. */
     private static List<String> tmpfs(Mount mount) throws ExecutorException {
         List<String> options = new ArrayList<>(OPTIONS.tmpfs(mount));
-        if (mount.readOnly()) {
-            options.add("notmpcopyup");
-        }
+        options.add("notmpcopyup");
         return options;
+    }
+
+    /** Adds a mount that the task has not asked for, unless the request has another one at that target. */
+    static void addDefault(JsonObject request, String type, String source, String target, List<String> options) {
+        JsonArray mounts = Json.array(request, "mounts");
+        if (!hasTarget(mounts, "destination", target) && !hasTarget(Json.array(request, "volumes"), "Dest", target)) {
+            mounts.add(mount(type, source, target, options));
+            request.add("mounts", mounts);
+        }
+    }
+
+    private static boolean hasTarget(JsonArray mounts, String key, String target) {
+        return mounts.asList().stream().map(mount -> Json.text(mount.getAsJsonObject(), key))
+                .anyMatch(List.of(target, target + "/")::contains);
     }
 
     private static JsonObject mount(String type, String source, String target, List<String> options) {

@@ -53,6 +53,7 @@ final class PodmanApi implements AutoCloseable {
     private final OkHttpClient client;
     private final Semaphore places = new Semaphore(PARALLEL, true);
     private final Set<Call> streams = ConcurrentHashMap.newKeySet();
+    private final PodmanInfo info = new PodmanInfo(this);
     private volatile boolean closed;
 
     PodmanApi(Path socket) {
@@ -71,6 +72,10 @@ final class PodmanApi implements AutoCloseable {
                 .readTimeout(Duration.ZERO)
                 .writeTimeout(Duration.ZERO)
                 .build();
+    }
+
+    PodmanInfo info() {
+        return info;
     }
 
     Path socket() {

@@ -73,8 +73,14 @@ final class PodmanController implements TaskController {
         JsonObject request = ContainerRequest.of(now, specDigest, image.name(), health, host.network());
         HostGateway.resolveIn(request);
         LogSettings.bound(request);
+        Limits.adaptTo(Path.of("/sys/fs/cgroup/cgroup.controllers"), request);
+        DockerDefaults.addTo(request, host.api().socket());
         host.files().write(now);
         Mounts.addFiles(request, host.files().mounts(now));
+        if (!now.network().isNone()) {
+            hostsFile().write(now);
+            hostsFile().addTo(request);
+        }
         // Does not check first whether the container exists: Podman does that, and it saves one call per task.
         Optional<JsonObject> made = host.containers().create(name, request, task.id(), health);
         if (made.isPresent()) {
@@ -82,6 +88,10 @@ final class PodmanController implements TaskController {
         } else if (look().isEmpty()) {
             throw Refusals.never("container name " + name + " is taken by a container that is not task " + task.id());
         }
+    }
+
+    private HostsFile hostsFile() {
+        return new HostsFile(host.files().folder().resolveSibling("hosts").resolve(task.id()));
     }
 
     private void keepIfItHolds(JsonObject made, ExecutorTask now) throws ExecutorException, InterruptedException {
@@ -125,6 +135,9 @@ final class PodmanController implements TaskController {
     public void start() throws ExecutorException, InterruptedException {
         if (!task.files().isEmpty() && look().filter(found -> found.phase() == Phase.PREPARED).isPresent()) {
             host.files().write(task);
+        }
+        if (!task.network().isNone()) {
+            hostsFile().write(task);
         }
         host.containers().start(name, task.id());
         try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
@@ -252,6 +265,7 @@ final class PodmanController implements TaskController {
         }
         host.health().forget(name);
         host.files().remove(task.id());
+        hostsFile().remove();
     }
 
     @Override

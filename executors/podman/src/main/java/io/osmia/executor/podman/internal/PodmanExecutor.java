@@ -68,7 +68,7 @@ public final class PodmanExecutor
         boolean enabled() default true;
 
         @AttributeDefinition(description = "Unix socket of Podman's API")
-        String socket() default "/run/podman/podman.sock";
+        String socket() default PodmanSocket.OF_ROOT;
 
         @AttributeDefinition(description = "Network of containers: bridge, host, none, pasta or slirp4netns; empty for Podman's choice")
         String network() default "";
@@ -87,7 +87,7 @@ public final class PodmanExecutor
     public PodmanExecutor(BundleContext context, Config config) {
         this(
                 config.enabled(),
-                Path.of(config.socket()),
+                PodmanSocket.of(config.socket()),
                 config.network(),
                 context.getBundle().getVersion().toString(), MountedFiles.SHARED, config.allow());
     }

@@ -34,7 +34,6 @@ final class PodmanWatch extends EngineWatch {
      */
     private static final int PINGS_TO_MISS = 2;
 
-    private static final Duration INFO_BOUND = Duration.ofSeconds(10);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
     private static final int OLDEST_MAJOR = 4;
@@ -84,6 +83,7 @@ final class PodmanWatch extends EngineWatch {
     @Override
     protected void connect() throws ExecutorException, InterruptedException {
         version = askForVersion();
+        api.info().forget();
         follow("Podman " + version + " at " + api.socket(), this::readEvents, this::check, api::cancelAll);
     }
 
@@ -105,8 +105,8 @@ final class PodmanWatch extends EngineWatch {
         List<EnginePlugin> plugins = new ArrayList<>();
         add(plugins, "Authorization", Json.texts(offered, "authorization"));
         List<String> logs = new ArrayList<>(Json.texts(offered, "log"));
-        if (logs.contains(LogSettings.FILE) && !logs.contains(LogSettings.JSON_FILE)) {
-            logs.add(LogSettings.JSON_FILE);
+        if (logs.contains(LogSettings.FILE)) {
+            logs.addAll(LogSettings.DOCKER_FILES);
         }
         add(plugins, "Log", logs);
         add(plugins, "Network", Json.texts(offered, "network"));
@@ -115,7 +115,7 @@ final class PodmanWatch extends EngineWatch {
     }
 
     private static void add(List<EnginePlugin> plugins, String type, List<String> names) {
-        names.stream().sorted().forEach(name -> plugins.add(new EnginePlugin(type, name)));
+        names.stream().distinct().sorted().forEach(name -> plugins.add(new EnginePlugin(type, name)));
     }
 
     /**
@@ -190,7 +190,7 @@ final class PodmanWatch extends EngineWatch {
                 api.ping(PING_BOUND);
                 missed = 0;
                 if (plugins.isEmpty()) {
-                    plugins = plugins(Json.object(api.get(PodmanApi.at("info"), INFO_BOUND).object(), "plugins"));
+                    plugins = plugins(Json.object(api.info().get(), "plugins"));
                 }
                 if (receivesEvents && System.nanoTime() > lookAt && !look.isAlive()) {
                     lookAt = System.nanoTime() + LOOK.toNanos();

@@ -31,6 +31,9 @@ final class Refusals {
         if (complaint.contains("address already in use") || complaint.contains("already allocated")) {
             return "a port it publishes is taken on this node";
         }
+        if (complaint.contains("setting cgroup config") && complaint.contains("no such file")) {
+            return "this node lacks a cgroup controller for its limits"; // Podman takes any missing file for the command
+        }
         if (complaint.contains("command that was not found") || complaint.contains("executable file not found")) {
             return "the image has no such command";
         }

@@ -2,6 +2,7 @@ package io.osmia.executor.podman.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.osmia.api.ResourceAmounts;
@@ -17,6 +18,8 @@ import io.osmia.api.executor.TaskResources;
 import io.osmia.api.executor.Workload;
 import io.osmia.api.executor.Workload.Ulimit;
 import io.osmia.executor.shared.ContainerLabels;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The request that is made from a task (rules 6.15.1 to 6.15.10). */
 class ContainerRequestTest {
@@ -92,6 +96,21 @@ class ContainerRequestTest {
     }
 
     @Test
+    void onlyATaskWithALimitOfProcessesNeedsTheirController(@TempDir Path dir) throws Exception {
+        JsonObject unlimited = request(w -> w);
+        JsonObject limited = request(w -> w.pidsLimit(7));
+
+        Limits.adaptTo(Files.writeString(dir.resolve("all"), "cpu pids"), unlimited);
+        assertThat(unlimited.get("resource_limits")).isEqualTo(JsonParser.parseString("{pids:{limit:-1}}"));
+
+        Path few = Files.writeString(dir.resolve("few"), "cpu");
+        Limits.adaptTo(few, unlimited);
+        Limits.adaptTo(few, limited);
+        assertThat(unlimited.get("resource_limits")).isEqualTo(JsonParser.parseString("{pids:{limit:0}}"));
+        assertThat(limited.get("resource_limits")).isEqualTo(JsonParser.parseString("{pids:{limit:7}}"));
+    }
+
+    @Test
     void limitsBelowTheLeastAreRefused() {
         refused(task(w -> w).with(limitedTo(0, (6 << 20) - 1)), "memory limit of 6291455 bytes");
         refused(task(w -> w).with(limitedTo(9_999_999, 0)), "0.01");
@@ -115,7 +134,7 @@ class ContainerRequestTest {
                 [{type:'bind',source:'/src',destination:'/bind',options:['rbind','rprivate','ro']},
                  {type:'bind',source:'/src',destination:'/plain',options:['bind','rshared','rw']},
                  {type:'tmpfs',source:'tmpfs',destination:'/tmp',
-                  options:['nosuid','nodev','exec','rw','size=1048576','mode=700']}]"""));
+                  options:['nosuid','nodev','exec','rw','size=1048576','mode=700','notmpcopyup']}]"""));
         assertThat(request.get("volumes")).isEqualTo(JsonParser.parseString("""
                 [{Dest:'/anonymous',Options:['rw']},{Name:'data',Dest:'/data',Options:['ro','nocopy']}]"""));
         assertThat(Mounts.volumesToMake(List.of(
@@ -211,6 +230,8 @@ class ContainerRequestTest {
         String expected = "{\"size\":31457280,\"driver\":\"k8s-file\"}";
         assertThat(log("json-file", Map.of("max-size", "10m", "max-file", "3"))).isEqualTo(expected);
         assertThat(log("", Map.of("max-size", "30MB"))).isEqualTo(expected);
+        assertThat(log("local", Map.of("max-size", "6m", "compress", "true"))).isEqualTo(expected);
+        assertThatThrownBy(() -> log("local", Map.of("labels", "a"))).hasMessageContaining("log option 'labels'");
         assertThat(log("journald", Map.of())).isEqualTo("{\"driver\":\"journald\"}");
         assertThatThrownBy(() -> log("json-file", Map.of("max-file", "0"))).hasMessageContaining("max-file '0'");
     }
