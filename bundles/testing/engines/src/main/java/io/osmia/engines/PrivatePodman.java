@@ -46,12 +46,15 @@ public final class PrivatePodman extends PrivateEngine {
 
     private void configure() throws IOException {
         String init = "/usr/bin/tini-static";
+        // It stands for the machine's /etc/hosts, with the line that Debian writes for the machine's name.
+        Path hosts = Files.writeString(dir().resolve("hosts"), "127.0.0.1 localhost\n127.0.1.1 podman-machine\n");
         // runc and limits below those of the machine are necessary in virtual machines without CAP_SYS_RESOURCE and
         // with both cgroup versions.
         Files.writeString(dir().resolve("containers.conf"), """
                 [containers]
                 default_ulimits = ["nofile=20000:20000", "nproc=32768:32768"]
                 log_driver = "k8s-file"
+                base_hosts_file = "%3$s"
                 %1$s
                 [engine]
                 %1$s
@@ -61,7 +64,7 @@ public final class PrivatePodman extends PrivateEngine {
                 [network]
                 network_backend = "netavark"
                 network_config_dir = "%2$s"
-                """.formatted(Programs.exists(init) ? "init_path = \"" + init + "\"" : "", dir().resolve("net")));
+                """.formatted(Programs.exists(init) ? "init_path = \"" + init + "\"" : "", dir().resolve("net"), hosts));
         // For a PrivateRegistry. Docker allows loopback addresses without TLS by itself. Images with short names
         // such as redis are built by tests, and must not be pulled.
         Files.writeString(dir().resolve("registries.conf"), """
