@@ -11,9 +11,9 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.osmia.listener.forwarding.Forwarding;
 import io.osmia.listener.services.BuiltInServices;
+import io.osmia.listener.services.CallWarnings;
 import io.osmia.listener.services.FeatureGate;
 import io.osmia.listener.services.KnownService;
-import io.osmia.listener.services.LabelWarnings;
 import io.osmia.listener.services.LinearizableReads;
 import io.osmia.listener.services.ListenerKind;
 import io.osmia.listener.services.Services;
@@ -55,7 +55,8 @@ final class Handlers extends HandlerRegistry {
         }
         Optional<ServerMethodDefinition<?, ?>> own = builtIn.find(serviceName)
                 .<ServerMethodDefinition<?, ?>>map(service -> service.getMethod(methodName))
-                .or(() -> services.method(reach, serviceName, methodName));
+                .or(() -> services.method(reach, serviceName, methodName))
+                .map(CallWarnings::of);
         return KnownService.named(serviceName)
                 .<ServerMethodDefinition<?, ?>>map(known -> routed(known, methodName, own))
                 .orElse(own.orElse(null));
@@ -73,7 +74,7 @@ final class Handlers extends HandlerRegistry {
             case READ -> services.knowsCluster() ? own.map(this::read).orElse(absent) : withoutMajority(absent);
             case LEADER -> {
                 ServerMethodDefinition<?, ?> handler =
-                        own.<ServerMethodDefinition<?, ?>>map(LabelWarnings::of).map(forwarding::told).orElse(
+                        own.<ServerMethodDefinition<?, ?>>map(forwarding::told).orElse(
                                 forwarding.leaders().canForward() ? forwarding.handler(method) : absent);
                 yield handler == absent ? absent : FeatureGate.of(handler, method, services);
             }
