@@ -113,7 +113,7 @@ class JoiningFlagsTest {
 
     @Test
     void onlyTheFirstNodeChoosesAutolock() throws UsageException {
-        refuses("--autolock is for the node that founds", Map.of(), "--autolock", "--join-addr=h:1");
+        refuses("--autolock is for the node that initializes", Map.of(), "--autolock", "--join-addr=h:1");
         assertThat(parse(Map.of(), "--autolock")).isEqualTo(Map.of("osmia.autolock", "true"));
     }
 

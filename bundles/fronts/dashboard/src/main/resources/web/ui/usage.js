@@ -37,7 +37,7 @@ function Charts({ selector }) {
     (unmeasured[0] && `No figures for ${counted(unmeasured.length, 'task')}: ${unmeasured[0].problem}`);
   return html`
     <div class="charts card">
-      <${Chart} name="Processor, in % of a core" least=${10} format=${(/** @type {number} */ value) => `${value.toFixed(1)} %`}
+      <${Chart} name="CPU, in % of a core" least=${10} format=${(/** @type {number} */ value) => `${value.toFixed(1)} %`}
         samples=${samples.map(({ time, cpu }) => ({ time, value: cpu / 1e7 }))} />
       <${Chart} name="Memory" least=${2 ** 20} format=${bytes} samples=${samples.map(({ time, memory }) => ({ time, value: memory }))} />
       ${problem && html`<p class="muted"><${Text} value=${problem} /></p>`}

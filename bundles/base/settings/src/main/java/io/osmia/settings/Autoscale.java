@@ -97,7 +97,7 @@ public record Autoscale(long min, long max, List<Target> targets, double toleran
         require(min <= max, "min " + min + " is above max " + max);
         List<Target> targets = targets(given);
         require(min > 0 || hasOwnMetric(targets),
-                "min=0 needs metric=NAME, because a service without tasks uses no processor or memory");
+                "min=0 needs metric=NAME, because a service without tasks uses no CPU or memory");
         double tolerance = percent("tolerance", given.getOrDefault("tolerance", "10%"));
         require(tolerance < 100, "tolerance must be below 100%");
         Duration period = time("period", given.getOrDefault("period", "15s"));

@@ -35,7 +35,7 @@ public final class ResticVariables {
                     variables.put(variable.group(1), variable.group(2).replaceFirst("^([\"'])(.*)\\1$", "$2"));
                 } else if (!line.text().matches("\\s*(#.*)?")) {
                     throw new IllegalArgumentException(name + ", line " + line.number()
-                            + ": write KEY=VALUE, with restic's variables for the repository, its password and its storage");
+                            + ": write KEY=VALUE, with restic's environment variables for the repository, its password and its storage");
                 }
             }
         } catch (IOException e) {

@@ -283,7 +283,7 @@ public final class ServiceSettings {
             .describe("The networks came in the member Networks, where the service's client looks for them.", "true"));
 
     public static final Setting<String> COMPOSE = add(label(HIDDEN, "osmia.stack.compose", oneOf("true"))
-            .level(5, "a stack in the Compose reading")
+            .level(5, "a stack in Compose mode")
             .describe("The files of the service's stack are read as Docker Compose reads them.", "true"));
 
     /** Has to follow all declarations. */

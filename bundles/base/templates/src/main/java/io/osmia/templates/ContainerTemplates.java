@@ -52,7 +52,7 @@ public final class ContainerTemplates {
         List<String> missing = SecretVariables.unreferenced(container.getEnvList(), container.getSecretsList());
         if (!missing.isEmpty()) {
             throw TemplateException.of(
-                    "a variable names a secret that the service does not have; add it to its secrets",
+                    "an environment variable names a secret that the service does not have; add it to its secrets",
                     missing.getFirst());
         }
         return new ContainerTemplates(example, true, _ -> Optional.of("x".repeat(64).getBytes(StandardCharsets.UTF_8)))

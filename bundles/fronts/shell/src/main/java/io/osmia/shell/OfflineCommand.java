@@ -24,11 +24,11 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
     }
 
     @Command(name = "doctor", description = "Tell what this machine lacks or blocks for a node, and how to mend it.", footer = {
-        "", "Ends with 1 when it finds a problem. Run it as the node's user, on the node's machine."})
+        "", "Exits with 1 when it finds a problem. Run it as the node's user, on the node's machine."})
     public static final class Doctor extends OfflineCommand {}
 
     @Command(name = "report", description = "Write versions, settings, problems, log and threads of this machine's node to a file.", footer = {
-        "", "It has no keys, tokens, secrets or variables, and needs no leader. Run it as the node's user."})
+        "", "It has no keys, tokens, secrets or environment variables, and needs no leader. Run it as the node's user."})
     public static final class Report extends OfflineCommand {
 
         @Parameters(paramLabel = "FILE", description = "A new text file.")
@@ -42,14 +42,14 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
         public String level = "";
     }
 
-    @Command(name = "restore", description = "Found a cluster of one manager from a backup, with the same id, objects, root and tokens.", footer = {
+    @Command(name = "restore", description = "Initialize a cluster of one manager from a backup, with the same id, objects, root and tokens.", footer = {
         "", "The state directory must hold no node yet; 'osmia node --state-dir DIR' starts it afterwards.",
         "While managers of the cluster still run, restore only with --rehearsal, on another machine."})
     public static final class Restore extends OfflineCommand {
         @Parameters(paramLabel = "FILE", arity = "0..1", description = "A file from 'osmia cluster backup'.")
         public String file = "";
 
-        @Option(names = "--restic", paramLabel = "FILE", description = "Fetch the newest backup from the repository that this file of restic's variables names.")
+        @Option(names = "--restic", paramLabel = "FILE", description = "Fetch the newest backup from the repository that this file of restic's environment variables names.")
         public String restic = "";
 
         @Option(names = "--from", paramLabel = "ID", description = "With --restic: the origin of the backup, or the id of its snapshot.")

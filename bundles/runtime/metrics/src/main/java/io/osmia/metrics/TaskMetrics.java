@@ -18,7 +18,7 @@ final class TaskMetrics {
 
     static List<MetricSnapshot> of(Map<Task, TaskUsage> tasks) {
         CounterSnapshot.Builder processor =
-                CounterSnapshot.builder().name("osmia_task_cpu_seconds").help("Processor time of a task on this node");
+                CounterSnapshot.builder().name("osmia_task_cpu_seconds").help("CPU time of a task on this node");
         GaugeSnapshot.Builder memory =
                 GaugeSnapshot.builder().name("osmia_task_memory_bytes")
                         .help("Memory of a task on this node, without caches");

@@ -21,10 +21,10 @@ record RootFiles(CertificateFiles files) {
         if (!seeded.canSign()) {
             throw new CaException(files.root() + " is there without " + files.certificate().getFileName() + ", "
                     + files.key().getFileName() + " or " + files.rootKey().getFileName()
-                    + ": put the missing files back, or remove it to found a new cluster");
+                    + ": put the missing files back, or remove it to initialize a new cluster");
         }
         RootRules.untimely(seeded.certificates(), now).ifPresent(why -> {
-            throw new CaException("no cluster can be founded with " + files.root() + ": " + why);
+            throw new CaException("no cluster can be initialized with " + files.root() + ": " + why);
         });
         return Optional.of(seeded);
     }

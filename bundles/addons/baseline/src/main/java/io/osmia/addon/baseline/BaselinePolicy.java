@@ -39,7 +39,7 @@ public final class BaselinePolicy implements AdmissionPolicy {
         @AttributeDefinition(description = "If set, everybody's images must come from here, such as docker.io/library", required = false)
         String[] registries() default {};
 
-        @AttributeDefinition(description = "Whether everybody's services and containers need limits of processor and memory")
+        @AttributeDefinition(description = "Whether everybody's services and containers need CPU and memory limits")
         boolean limits() default false;
     }
 

@@ -30,7 +30,7 @@ final class WorkloadRules {
         image(review, service);
         ResourceAmounts limits = service.resources().limits();
         if (review.config().limits() && (limits.nanoCpus() <= 0 || limits.memoryBytes() <= 0)) {
-            review.refuse("limits", "it lacks a limit of processor or memory", "deploy", "resources", "limits");
+            review.refuse("limits", "it lacks a CPU or memory limit", "deploy", "resources", "limits");
         }
         if (review.isLimited() || review.config().everybody()) {
             isolation(review, service);

@@ -33,7 +33,7 @@ final class SwarmRoutes {
                 .add("POST /swarm/update", SwarmRoutes::update)
                 .add("GET /swarm/unlockkey", SwarmRoutes::unlockKey)
                 .add("POST /swarm/init", Routes.refusal(503, MEMBER
-                        + "Osmia founds a cluster when 'osmia node' starts with an empty state directory."))
+                        + "Osmia initializes a cluster when 'osmia node' starts with an empty state directory."))
                 .add("POST /swarm/join", Routes.refusal(503, MEMBER
                         + "To join a cluster, start 'osmia node --join-addr ADDRESS --join-token TOKEN'"
                         + " with an empty state directory."))
@@ -45,7 +45,7 @@ final class SwarmRoutes {
 
     private static Cluster cluster(OsmiaClient client) throws HttpException {
         return client.clusters().list().stream().findFirst()
-                .orElseThrow(() -> new HttpException(503, "the cluster is being founded; try again"));
+                .orElseThrow(() -> new HttpException(503, "the cluster is being initialized; try again"));
     }
 
     private static void inspect(Request request) throws IOException {

@@ -61,7 +61,7 @@ record ContainerWrites(StoreAccess access, ContainerTracker tracker, PlacementRu
             throw Refusal.invalid("a container needs an image").exception();
         }
         if (request.getReservations().getNanoCpus() < 0 || request.getReservations().getMemoryBytes() < 0) {
-            throw Refusal.invalid("the memory and processors of a container cannot be negative").exception();
+            throw Refusal.invalid("the memory and CPUs of a container cannot be negative").exception();
         }
         Refusal.raise(ConstraintRules.check(request.getConstraintsList(), rules));
         String id = access.ids().next();

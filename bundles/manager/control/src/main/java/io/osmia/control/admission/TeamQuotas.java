@@ -64,7 +64,7 @@ public final class TeamQuotas {
 
         String text(long amount) {
             return switch (this) {
-                case CPU -> BigDecimal.valueOf(amount, 9).stripTrailingZeros().toPlainString() + " processors";
+                case CPU -> BigDecimal.valueOf(amount, 9).stripTrailingZeros().toPlainString() + " CPUs";
                 case MEMORY -> Math.ceilDiv(amount, 1 << 20) + " MiB of memory";
                 case TASKS -> amount + " tasks";
             };

@@ -71,7 +71,7 @@ public final class Bootstrap {
             announce();
         } catch (IllegalStateException impossible) {
             LOG.error(
-                    "the cluster cannot be founded, its control API stays closed until the node is restarted: {}",
+                    "the cluster cannot be initialized, its control API stays closed until the node is restarted: {}",
                     impossible.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -39,7 +39,7 @@ public final class FlagRules {
             throw new UsageException(
                     "a join token was given and no --join-addr; name a manager's HOST:PORT, or take the "
                             + "token (--join-token, " + NodeSetting.JOIN_TOKEN.variable()
-                            + ") away to found a cluster");
+                            + ") away to initialize a cluster");
         }
         if (isOn(values, NodeSetting.FORCE_NEW_CLUSTER) && joins) {
             throw new UsageException(
@@ -48,7 +48,7 @@ public final class FlagRules {
         }
         if (isOn(values, NodeSetting.AUTOLOCK) && joins) {
             throw new UsageException(
-                    "--autolock is for the node that founds a cluster; in an existing cluster, run 'osmia cluster"
+                    "--autolock is for the node that initializes a cluster; in an existing cluster, run 'osmia cluster"
                             + " update --autolock=true'");
         }
     }

@@ -345,7 +345,7 @@ final class NodeLoop implements AutoCloseable {
     private void found(RaftNode raft) {
         boolean keyless = certificates.rootKeyMaterial().keyPem().length == 0;
         if (keyless && ManagerRuntime.unfounded(raft) && raft.members().size() < 2) {
-            LOG.info("node: the founding of the cluster was interrupted; creating a new root certificate");
+            LOG.info("node: the initialization of the cluster was interrupted; creating a new root certificate");
             certificates.foundAnew(clock);
         }
     }

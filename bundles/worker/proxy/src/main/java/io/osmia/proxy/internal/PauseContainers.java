@@ -119,7 +119,7 @@ record PauseContainers(NodeEngine.Current node) {
     private void importImage() throws IOException {
         String architecture = System.getProperty("os.arch");
         byte[] archive = PauseImage.archive(architecture)
-                .orElseThrow(() -> new IOException("networks are not supported on processors of type " + architecture));
+                .orElseThrow(() -> new IOException("networks are not supported on CPUs of type " + architecture));
         node.engine().send(LocalEngine.request("POST", "/images/create", "fromSrc", "-", "repo", PauseImage.NAME),
                 archive);
     }

@@ -120,7 +120,7 @@ final class PauseContainer {
         String architecture = System.getProperty("os.arch");
         byte[] archive = PauseImage.archive(architecture)
                 .orElseThrow(() -> ContainerRequest.refused(
-                        task, "networks are not supported on processors of type " + architecture));
+                        task, "networks are not supported on CPUs of type " + architecture));
         host.engine().upload(IMPORT, archive, "import image " + PauseImage.NAME);
     }
 

@@ -61,7 +61,7 @@ final class Limits {
             return;
         }
         if (nanoCpus < LEAST_NANO_CPUS) {
-            throw Refusals.never("a limit of " + nanoCpus + " billionths of a processor is below the minimum of 0.01");
+            throw Refusals.never("a limit of " + nanoCpus + " billionths of a CPU is below the minimum of 0.01");
         }
         JsonObject cpu = new JsonObject();
         cpu.addProperty("period", PERIOD_MICROS);

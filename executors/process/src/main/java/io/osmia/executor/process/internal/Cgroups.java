@@ -132,7 +132,7 @@ final class Cgroups {
                     + " bytes is less than any program needs; give at least " + LEAST_MEMORY);
         }
         need(limits.memoryBytes() > 0, "memory", "memory limit");
-        need(limits.nanoCpus() > 0, "cpu", "processor limit");
+        need(limits.nanoCpus() > 0, "cpu", "CPU limit");
         need(pids > 0, "pids", "limit of processes");
     }
 

@@ -20,7 +20,7 @@ final class BackupFlags {
     @Option(names = "--backup-folder", paramLabel = "DIR", description = "Folder on the managers that gets a copy of each backup.")
     private @Nullable String folder;
 
-    @Option(names = "--backup-restic", paramLabel = "SECRET", description = "Secret with the variables of a restic repository that gets the backups.")
+    @Option(names = "--backup-restic", paramLabel = "SECRET", description = "Secret with the environment variables of a restic repository that gets the backups.")
     private @Nullable String restic;
 
     @Option(names = "--backup-image", paramLabel = "IMAGE", description = "Image with the restic that saves and restores volumes. Empty: that of the machines.")

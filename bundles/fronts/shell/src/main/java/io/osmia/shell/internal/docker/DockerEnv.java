@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "env", description = "Print the variables with which docker talks to this cluster.", footer = {
+@Command(name = "env", description = "Print the environment variables with which docker talks to this cluster.", footer = {
     "", "As in:", "  eval \"$(osmia docker env)\""})
 final class DockerEnv extends SessionCommand {
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "top", description = "Show the processor and memory that the tasks of nodes use. 100 %% is one core.")
+@Command(name = "top", description = "Show the CPU and memory that the tasks of nodes use. 100 %% is one core.")
 final class NodeTop extends SessionCommand {
 
     @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, ids or starts of ids. Default: all.")

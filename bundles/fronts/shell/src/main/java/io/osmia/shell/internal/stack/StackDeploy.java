@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
     "  osmia stack deploy -c stack.yml --wait shop"})
 final class StackDeploy extends SessionCommand {
 
-    @Parameters(paramLabel = "STACK", arity = "0..1", description = "Name of the stack. It prefixes the names of its objects. Default in the Compose reading: that of the project.")
+    @Parameters(paramLabel = "STACK", arity = "0..1", description = "Name of the stack. It prefixes the names of its objects. Default in Compose mode: that of the project.")
     private String name = "";
 
     @Mixin

@@ -48,7 +48,7 @@ final class TeamSet extends SessionCommand {
     @Option(names = "--networks", paramLabel = "NAME", split = ",", description = "Networks of others that it may join.")
     private @Nullable List<String> networks;
 
-    @Option(names = "--cpu", paramLabel = "CORES", description = "Quota of processors. 0: no limit.")
+    @Option(names = "--cpu", paramLabel = "CORES", description = "Quota of CPUs. 0: no limit.")
     private @Nullable String cpu;
 
     @Option(names = "--memory", paramLabel = "SIZE", description = "Quota of memory. 0: no limit.")

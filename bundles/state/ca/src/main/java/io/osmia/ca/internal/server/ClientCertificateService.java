@@ -108,7 +108,7 @@ public final class ClientCertificateService extends ClientCertificatesGrpc.Clien
     public IssueClientCertificateResponse sign(IssueClientCertificateRequest request, Instant now) {
         Cluster cluster = store.view().get(Table.CLUSTERS, clusterId);
         if (cluster == null) {
-            throw Status.UNAVAILABLE.withDescription("the cluster is still being founded; try again")
+            throw Status.UNAVAILABLE.withDescription("the cluster is still being initialized; try again")
                     .asRuntimeException();
         }
         String objection = objection(request, cluster, now);

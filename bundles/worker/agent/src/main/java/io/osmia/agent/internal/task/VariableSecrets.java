@@ -26,7 +26,7 @@ final class VariableSecrets {
                 // The error of an engine would quote the value.
                 if (value.toStringUtf8().indexOf(0) >= 0) {
                     throw ExecutorException.permanent("secret " + secret.getSecretName()
-                            + " has a zero byte, which no variable can hold; read its file instead");
+                            + " has a zero byte, which no environment variable can hold; read its file instead");
                 }
                 values.put(name, withoutLineEnds(value).toByteArray());
             }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @Heading(ListFlags.FILES)
 final class SecretVariableFlags {
 
-    @Option(names = "--env-secret", paramLabel = "KEY=SECRET", description = "Add or change a variable that gets the value of a secret on the node. Repeatable.")
+    @Option(names = "--env-secret", paramLabel = "KEY=SECRET", description = "Add or change an environment variable that gets the value of a secret on the node. Repeatable.")
     private List<String> variables = new ArrayList<>();
 
     void mergeInto(ServiceSpec.Builder spec, OsmiaClient client) {
