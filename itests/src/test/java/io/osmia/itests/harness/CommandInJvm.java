@@ -1,16 +1,20 @@
 package io.osmia.itests.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.osmia.client.connect.Connections;
 import io.osmia.shell.Shell;
 import io.osmia.shell.Surroundings;
+import io.osmia.shell.internal.text.AtTerminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /** Runs commands in the test's JVM. Starting a JVM for one takes twenty times as long as the command. */
 public final class CommandInJvm {
@@ -18,11 +22,21 @@ public final class CommandInJvm {
     private CommandInJvm() {}
 
     public static Distribution.Result run(String input, Path socket, String... words) {
+        return run(out -> new PrintStream(out, true, UTF_8), input, socket, words);
+    }
+
+    /** The same with standard output at a terminal of 100 columns. */
+    public static Distribution.Result atTerminal(Path socket, String... words) {
+        return run(out -> new AtTerminal.Screen(out, true, () -> 100), "", socket, words);
+    }
+
+    private static Distribution.Result run(Function<OutputStream, PrintStream> printer, String input, Path socket,
+            String... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         try (Connections connections = new Connections()) {
             int code = new Shell(new Surroundings(
-                    new ByteArrayInputStream(input.getBytes(UTF_8)), new PrintStream(out, true, UTF_8),
+                    new ByteArrayInputStream(input.getBytes(UTF_8)), printer.apply(out),
                     new PrintStream(err, true, UTF_8), Map.of("SWARM_SOCKET", socket.toString()),
                     Distribution.HOME.toString(),
                     InstantSource.system(), pause -> LockSupport.parkNanos(pause.toNanos()), connections))

@@ -1,13 +1,20 @@
 package io.osmia.itests.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The links, commands and flags on the Markdown pages exist. */
 class ManualIT {
@@ -64,6 +71,49 @@ class ManualIT {
 
         assertThat(result.err()).isEmpty();
         assertThat(result.out()).contains("image: nginx:1.27-alpine");
+    }
+
+    @Test
+    void theStackFilesOfTheGuidesAreReadWithoutAWarning(@TempDir Path dir) throws Exception {
+        for (String guide : List.of("services.md", "updates.md", "networks.md", "https.md")) {
+            assertThat(Page.read(MANUAL.resolve(guide)).codeBlocks().filter(block -> block.startsWith("services:")))
+                    .isNotEmpty().allSatisfy(block -> {
+                        Path file = Files.writeString(dir.resolve("stack.yml"), block);
+                        assertThat(CommandInJvm.run("", dir.resolve("none"), "stack", "config", "-c", file.toString()).err())
+                                .isEmpty();
+                    });
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"write-an-executor.md, executor/src/main/java/FileExecutor.java",
+        "developing-plugins.md, constraint/src/main/java/TierConstraints.java"})
+    void theClassOnAPageIsThatOfTheArchetype(String page, String file) throws Exception {
+        String source = Files.readString(
+                REPOSITORY.resolve("bundles/sdk/archetype/src/main/resources/archetype-resources").resolve(file));
+
+        assertThat(MANUAL.resolve(page)).content().containsIgnoringWhitespaces(
+                source.substring(source.indexOf("@Component")).replace("${artifactId}", "sample"));
+    }
+
+    @Test
+    void everyFieldAndMethodOfSwarmKitsProtocolHasAComment() throws Exception {
+        Pattern uncommented = Pattern.compile("(?m)^(?! *//).*\\n +(rpc .*|(?!option )\\w[\\w.<>, ]* \\w+ = \\d+.*)");
+        try (Stream<Path> files = Files.list(REPOSITORY.resolve("bundles/base/wire/src/main/proto/api"))) {
+            assertThat(files).isNotEmpty().allSatisfy(file -> assertThat(
+                    uncommented.matcher(Files.readString(file)).results().map(found -> found.group(1))).isEmpty());
+        }
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "osmia.reference.write", matches = "true")
+    void wrongOutputsAndFailedCommandsAreFound(@TempDir Path dir) throws Exception {
+        Transcript transcript = new Transcript(dir.resolve("a.md"),
+                command -> new Distribution.Result(command.equals("ls") ? 0 : 1, "web  2/3  7 seconds ago\n", ""));
+
+        transcript.playBlock("$ ls\nweb 2/3 1 minute ago\n$ rm\n$ echo $?\n1\n");
+        assertThatThrownBy(() -> transcript.playBlock("$ ls\nweb 3/3 7 seconds ago\n")).hasMessageContaining("3/3");
+        assertThatThrownBy(() -> transcript.playBlock("$ rm\n")).hasMessageContaining("exit code of rm");
     }
 
     @Test

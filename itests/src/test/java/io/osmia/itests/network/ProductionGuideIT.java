@@ -1,6 +1,7 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
@@ -15,6 +16,8 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.manual.ReadersTerminal;
+import io.osmia.itests.manual.Transcript;
 import io.osmia.wire.swarmkit.Task;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,7 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ProductionGuideIT {
 
-    private static final Pattern BLOCK = Pattern.compile("(?m)(?:^    .*\n)+");
+    private static final Pattern BLOCK = Pattern.compile("(?m)^```console\n([^`]*)```|(?:^    .*\n)+");
+    private static final Path GUIDE = Path.of("../distribution/docs/production.md");
     /** The issuer of tokens and the receiver of alerts, on each machine. */
     private static final String SERVER = "http://127.0.0.1:8099";
 
@@ -58,7 +63,7 @@ class ProductionGuideIT {
             Wanted.command(program, program);
         }
         String[] parts =
-                Files.readString(Path.of("../distribution/docs/production.md")).split("## (Upgrade|Reboots.*)\n", 3);
+                Files.readString(GUIDE).split("## (Upgrade|Reboots.*)\n", 3);
         try (HttpsCluster machines = new HttpsCluster(dir)) {
             https = machines;
             cluster = machines.cluster;
@@ -90,7 +95,12 @@ class ProductionGuideIT {
 
     /** Runs each block of commands on the machines that its first line names. */
     private void follow(String text) throws Exception {
-        for (String block : BLOCK.matcher(text).results().map(found -> found.group().indent(-4)).toList()) {
+        for (MatchResult found : BLOCK.matcher(text).results().toList()) {
+            if (found.group(1) != null) {
+                new Transcript(GUIDE, this::asInTheGuide).playBlock(found.group(1));
+                continue;
+            }
+            String block = found.group().indent(-4);
             assertThat(block).startsWith("# on ");
             String[] headAndScript = block.substring("# on ".length()).split("\n", 2);
             for (String name : headAndScript[0].split(" ", -1)) {
@@ -111,6 +121,12 @@ class ProductionGuideIT {
                 }
             }
         }
+    }
+
+    /** Runs a command on the first machine; its output has the guide's image in place of the test's. */
+    private Distribution.Result asInTheGuide(String command) throws Exception {
+        Distribution.Result result = new ReadersTerminal(cluster.on(1), dir, cluster.hosts().node(1)).run(command);
+        return new Distribution.Result(result.code(), result.out().replace("localhost/nginx", "nginx:alpine   "), result.err());
     }
 
     private Path root(int host) {

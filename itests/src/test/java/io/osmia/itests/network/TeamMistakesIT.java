@@ -3,6 +3,7 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HttpsCluster.MACHINES;
 import static io.osmia.itests.network.HttpsCluster.NAMED;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -120,7 +121,8 @@ class TeamMistakesIT {
 
     /** The labels of an example in the manual. */
     private static String example(int number) throws IOException {
-        return Files.readString(Path.of("../distribution/docs/https.md")).split("```(yaml)?", -1)[2 * number + 1]
+        return Files.readString(Path.of("../distribution/docs/https.md")).split("## Passwords", 2)[1]
+                .split("```(yaml)?", -1)[2 * number + 1]
                 .replace("example.org", "shop.localhost");
     }
 

@@ -64,6 +64,11 @@ final class GrpcJs {
         Files.copy(SOURCES.resolve(file), INSTALLED.resolve(file), StandardCopyOption.REPLACE_EXISTING);
     }
 
+    /** The folder with the installed packages. */
+    Path modules() {
+        return INSTALLED.resolve("node_modules");
+    }
+
     /** Runs all steps of the client; with an empty authority the library chooses one. */
     Distribution.Result run(Path socket, String mode, String authority) throws IOException, InterruptedException {
         return run("client.js", socket.toString(), PROTOCOL.toString(), mode, authority);

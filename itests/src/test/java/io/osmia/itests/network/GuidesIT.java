@@ -1,0 +1,135 @@
+package io.osmia.itests.network;
+
+import io.osmia.engines.BusyboxRoot;
+import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.NodeLogs;
+import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.VendorProject;
+import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.manual.ReadersTerminal;
+import io.osmia.itests.manual.Transcript;
+import io.osmia.wire.swarmkit.JoinTokens;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the examples of the guides on one machine with Docker, and compares their output. */
+@LongTest
+@ExtendWith(NodeLogs.class)
+class GuidesIT {
+
+    private static final String NGINX = """
+            mkdir -p etc/nginx/conf.d run var/lib/nginx var/log/nginx bin
+            ln -s /usr/sbin/nginx bin/
+            printf 'root:x:0:\\nnogroup:x:9:\\n' >etc/group
+            echo 'daemon off; user root; events {} http { include conf.d/*; }' >etc/nginx/nginx.conf
+            echo 'server { return 200; }' >etc/nginx/conf.d/default.conf
+            """;
+
+    @TempDir(factory = OnDisk.class)
+    static Path dir;
+    private static HostCluster cluster;
+    private static PrivateDocker docker;
+
+    /** Programs of this machine stand in for the public images. */
+    @BeforeAll
+    static void start() throws Exception {
+        Wanted.command("nginx", "nginx-light");
+        Wanted.command("redis-server", "redis-server");
+        cluster = new HostCluster(dir, 1);
+        docker = cluster.own(PrivateDocker.start());
+        Images images = new Images(docker, dir);
+        Path nginx = images.with("nginx", "nginx");
+        cluster.hosts().sh(1, "cd " + nginx + "\n" + NGINX);
+        images.build("nginx", nginx, "nginx");
+        images.build("redis", images.with("redis", "redis-server", "redis-cli"), "redis-server", "--protected-mode", "no");
+        for (String tag : List.of("alpine", "1.27-alpine", "1.28-alpine")) {
+            docker.post("/images/nginx/tag?repo=nginx&tag=" + tag, "");
+        }
+        docker.post("/images/redis/tag?repo=redis&tag=7-alpine", "");
+        docker.post("/images/" + docker.image() + "/tag?repo=busybox&tag=latest", "");
+        cluster.with("io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n").withoutPodman(1)
+                .with("io.osmia.executor.process.cfg", "enabled = true\n")
+                .with("io.osmia.registries.cfg", "resolve = false\n")
+                .by(1, List.of("env", "JAVA_TOOL_OPTIONS=-Duser.home=" + dir)) // for the files of the sample executor
+                .start(JoinTokens::getManager);
+    }
+
+    @AfterEach
+    void removeServices() {
+        Node node = cluster.manager();
+        node.cli("stack", "rm", "shop");
+        node.cli("service", "ls", "--quiet").lines().forEach(id -> node.cli("service", "rm", id));
+        HostCluster.await("no task is left", () -> node.tasks().isEmpty());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Test
+    void gettingStarted() throws Exception {
+        play("getting-started.md");
+    }
+
+    @Test
+    void compose() throws Exception {
+        play("compose.md");
+    }
+
+    @Test
+    void services() throws Exception {
+        play("services.md");
+    }
+
+    @Test
+    void updates() throws Exception {
+        play("updates.md");
+    }
+
+    @Test
+    void networks() throws Exception {
+        play("networks.md");
+    }
+
+    @Test
+    void https() throws Exception {
+        Path traefik = Path.of(System.getProperty("osmia.programs"), "traefik").toRealPath();
+        // Traefik needs the dynamic loader, which comes with env.
+        Path archive = BusyboxRoot.archive(new Images(docker, dir).with("traefik", traefik.toString(), "env"));
+        cluster.hosts().sh(1,
+                "docker -H %s import -c 'ENTRYPOINT [\"%s\"]' %s traefik:v3.7".formatted(docker.host(), traefik, archive));
+
+        play("https.md");
+    }
+
+    @Test
+    void plugins() throws Exception {
+        Path project = VendorProject.buildArchetype(dir.resolve("vendor"), List.of("executor", "constraint"));
+
+        play("write-an-executor.md", project);
+        play("developing-plugins.md", project);
+    }
+
+    private static void play(String page) throws Exception {
+        play(page, Files.createDirectory(dir.resolve(page)));
+    }
+
+    private static void play(String page, Path folder) throws Exception {
+        List<String> prefix = new ArrayList<>(cluster.hosts().node(1));
+        prefix.addAll(List.of("env", "DOCKER_HOST=" + docker.host(), "STOREPASS=of-the-test"));
+        new Transcript(Path.of("../distribution/docs", page), new ReadersTerminal(cluster.manager(), folder, prefix)).play(folder);
+    }
+}
