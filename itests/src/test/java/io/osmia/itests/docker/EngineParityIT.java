@@ -77,7 +77,7 @@ class EngineParityIT {
         BusyboxRoot.archive(dir.resolve("root"));
         new DockerHost(podman.socket())
                 .sh("cd %s; sh %s/image %s | docker load".formatted(dir, FILES, RegistryImages.architecture()));
-        await("both nodes offer their engine", () -> push(podman.socket(), IMAGE).lines().count() == 2);
+        await("both nodes offer their engine", () -> push(podman.socket(), IMAGE).matches("(n.: (copied|present)\n){2}"));
     }
 
     @AfterAll
