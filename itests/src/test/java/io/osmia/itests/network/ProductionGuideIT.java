@@ -97,7 +97,8 @@ class ProductionGuideIT {
     private void follow(String text) throws Exception {
         for (MatchResult found : BLOCK.matcher(text).results().toList()) {
             if (found.group(1) != null) {
-                new Transcript(GUIDE, this::asInTheGuide).playBlock(found.group(1));
+                new Transcript(GUIDE, new ReadersTerminal(cluster.on(1), dir, cluster.hosts().node(1)))
+                        .playBlock(found.group(1));
                 continue;
             }
             String block = found.group().indent(-4);
@@ -121,12 +122,6 @@ class ProductionGuideIT {
                 }
             }
         }
-    }
-
-    /** Runs a command on the first machine; its output has the guide's image in place of the test's. */
-    private Distribution.Result asInTheGuide(String command) throws Exception {
-        Distribution.Result result = new ReadersTerminal(cluster.on(1), dir, cluster.hosts().node(1)).run(command);
-        return new Distribution.Result(result.code(), result.out().replace("localhost/nginx", "nginx:alpine   "), result.err());
     }
 
     private Path root(int host) {
