@@ -1,6 +1,7 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
@@ -55,6 +56,7 @@ class ReleaseFilesIT {
         assertThat(sh(ENTER, System.getProperty("osmia.debian12"), """
                 test ! -e /usr/lib/jvm
                 osmia version
+                /mnt/osmia/java/bin/java -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0 -version
                 osmia quickstart
                 grep -q node.aot /proc/[0-9]*/maps 2>/dev/null
                 osmia plugin install /mnt/sample.jar

@@ -1,6 +1,7 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.harness.Distribution;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +53,17 @@ class VendorsRepositoryIT {
             }
             assertThat(bom.contains(">" + artifact + "<")).as("bundles/sdk/bom lists %s", artifact).isTrue();
         });
+    }
+
+    @Test
+    void itHasTheChecksumsAndTheVersionsOfARemoteRepository() throws Exception {
+        Path group = Distribution.HOME.resolve("maven/io/osmia");
+        assertThat(group.resolve("osmia-api/maven-metadata.xml")).content().contains(Distribution.version(Distribution.HOME));
+        try (Stream<Path> files = Files.walk(group)) {
+            for (Path file : files.filter(one -> one.toString().matches(".*\\.(jar|pom|xml)")).toList()) {
+                assertThat(file).hasDigest("SHA-1", Files.readString(Path.of(file + ".sha1")).strip());
+            }
+        }
     }
 
     /** The test in Karaf runs only on demand, so it would find a forgotten bundle late. */
