@@ -2,6 +2,7 @@ package io.osmia.itests.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.gson.JsonObject;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.itests.LongTest;
@@ -134,20 +135,15 @@ class AdmissionIT {
     }
 
     @Test
-    void aBrokenPolicyLocksOutAllButTheAdministratorUntilItIsReplaced() throws IOException {
+    void aPolicyThatThrowsRefusesOnlyThoseRequestsAndNotTheAdministrator() throws IOException {
         assertThat(osmia(1, "plugin install " + LabelPolicy.jar(dir, "throw", "1.0.0"))).contains("on purpose");
-        try {
-            for (int i = 0; i < 3; i++) {
-                assertThat(osmia(1, as("alice") + create("c", "throw"))).contains("policy acme is broken");
-            }
-            assertThat(osmia(1, as("alice") + create("c", "none"))).contains("set aside");
-            assertThat(osmia(0, create("c", "none"))).contains("warning: policy acme is broken");
-            assertThat(osmia(0, "policy ls")).contains("LabelPolicy.review").doesNotContain("on purpose");
-            assertThat(leader.cli("plugin", "ls").out()).contains("LabelPolicy.review").doesNotContain("on purpose");
-            osmia(0, as("alice") + "service rm c");
-        } finally {
-            osmia(0, "plugin update --all " + LabelPolicy.jar(dir, "acme", "1.0." + VERSIONS.incrementAndGet()));
+        for (int i = 0; i < 3; i++) {
+            assertThat(osmia(1, as("alice") + create("c" + i, "throw"))).contains("policy acme is broken");
         }
+        assertThat(osmia(0, create("c", "throw"))).contains("warning: policy acme is broken");
+        assertThat(osmia(0, "policy ls")).contains("LabelPolicy.review").doesNotContain("on purpose");
+        assertThat(leader.cli("plugin", "ls").out()).contains("LabelPolicy.review").doesNotContain("on purpose");
+        osmia(0, as("alice") + "service rm c");
         osmia(0, as("alice") + create("c", "none"));
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.LongTest;
 import io.osmia.itests.broken.ScriptedNotifier;
 import io.osmia.itests.harness.Cluster;
@@ -29,7 +30,7 @@ class NotifierIT {
     Path dir;
 
     @Test
-    void aNotifierHearsProblemsAndEventsAndIsSetAsideWhenItThrowsOrHangs() throws Exception {
+    void aNotifierHearsProblemsAndEventsAndIsSetAsideOnlyWhenItHangs() throws Exception {
         // Other tests in this JVM install the same notifier.
         System.clearProperty(ScriptedNotifier.HEARD);
         try (Cluster cluster = Cluster.inJvm(dir)) {
@@ -43,12 +44,11 @@ class NotifierIT {
             awaitHeard("name=password, action=create");
 
             operator.runs("alert add throwing sesame --notifier scripted --ping 1s");
-            operator.awaits("problem ls", "plugin-set-aside +scripted .*IllegalStateException: .the address");
+            operator.awaits("problem ls", "alert-failing +throwing .*IllegalStateException: .the address");
             assertThat(operator.runs("alert ls") + operator.runs("plugin ls") + operator.manager().logText()
                     + System.getProperty(ScriptedNotifier.HEARD)).doesNotContain("sesame").hasSizeLessThan(1 << 20);
             operator.runs("alert rm throwing");
             operator.runs("service rm picky");
-            operator.runs("plugin update", jar("1.0.1"));
             awaitHeard("ended=[Problem[code=tasks-waiting");
 
             operator.runs("alert add hanging hang --notifier scripted --ping 1s");

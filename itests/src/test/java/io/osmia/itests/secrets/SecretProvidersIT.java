@@ -6,6 +6,7 @@ import static io.osmia.itests.secrets.SecretNodes.run;
 import static io.osmia.itests.secrets.SecretNodes.runningIds;
 import static io.osmia.itests.secrets.SecretNodes.write;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
@@ -111,14 +112,16 @@ class SecretProvidersIT {
     @LongTest
     @CsvSource({"throws, IllegalStateException", "null, NullPointerException", "hangs, did not return",
         "floods, announced more"})
-    void aFaultyProviderIsSetAsideAndItsLastValueStays(String fault, String named) throws IOException {
+    void aFaultyProviderIsNamedAndItsLastValueStays(String fault, String named) throws IOException {
         Path file = Files.writeString(dir.resolve(fault), "hunter2");
         provide(node, file);
         Path seen = serve(fault, " --on-secret-renewal restart --update-monitor 1ms --wait");
         List<String> tasks = runningIds(node, fault);
         write(file, fault);
 
-        eventually(() -> assertThat(run(node, "plugin ls")).contains(named).doesNotContain("hunter"));
+        // An exception counts only against its secret.
+        String report = named.endsWith("Exception") ? "problem" : "plugin";
+        eventually(() -> assertThat(node.cli(report, "ls").out()).contains(named).doesNotContain("hunter"));
         run(node, "service update --replicas 2 --wait " + fault);
         eventually(() -> assertThat(seen).hasContent("<hunter2>\n<hunter2>"));
         assertThat(runningIds(node, fault)).containsAll(tasks);

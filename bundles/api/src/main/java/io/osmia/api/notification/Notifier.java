@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  *
  * <p>The leader calls it, and records in the cluster what was delivered. A manager without a leader calls it for that problem
  * alone. Calls may overlap, but the problems of one receiver come in their order. A notifier is set aside until it
- * is replaced if a call takes longer than 30 s, or if three calls in a row throw anything but {@link DeliveryException}.
+ * is replaced if a call takes longer than 30 s. An exception affects only its receiver.
  */
 @ConsumerType
 public interface Notifier {

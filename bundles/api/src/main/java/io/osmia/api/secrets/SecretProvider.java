@@ -12,7 +12,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  * get each value that differs from theirs, so equal content must be equal bytes.
  *
  * <p>Up to 16 calls run at a time, but only one for each value. A provider is set aside until it is replaced if a call takes
- * longer than 15 s, or if three calls in a row throw or return null. Tasks then keep their values.
+ * longer than 15 s. An exception or null affects only that secret. Tasks then keep their values.
  */
 @ConsumerType
 public interface SecretProvider {

@@ -1,12 +1,15 @@
 package io.osmia.containment;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
- * Counts the faults of plugins. A plugin that fails {@value #MAX_FAULTS} times in a row is set aside until it is
- * replaced. Thread-safe.
+ * Counts the faults of plugins. A call for a subject, such as a service or a secret, may fail because of that subject's input, so
+ * its fault does not take the plugin from the others. Faults for {@value #MAX_FAULTS} subjects in a row are reported. A plugin is
+ * set aside until it is replaced if it blocks, is slow for that many subjects, or fails that many calls without one. Thread-safe.
  */
 public final class Containment {
 
@@ -15,14 +18,42 @@ public final class Containment {
     private final Map<Long, Integer> faults = new ConcurrentHashMap<>();
     private final Map<Long, String> troubles = new ConcurrentHashMap<>();
 
+    /** The faults of each plugin since its last success, the latest one for each of its last subjects. */
+    private final Map<Long, List<SubjectFault>> streaks = new ConcurrentHashMap<>();
+
+    /** @param unlinked whether the plugin lacks a class, which no input explains */
+    private record SubjectFault(String subject, String message, boolean slow, boolean unlinked) {}
+
     /** Whether the plugin is not called any more. */
     public boolean setAside(InstalledPlugin<?> plugin) {
         return !faults.isEmpty() && faults.getOrDefault(plugin.serviceId(), 0) >= MAX_FAULTS;
     }
 
-    /** Counts a fault and returns whether the plugin is now set aside. A plugin that blocks is set aside at once. */
+    /** Counts the fault of a call without a subject, and returns whether the plugin is now set aside. */
     public boolean count(PluginFault fault) {
-        int weight = fault.blocked() ? MAX_FAULTS : 1;
+        return add(fault, fault.blocked() ? MAX_FAULTS : 1);
+    }
+
+    /** Counts the fault of a call for this subject, and returns whether the plugin is now set aside. */
+    public boolean count(PluginFault fault, String subject) {
+        SubjectFault latest = new SubjectFault(subject, String.valueOf(fault.getMessage()), fault.slow(),
+                fault.getCause() instanceof LinkageError);
+        List<SubjectFault> streak = streaks.merge(fault.plugin().serviceId(), List.of(latest),
+                (known, _) -> Stream.concat(Stream.of(latest), without(known, subject)).limit(MAX_FAULTS).toList());
+        boolean delaysAll = fault.blocked() || streak.stream().filter(SubjectFault::slow).count() == MAX_FAULTS;
+        return delaysAll && add(fault, MAX_FAULTS);
+    }
+
+    /** Forgets the faults for a subject that has changed or is gone. */
+    public void forget(String subject) {
+        streaks.replaceAll((_, streak) -> without(streak, subject).toList());
+    }
+
+    private static Stream<SubjectFault> without(List<SubjectFault> streak, String subject) {
+        return streak.stream().filter(fault -> !fault.subject().equals(subject));
+    }
+
+    private boolean add(PluginFault fault, int weight) {
         boolean aside = faults.merge(fault.plugin().serviceId(), weight, Integer::sum) >= MAX_FAULTS;
         if (aside) {
             troubles.put(fault.plugin().serviceId(), fault.getMessage() + "; it is not used until it is replaced");
@@ -30,13 +61,19 @@ public final class Containment {
         return aside;
     }
 
-    /** Why the plugin with that registration is set aside; empty when it is not. */
+    /** Why the plugin with that registration is set aside, or seems to fail for all subjects. */
     public Optional<String> trouble(long serviceId) {
-        return Optional.ofNullable(troubles.get(serviceId));
+        List<SubjectFault> streak = streaks.getOrDefault(serviceId, List.of());
+        return Optional.ofNullable(troubles.get(serviceId))
+                .or(() -> streak.stream().filter(fault -> fault.unlinked() || streak.size() == MAX_FAULTS).findFirst()
+                        .map(fault -> fault.message() + "; no call has succeeded since"));
     }
 
     /** Resets the count of faults after a successful call, unless the plugin is set aside. */
     public void success(InstalledPlugin<?> plugin) {
+        if (!streaks.isEmpty()) {
+            streaks.remove(plugin.serviceId());
+        }
         if (!faults.isEmpty() && !setAside(plugin)) {
             faults.remove(plugin.serviceId());
         }

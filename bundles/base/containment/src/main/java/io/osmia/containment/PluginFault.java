@@ -12,16 +12,20 @@ public final class PluginFault extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient InstalledPlugin<?> plugin;
-    private final boolean blocked;
+    private final Kind kind;
 
-    public PluginFault(InstalledPlugin<?> plugin, String what, @Nullable Throwable cause) {
-        this(plugin, what, cause, false);
+    private enum Kind {
+        FAILED, SLOW, BLOCKED
     }
 
-    private PluginFault(InstalledPlugin<?> plugin, String what, @Nullable Throwable cause, boolean blocked) {
+    public PluginFault(InstalledPlugin<?> plugin, String what, @Nullable Throwable cause) {
+        this(plugin, what, cause, Kind.FAILED);
+    }
+
+    private PluginFault(InstalledPlugin<?> plugin, String what, @Nullable Throwable cause, Kind kind) {
         super(plugin.label() + " " + what, cause);
         this.plugin = plugin;
-        this.blocked = blocked;
+        this.kind = kind;
     }
 
     /** A fault because the plugin threw. */
@@ -37,12 +41,21 @@ public final class PluginFault extends RuntimeException {
 
     /** A fault because a call did not return in time. */
     static PluginFault blocked(InstalledPlugin<?> plugin, Duration timeLimit) {
-        return new PluginFault(plugin, "did not return within " + timeLimit.toMillis() + " ms", null, true);
+        return new PluginFault(plugin, "did not return within " + timeLimit.toMillis() + " ms", null, Kind.BLOCKED);
+    }
+
+    /** A fault because calls have returned, but took too long together. */
+    public static PluginFault overrun(InstalledPlugin<?> plugin, Duration taken) {
+        return new PluginFault(plugin, "took " + taken.toMillis() + " ms, which is too long", null, Kind.SLOW);
+    }
+
+    boolean slow() {
+        return kind == Kind.SLOW;
     }
 
     /** Whether the plugin still blocks a thread. */
     public boolean blocked() {
-        return blocked;
+        return kind == Kind.BLOCKED;
     }
 
     public InstalledPlugin<?> plugin() {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -157,6 +158,15 @@ public final class PluginHost<T> implements AutoCloseable {
      * @throws PluginFault if the plugin is set aside; or, counted against it, if the call throws, returns null or is late
      */
     public <R> R call(InstalledPlugin<T> plugin, Call<T, R> call) {
+        return counted(plugin, call, containment::count);
+    }
+
+    /** The same for a call with the input of a subject, against which a fault counts first. */
+    public <R> R call(InstalledPlugin<T> plugin, String subject, Call<T, R> call) {
+        return counted(plugin, call, fault -> containment.count(fault, subject));
+    }
+
+    private <R> R counted(InstalledPlugin<T> plugin, Call<T, R> call, Consumer<PluginFault> count) {
         if (containment.setAside(plugin)) {
             throw new PluginFault(plugin, "is set aside: " + trouble(plugin).orElse(""), null);
         }
@@ -165,7 +175,7 @@ public final class PluginHost<T> implements AutoCloseable {
             containment.success(plugin);
             return answer;
         } catch (PluginFault fault) {
-            containment.count(fault);
+            count.accept(fault);
             throw fault;
         }
     }
@@ -187,7 +197,7 @@ public final class PluginHost<T> implements AutoCloseable {
         return containment;
     }
 
-    /** Why the plugin is set aside; empty when it is not. */
+    /** See {@link Containment#trouble}. */
     public Optional<String> trouble(InstalledPlugin<T> plugin) {
         return containment.trouble(plugin.serviceId());
     }

@@ -1,6 +1,10 @@
 package io.osmia.containment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Version;
 
@@ -19,5 +23,33 @@ class ContainmentTest {
         assertThat(containment.trouble(7)).contains(
                 "acme@1.0.0 failed: java.lang.IllegalStateException: broken; it is not used until it is replaced");
         assertThat(containment.trouble(8)).isEmpty();
+    }
+
+    @Test
+    void faultsForSeveralSubjectsAreReportedUntilACallSucceeds() {
+        Containment containment = new Containment();
+        PluginFault fault = PluginFault.thrown(ACME, new IllegalStateException("broken"));
+        List.of("a", "a", "a", "b", "a").forEach(subject -> containment.count(fault, subject));
+        assertThat(containment.trouble(7)).isEmpty();
+
+        assertThat(containment.count(fault, "c")).isFalse();
+        assertThat(containment.trouble(7).orElseThrow()).contains("broken");
+        containment.success(ACME);
+        assertThat(containment.trouble(7)).isEmpty();
+    }
+
+    @Test
+    void aMissingClassIsReportedAtOnce() {
+        Containment containment = new Containment();
+        containment.count(PluginFault.thrown(ACME, new NoClassDefFoundError("Costs")), "a");
+        assertThat(containment.trouble(7).orElseThrow()).contains("Costs");
+    }
+
+    @Test
+    void aPluginThatIsSlowForThreeSubjectsIsSetAside() {
+        Containment containment = new Containment();
+        PluginFault fault = PluginFault.overrun(ACME, Duration.ofSeconds(3));
+        assertThat(Stream.of("a", "a", "a", "b", "c").map(subject -> containment.count(fault, subject)))
+                .containsExactly(false, false, false, false, true);
     }
 }

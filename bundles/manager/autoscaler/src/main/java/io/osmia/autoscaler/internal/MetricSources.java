@@ -11,6 +11,7 @@ import io.osmia.settings.Autoscale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.osgi.framework.Version;
@@ -31,6 +32,9 @@ public final class MetricSources {
     private final Attempts attempts;
     private final Containment containment = new Containment();
     private final Map<Long, Source> sources = new ConcurrentHashMap<>();
+
+    /** The sources and services whose last reading has failed, so that the log does not get the fault in each period. */
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
     public MetricSources(Attempts attempts) {
         this.attempts = attempts;
@@ -53,7 +57,7 @@ public final class MetricSources {
         sources.remove(serviceId);
     }
 
-    /** Why the source with that registration is set aside; empty when it is not. */
+    /** See {@link Containment#trouble}. */
     Optional<String> trouble(long serviceId) {
         return containment.trouble(serviceId);
     }
@@ -79,6 +83,7 @@ public final class MetricSources {
 
     /** One call at a time, so a source that hangs costs one thread. */
     private Reading read(InstalledPlugin<MetricSource> source, ScaledService service) {
+        String pair = source.label() + " " + service.name();
         synchronized (source) {
             if (containment.setAside(source)) {
                 return Reading.missing(shortened(trouble(source.serviceId()).orElse("it is set aside")));
@@ -87,11 +92,14 @@ public final class MetricSources {
                 Reading reading = call(source,
                         () -> Objects.requireNonNull(source.plugin().measure(service), "its reading is null"));
                 containment.success(source);
+                failing.remove(pair);
                 return new Reading(reading.load(), shortened(reading.gap()));
             } catch (PluginFault fault) {
-                LOG.warn("service {} keeps its replicas: metric source {}", service.name(), fault.getMessage(),
-                        fault.getCause());
-                if (containment.count(fault)) {
+                if (failing.add(pair)) {
+                    LOG.warn("service {} keeps its replicas: metric source {}", service.name(), fault.getMessage(),
+                            fault.getCause());
+                }
+                if (containment.count(fault, service.name())) {
                     LOG.error("metric source {} is set aside until it is replaced", source.label());
                 }
                 return Reading.missing(shortened(String.valueOf(fault.getMessage())));

@@ -1,6 +1,7 @@
 package io.osmia.autoscaler.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scaling.MetricSource;
 import io.osmia.api.scaling.Reading;
@@ -43,7 +44,7 @@ class MetricSourcesTest {
     }
 
     @SuppressWarnings("NullAway") // a plugin may break its contract
-    static Stream<Supplier<Reading>> aSourceThatKeepsFailingIsSetAsideUntilItIsReplaced() {
+    static Stream<Supplier<Reading>> aSourceThatKeepsFailingForOneServiceServesTheOthers() {
         return Stream.of(() -> null, () -> Reading.of(Double.NaN), () -> Reading.of(-1), () -> {
             throw new NoClassDefFoundError("Queue");
         });
@@ -51,17 +52,15 @@ class MetricSourcesTest {
 
     @ParameterizedTest
     @MethodSource
-    void aSourceThatKeepsFailingIsSetAsideUntilItIsReplaced(Supplier<Reading> fault) {
+    void aSourceThatKeepsFailingForOneServiceServesTheOthers(Supplier<Reading> fault) {
         MetricSources sources = new MetricSources(Attempts.DIRECT);
-        sources.add(source(fault), new Version(1, 0, 0), 1);
+        sources.add(source(() -> calls.get() <= 5 ? fault.get() : Reading.of(7)), new Version(1, 0, 0), 1);
         for (int period = 0; period < 5; period++) {
             assertThat(sources.measure(QUEUE, WEB).reading().gap()).startsWith("queue@1.0.0 failed: ");
         }
-        assertThat(calls).hasValue(3);
-        assertThat(sources.trouble(1).orElseThrow()).endsWith("it is not used until it is replaced");
-
-        sources.add(source(() -> Reading.of(7)), new Version(1, 0, 1), 2);
-        assertThat(sources.measure(QUEUE, WEB).reading()).isEqualTo(Reading.of(7));
+        ScaledService other = new ScaledService("other", "", ResourceAmounts.NONE, ResourceAmounts.NONE, List.of());
+        assertThat(sources.measure(QUEUE, other).reading()).isEqualTo(Reading.of(7));
+        assertThat(sources.trouble(1)).isEmpty();
     }
 
     @Test
@@ -78,6 +77,9 @@ class MetricSourcesTest {
                     .isEqualTo("queue@1.0.0 did not return within 1000 ms");
             assertThat(sources.measure(QUEUE, WEB).reading().gap()).endsWith("it is not used until it is replaced");
             assertThat(calls).hasValueLessThan(2);
+
+            sources.add(source(() -> Reading.of(7)), new Version(1, 0, 1), 2);
+            assertThat(sources.measure(QUEUE, WEB).reading()).isEqualTo(Reading.of(7));
         } finally {
             release.release();
         }

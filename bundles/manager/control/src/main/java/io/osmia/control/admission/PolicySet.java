@@ -68,7 +68,7 @@ record PolicySet(List<InstalledPlugin<AdmissionPolicy>> installed, Map<String, S
                     return findings;
                 });
             } catch (PluginFault fault) {
-                containment.count(fault);
+                containment.count(fault, request.after().kind() + " " + request.after().name());
                 LoggerFactory.getLogger(PolicySet.class).warn("admission policy {}", fault.getMessage());
                 findings.add(broken(fault.plugin().name(), String.valueOf(fault.getMessage()), request));
             }

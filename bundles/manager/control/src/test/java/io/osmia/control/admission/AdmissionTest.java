@@ -3,6 +3,7 @@ package io.osmia.control.admission;
 import static io.osmia.control.internal.TestCluster.refusalOf;
 import static io.osmia.control.internal.TestCluster.spec;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.admission.AdmissionPolicy;
 import io.osmia.api.admission.AdmissionRequest;
@@ -174,7 +175,7 @@ class AdmissionTest {
     @ParameterizedTest
     @ValueSource(strings = {"throws", "null", "null inside", "floods", "hangs"})
     @SuppressWarnings("NullAway")
-    void aBrokenPolicyIsSetAsideAndRefusesAllButTheAdministrator(String fault) {
+    void aBrokenPolicyIsNamedAndRefusesAllButTheAdministrator(String fault) {
         CompletableFuture<List<Finding>> never = new CompletableFuture<>();
         Policy broken = new Policy("broken", _ -> switch (fault) {
             case "null" -> null;
@@ -189,10 +190,12 @@ class AdmissionTest {
             PolicySet set =
                     set(fault.equals("hangs") ? attempts : Attempts.DIRECT, broken, new Policy("sound", _ -> NO));
             for (int i = 0; i < Containment.MAX_FAULTS; i++) {
-                assertThat(set.review(request)).allMatch(PolicyFinding::getRefuses).extracting(PolicyFinding::getPolicy)
+                var each = AdmissionRequest.creating(ReviewedObjects.of(cluster.store.view(), spec("web" + i).build()));
+                assertThat(set.review(each)).allMatch(PolicyFinding::getRefuses).extracting(PolicyFinding::getPolicy)
                         .containsExactly("broken", "sound");
             }
-            assertThat(set.statuses().getFirst().getTrouble()).contains("broken@", "until it is replaced");
+            assertThat(set.statuses().getFirst().getTrouble()).contains("broken@", 
+                    fault.equals("hangs") ? "until it is replaced" : "no call has succeeded since");
             assertThat(set.review(request.by(new Requester("", Requester.ADMINISTRATOR, List.of()))))
                     .extracting(PolicyFinding::getRefuses).containsExactly(false, true);
         } finally {

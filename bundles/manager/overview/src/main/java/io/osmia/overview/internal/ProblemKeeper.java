@@ -33,7 +33,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 @Component(service = ProblemKeeper.class, immediate = true)
 public final class ProblemKeeper {
 
-    /** Problem: the leader no longer calls a plugin that throws or hangs. */
+    /** Problem: a plugin of the leader hangs, or keeps failing. */
     private static final String PLUGIN_SET_ASIDE = "plugin-set-aside";
 
     private static final String PLUGINS = "plugins-set-aside";
@@ -145,7 +145,7 @@ public final class ProblemKeeper {
                 .limit(1)
                 .map(trouble -> Problem
                         .warning(PLUGIN_SET_ASIDE, "plugin", "", bundle.getSymbolicName(),
-                                "The plugin is set aside: " + trouble)
+                                "The plugin fails: " + trouble)
                         .next("Replace the plugin, or roll it back.", "osmia plugin ls --all"));
     }
 

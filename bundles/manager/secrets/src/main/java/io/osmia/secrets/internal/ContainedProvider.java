@@ -33,13 +33,13 @@ final class ContainedProvider {
     }
 
     /** @param plugin is not kept, so that its class loader can go when it is replaced */
-    <R> R call(InstalledPlugin<SecretProvider> plugin, PluginHost.Call<SecretProvider, R> call)
+    <R> R call(InstalledPlugin<SecretProvider> plugin, String secret, PluginHost.Call<SecretProvider, R> call)
             throws DriverException, InterruptedException {
         if (!places.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS)) {
             throw new DriverException("provider " + plugin.label() + " is busy");
         }
         try {
-            return host.call(plugin, _ -> attempt(plugin, call));
+            return host.call(plugin, secret, _ -> attempt(plugin, call));
         } catch (PluginFault fault) {
             throw new DriverException("provider " + host.trouble(plugin).orElse(fault.getMessage()));
         } finally {

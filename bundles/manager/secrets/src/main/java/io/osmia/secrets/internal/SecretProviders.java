@@ -50,7 +50,7 @@ final class SecretProviders implements ProvidedValues.Source, AutoCloseable {
                 : List.of(request.driver())) {
             if (host.named(name).orElse(null) instanceof InstalledPlugin<SecretProvider> plugin) {
                 Reply reply = byServiceId.computeIfAbsent(plugin.serviceId(), _ -> new ContainedProvider(host, changed))
-                        .call(plugin, provider -> reply(provider, request, withValue));
+                        .call(plugin, request.name(), provider -> reply(provider, request, withValue));
                 if (reply.refusal() == null) {
                     return reply;
                 }

@@ -85,7 +85,7 @@ final class Notifiers implements Courier.Sender, AutoCloseable {
                 "this manager has no notifier '" + alert.getNotifier() + "'; 'osmia plugin ls' lists the plugins"));
         Optional<DeliveryException> failure;
         try {
-            failure = host.call(plugin, notifier -> {
+            failure = host.call(plugin, alert.getName(), notifier -> {
                 try {
                     return call.on(notifier);
                 } catch (RuntimeException e) {
