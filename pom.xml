@@ -81,6 +81,7 @@
     <module>strategies/expression</module>
     <module>strategies/load</module>
     <module>strategies/node</module>
+    <module>strategies/leastloaded</module>
     <module>strategies/random</module>
     <module>strategies/spread</module>
     <module>bundles/sdk/archetype</module>

@@ -2,6 +2,7 @@ package io.osmia.itests.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -53,6 +54,7 @@ import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumeAccessMode;
 import io.osmia.wire.swarmkit.VolumeSpec;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,7 +186,9 @@ class SpecFieldsTest {
 
     private static <T> T defaults(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-                (_, method, _) -> method.getDefaultValue()));
+                (proxy, method, arguments) -> method.isDefault()
+                        ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                        : method.getDefaultValue()));
     }
 
     private static StoreAccess cluster() {

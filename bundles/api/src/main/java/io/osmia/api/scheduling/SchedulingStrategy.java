@@ -8,10 +8,12 @@ import org.osgi.annotation.versioning.ConsumerType;
  * osmia.strategy}, else by the same label of the cluster, else it is {@code spread}.
  *
  * <p>The strategy is called from one thread at a time, with a time limit. If it repeatedly throws, exceeds the limit or
- * gives inconsistent results, it is not used any more until its plugin is replaced, and the log names it. A strategy
+ * gives inconsistent results for a service, the tasks of that service wait with the reason. If a call does not return, or it is too
+ * slow for three services in a row, it is not used until its plugin is replaced. A strategy
  * must not keep references to the records that it gets.
  *
- * <p>To place a group, the scheduler compares all nodes. A {@link RankingStrategy} saves it most of that.
+ * <p>To place a group, the scheduler compares all nodes. A {@link RankingStrategy} saves it most of that. A strategy
+ * may also implement {@link LoadAware}, {@link TaskAware} and {@link SpecValidator}.
  */
 @ConsumerType
 public interface SchedulingStrategy {

@@ -11,15 +11,23 @@ import java.util.Map;
  * @param serviceLabels labels of the service
  * @param size number of tasks to place, at least 1
  * @param reservation resources that each task reserves
+ * @param image the image as written in the spec, possibly with a digest; empty for tasks without one
  */
 public record TaskGroup(
         String serviceId,
         String serviceName,
         Map<String, String> serviceLabels,
         int size,
-        ResourceAmounts reservation) {
+        ResourceAmounts reservation,
+        String image) {
 
     public TaskGroup {
         serviceLabels = Map.copyOf(serviceLabels);
+    }
+
+    /** A group without an image. */
+    public TaskGroup(String serviceId, String serviceName, Map<String, String> serviceLabels, int size,
+            ResourceAmounts reservation) {
+        this(serviceId, serviceName, serviceLabels, size, reservation, "");
     }
 }

@@ -3,10 +3,13 @@ package io.osmia.checks;
 import io.osmia.api.NodeFacts;
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.NodeLoad;
+import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.api.scheduling.TaskGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -27,9 +30,9 @@ public final class Samples {
         ResourceAmounts one = new ResourceAmounts(CPU / 2, GIB / 4, Map.of(), Map.of());
         ResourceAmounts special = new ResourceAmounts(0, GIB, Map.of("gpu", 1L), Map.of());
         return List.of(
-                new TaskGroup("s1", "web", Map.of(), 1, one),
+                new TaskGroup("s1", "web", Map.of(), 1, one, "nginx:1.27"),
                 new TaskGroup("s2", "idle", Map.of("com.example.tier", "gold"), 200, ResourceAmounts.NONE),
-                new TaskGroup("s3", "train", Map.of(), 3, special),
+                new TaskGroup("s3", "train", Map.of(), 3, special, "registry.example:5000/ml/train"),
                 new TaskGroup("", "", Map.of(), 1, one));
     }
 
@@ -55,7 +58,7 @@ public final class Samples {
         candidates.add(new Candidate(silent, 0, 0, 0, ResourceAmounts.NONE));
         for (int number = 0; number < count - 2; number++) {
             Random random = new Random(SEED + number);
-            candidates.add(candidate(node(number, random), random));
+            candidates.add(informed(candidate(node(number, random), random), random));
         }
         // the description of the node has become smaller than the reservations of its tasks
         ResourceAmounts tooLittle = new ResourceAmounts(-CPU, -GIB, Map.of(), Map.of());
@@ -75,6 +78,15 @@ public final class Samples {
         int serviceTasks = random.nextInt(4);
         int failures = random.nextInt(4) == 0 ? random.nextInt(9) : 0;
         return new Candidate(node, serviceTasks, serviceTasks + random.nextInt(5), failures, available);
+    }
+
+    /** Some nodes have no load, and some have lost tasks since the measurement. */
+    private static Candidate informed(Candidate candidate, Random random) {
+        NodeLoad load = new NodeLoad(random.nextInt(11) / 10.0, random.nextInt(11) / 10.0, random.nextInt(6));
+        NodeTasks tasks = candidate.serviceTasks() > 0 ? new NodeTasks(Set.of("web"), Set.of("nginx:1.27"))
+                : new NodeTasks(Set.of("db"), Set.of("postgres:17"));
+        return candidate.with(candidate.activeTasks() == 0 ? NodeTasks.NONE : tasks,
+                random.nextInt(5) == 0 ? Optional.empty() : Optional.of(load));
     }
 
     private static NodeFacts node(int number, Random random) {

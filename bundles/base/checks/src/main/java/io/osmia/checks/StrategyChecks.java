@@ -1,15 +1,20 @@
 package io.osmia.checks;
 
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.LoadAware;
+import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.api.scheduling.PackingStrategy;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.api.scheduling.SpecValidator;
+import io.osmia.api.scheduling.TaskAware;
 import io.osmia.api.scheduling.TaskGroup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -29,7 +34,45 @@ public final class StrategyChecks {
                 .or(() -> repeatable(strategy, strategy, "the second order"))
                 .or(() -> consistent(strategy))
                 .or(() -> ranksAgree(strategy))
+                .or(() -> refusals(strategy))
                 .or(() -> fast(strategy));
+    }
+
+    /** The strategy's reason for refusing the spec of a group. */
+    public static Optional<String> refusal(SchedulingStrategy strategy, TaskGroup group) {
+        try {
+            if (strategy instanceof SpecValidator validator) {
+                validator.validate(
+                        new TaskGroup("", group.serviceName(), group.serviceLabels(), 1, group.reservation(), group.image()));
+            }
+            return Optional.empty();
+        } catch (IllegalArgumentException refused) {
+            return Optional.of(Objects.requireNonNullElse(refused.getMessage(), ""));
+        }
+    }
+
+    /** Checks that a refusal has a reason, and repeats: a plan has to agree with the change. */
+    public static Optional<Flaw> refusals(SchedulingStrategy strategy) {
+        for (TaskGroup group : Samples.groups()) {
+            Optional<String> refusal = refusal(strategy, group);
+            if (refusal.filter(String::isBlank).isPresent() || !refusal.equals(refusal(strategy, group))) {
+                return Optional.of(new Flaw("its refusal of a spec has no message, or changes", "for " + group));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The candidate with only those optional inputs that the strategy asks for. */
+    public static Candidate asDeclared(SchedulingStrategy strategy, Candidate candidate) {
+        return candidate.with(strategy instanceof TaskAware ? candidate.tasks() : NodeTasks.NONE,
+                strategy instanceof LoadAware ? candidate.load() : Optional.empty());
+    }
+
+    /** Checks that the order does not depend on inputs that the scheduler would leave empty. */
+    public static Optional<Flaw> declaresInputs(SchedulingStrategy strategy) {
+        return find("it reads the load without LoadAware, or the tasks without TaskAware",
+                group -> compare(strategy, group).difference(new Comparisons(Comparator
+                        .comparing(candidate -> asDeclared(strategy, candidate), new TimedOrder(strategy, group)))));
     }
 
     /** Checks that the name is stable and valid in a service's label. */

@@ -6,6 +6,7 @@ import static io.osmia.settings.ValueType.TIME;
 import static io.osmia.settings.ValueType.matching;
 import static io.osmia.settings.ValueType.oneOf;
 import static io.osmia.settings.ValueType.text;
+
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.HostPorts;
 import io.osmia.settings.Setting.Flag.Kind;
@@ -222,7 +223,7 @@ public final class ServiceSettings {
     /** The cluster can have this label and the next too. */
     public static final Setting<String> STRATEGY = add(label(PLACEMENT, "osmia.strategy", text("STRATEGY"))
             .flag("--strategy")
-            .describe("Strategy that places the tasks (see osmia strategy ls), instead of the cluster's.", "binpack"));
+            .describe("Strategy that places the tasks (see osmia strategy ls), instead of the cluster's; or several with weights, as in spread:2,binpack:1.", "binpack"));
 
     public static final Setting<String> SHADOW = add(label(PLACEMENT, "osmia.strategy.shadow", text("NAME"))
             .describe("Strategy whose choices are only compared with the real ones.", "binpack"));

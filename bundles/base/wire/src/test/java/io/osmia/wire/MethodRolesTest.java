@@ -67,7 +67,7 @@ class MethodRolesTest {
                 .map(name -> name.substring(name.lastIndexOf('.') + 1))
                 .allMatch(
                         name -> name.matches("(Raft|RaftMembership|Health|ClientCertificates|Shells)/.*|CA/GetUnlockKey"
-                                + "|Managers/(Join|Leave)|ManagerState/(GetLogKeys|InstallLogKey|Backup)"));
+                                + "|Statistics/ListMachineLoads|Managers/(Join|Leave)|ManagerState/(GetLogKeys|InstallLogKey|Backup)"));
     }
 
     @Test

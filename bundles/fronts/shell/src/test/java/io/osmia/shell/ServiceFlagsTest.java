@@ -1,6 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.Duration;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
@@ -202,7 +203,7 @@ class ServiceFlagsTest {
 
     @Test
     void aNameThatNoStrategyCanHaveIsRefused() {
-        for (String name : List.of("Bin Pack", "binpack,spread", "x".repeat(64))) {
+        for (String name : List.of("Bin Pack", "binpack+spread", "x".repeat(64))) {
             Cli.Result result =
                     cli.run("service", "create", "--name", "web", "--image", "osmia/host", "--strategy", name);
             assertThat(result.err()).contains("--strategy " + name + " is not the name of a strategy");

@@ -1,6 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.Status;
 import io.osmia.wire.osmia.Plugin;
 import io.osmia.wire.swarmkit.Cluster;
@@ -327,16 +328,16 @@ class TablesTest {
         cli.plugins.add(strategy("mine", reason));
         cli.plugins.add(strategy("spread", ""));
         asks(web, "mine");
-        assertThat(cli.run("strategy", "ls").out()).contains("mine    1.0.0    set aside  1         " + reason + "\n");
+        assertThat(cli.run("strategy", "ls").out()).contains("mine    1.0.0    failing  1         " + reason + "\n");
         cli.atTerminal = true;
         cli.prints(
                 """
-                Name    Version  State      Services
-                ----    -------  -----      --------
-                mine    1.0.0    set aside  1
+                Name    Version  State    Services
+                ----    -------  -----    --------
+                mine    1.0.0    failing  1
                     mine@1.0.0 failed: java.lang.IllegalStateException: no rack; it is not used
                     until it is replaced
-                spread  1.0.0    active     1
+                spread  1.0.0    active   1
                 """,
                 "strategy", "ls");
         assertThat(cli.run("strategy", "ls", "--no-trunc").out()).contains(reason + "\n");

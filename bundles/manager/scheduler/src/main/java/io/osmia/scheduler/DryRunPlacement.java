@@ -1,7 +1,12 @@
 package io.osmia.scheduler;
 
+import io.osmia.store.View;
 import io.osmia.store.loop.Reconciler;
+import io.osmia.wire.osmia.StrategyRanks;
+import io.osmia.wire.swarmkit.Task;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Placement with the installed plugins, for dry runs. Faults of plugins are counted apart from those in real placements, so a dry
@@ -15,6 +20,13 @@ public interface DryRunPlacement {
     PlacementRules rules();
 
     TaskObjections objections();
+
+    /**
+     * How the task's strategies rank the nodes, as if the task had none yet. Empty for a task of a global service.
+     *
+     * @param suitable selects the ids of the nodes to rank
+     */
+    Optional<StrategyRanks> ranks(View view, Task task, Predicate<String> suitable);
 
     /** The names of the installed strategies, sorted. */
     Set<String> strategies();

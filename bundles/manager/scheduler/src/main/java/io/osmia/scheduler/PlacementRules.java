@@ -1,7 +1,10 @@
 package io.osmia.scheduler;
 
+import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -37,6 +40,11 @@ public interface PlacementRules {
      */
     default Optional<String> objection(String constraint) {
         return Optional.empty();
+    }
+
+    /** The reasons for which the installed strategies of a service refuse its spec (rule 4.4.13). */
+    default List<String> strategyObjections(View view, ServiceSpec spec) {
+        return List.of();
     }
 
     /**

@@ -5,6 +5,7 @@ import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.checks.StrategyChecks;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,12 @@ public final class FakeCluster {
                 id, id, "", false, "linux", "x86_64", Map.of(), Map.of(), Set.of(), resources));
     }
 
+    /** Sets the load of a node, as shares from 0 to 1. It counts as measured with the tasks that the node has now. */
+    public FakeCluster load(String id, double cpu, double memory) {
+        Objects.requireNonNull(nodes.get(id), "there is no node " + id).measure(cpu, memory);
+        return this;
+    }
+
     /**
      * Places as many tasks of the group as fit, each on the node that is the best one after the task before (rule 4.4.5).
      * Returns how many each node got, by node id.
@@ -54,14 +61,14 @@ public final class FakeCluster {
                 strategy.order(group).thenComparing(candidate -> candidate.node().id()));
         nodes.values().stream()
                 .filter(node -> node.fits(group.reservation()))
-                .forEach(node -> candidates.add(node.candidate(group.serviceId())));
+                .forEach(node -> candidates.add(candidate(node, group.serviceId())));
         SortedMap<String, Integer> placed = new TreeMap<>();
         for (int task = 0; task < group.size() && !candidates.isEmpty(); task++) {
             FakeNode node = Objects.requireNonNull(nodes.get(candidates.remove().node().id()));
-            node.add(group.serviceId(), group.reservation());
+            node.add(group);
             placed.merge(node.facts().id(), 1, Integer::sum);
             if (node.fits(group.reservation())) {
-                candidates.add(node.candidate(group.serviceId()));
+                candidates.add(candidate(node, group.serviceId()));
             }
         }
         return Collections.unmodifiableSortedMap(placed);
@@ -69,6 +76,10 @@ public final class FakeCluster {
 
     /** The nodes as a strategy sees them when it places tasks of this service. */
     public List<Candidate> candidates(String serviceId) {
-        return nodes.values().stream().map(node -> node.candidate(serviceId)).toList();
+        return nodes.values().stream().map(node -> candidate(node, serviceId)).toList();
+    }
+
+    private Candidate candidate(FakeNode node, String serviceId) {
+        return StrategyChecks.asDeclared(strategy, node.candidate(serviceId));
     }
 }

@@ -3,15 +3,25 @@ package io.osmia.tck;
 import io.osmia.api.NodeFacts;
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.NodeLoad;
+import io.osmia.api.scheduling.NodeTasks;
+import io.osmia.api.scheduling.TaskGroup;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A node of a {@link FakeCluster}, with the number of its tasks and its free resources. */
 final class FakeNode {
 
     private final NodeFacts facts;
     private final Map<String, Integer> tasks = new TreeMap<>();
+    private final Set<String> services = new TreeSet<>();
+    private final Set<String> images = new TreeSet<>();
+    private @Nullable NodeLoad load;
     private int activeTasks;
     private ResourceAmounts available;
 
@@ -25,7 +35,12 @@ final class FakeNode {
     }
 
     Candidate candidate(String serviceId) {
-        return new Candidate(facts, tasks.getOrDefault(serviceId, 0), activeTasks, 0, available);
+        return new Candidate(facts, tasks.getOrDefault(serviceId, 0), activeTasks, 0, available,
+                new NodeTasks(services, images), Optional.ofNullable(load));
+    }
+
+    void measure(double cpu, double memory) {
+        load = new NodeLoad(cpu, memory, activeTasks);
     }
 
     boolean fits(ResourceAmounts reservation) {
@@ -40,7 +55,8 @@ final class FakeNode {
     }
 
     /** Adds a task. Reservations of generic resources are always amounts, also for named ones (rule 4.2.4). */
-    void add(String serviceId, ResourceAmounts reservation) {
+    void add(TaskGroup group) {
+        ResourceAmounts reservation = group.reservation();
         Map<String, Long> discrete = new TreeMap<>(available.discrete());
         Map<String, List<String>> named = new TreeMap<>(available.named());
         reservation.discrete().forEach((kind, amount) -> {
@@ -52,7 +68,9 @@ final class FakeNode {
                 available.memoryBytes() - reservation.memoryBytes(),
                 discrete,
                 named);
-        tasks.merge(serviceId, 1, Integer::sum);
+        services.add(group.serviceName());
+        images.add(group.image());
+        tasks.merge(group.serviceId(), 1, Integer::sum);
         activeTasks++;
     }
 }

@@ -1,22 +1,32 @@
 package io.osmia.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.api.ResourceAmounts;
+import io.osmia.api.scheduling.LoadAware;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.checks.Flaw;
 import io.osmia.checks.Samples;
 import io.osmia.checks.StrategyChecks;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tests that every strategy has to pass. Vendors extend this class. A node runs the same checks when it installs a
+ * The tests that every strategy has to pass. Vendors extend this class. A node runs most of these checks when it installs a
  * strategy, and refuses one that fails.
  */
 public abstract class StrategyTck {
 
     /** Creates a new instance of the strategy. */
     protected abstract SchedulingStrategy open() throws Exception;
+
+    /** Labels of services that the strategy has to refuse as a {@link io.osmia.api.scheduling.SpecValidator}. */
+    protected List<Map<String, String>> refusedLabels() {
+        return List.of();
+    }
 
     @Test
     void servicesCanNameIt() throws Exception {
@@ -55,6 +65,31 @@ public abstract class StrategyTck {
     @Test
     void isFastEnoughForALargeCluster() throws Exception {
         require(StrategyChecks.fast(open()));
+    }
+
+    @Test
+    void asksForTheInputsThatItReads() throws Exception {
+        require(StrategyChecks.declaresInputs(open()));
+    }
+
+    @Test
+    void refusesInvalidSpecsWithAReason() throws Exception {
+        require(StrategyChecks.refusals(open()));
+        for (Map<String, String> labels : refusedLabels()) {
+            TaskGroup group = new TaskGroup("", "web", labels, 1, ResourceAmounts.NONE, "nginx");
+            assertThat(StrategyChecks.refusal(open(), group).orElse("")).as("the refusal of %s", labels).isNotBlank();
+        }
+    }
+
+    @Test
+    void aBurstDoesNotAllGoToTheNodeThatWasIdle() throws Exception {
+        SchedulingStrategy strategy = open();
+        if (strategy instanceof LoadAware) {
+            FakeCluster cluster = new FakeCluster(strategy).node("busy", 4, 1L << 33).node("idle", 4, 1L << 33)
+                    .load("busy", 0.5, 0.5).load("idle", 0, 0);
+            assertThat(cluster.place(new TaskGroup("s", "web", Map.of(), 100, ResourceAmounts.NONE, "nginx")))
+                    .as("the nodes of 100 tasks; count those that NodeLoad does not show yet").containsKey("busy");
+        }
     }
 
     private static void require(Optional<Flaw> flaw) {

@@ -1,11 +1,15 @@
 package io.osmia.tck;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
+import io.osmia.api.scheduling.LoadAware;
+import io.osmia.api.scheduling.NodeLoad;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.api.scheduling.SpecValidator;
 import io.osmia.api.scheduling.TaskGroup;
 import java.time.Duration;
 import java.util.Comparator;
@@ -75,6 +79,40 @@ class FaultyPluginsTest {
             return 0;
         });
         assertThatThrownBy(tck::isFastEnoughForALargeCluster).hasMessageContaining("more than 2 s");
+    }
+
+    private static final Comparator<Candidate> BY_CPU =
+            Comparator.comparingDouble(candidate -> candidate.load().map(NodeLoad::cpu).orElse(1.0));
+
+    @Test
+    void anInputThatWasNotAskedForIsFound() {
+        assertThatThrownBy(strategy("mine", () -> BY_CPU)::asksForTheInputsThatItReads).hasMessageContaining("LoadAware");
+        StrategyTck near = strategy("mine", () -> Comparator.comparing(node -> node.tasks().services().contains("db")));
+        assertThatThrownBy(near::asksForTheInputsThatItReads).hasMessageContaining("TaskAware");
+    }
+
+    @Test
+    void aBurstOnOneNodeAndARefusalWithoutAReasonAreFound() throws Exception {
+        record Careless(String name) implements SchedulingStrategy, LoadAware, SpecValidator {
+            @Override
+            public Comparator<Candidate> order(TaskGroup group) {
+                return BY_CPU;
+            }
+
+            @Override
+            public void validate(TaskGroup group) {
+                throw new IllegalArgumentException();
+            }
+        }
+        StrategyTck tck = new StrategyTck() {
+            @Override
+            protected SchedulingStrategy open() {
+                return new Careless("mine");
+            }
+        };
+        tck.asksForTheInputsThatItReads();
+        assertThatThrownBy(tck::aBurstDoesNotAllGoToTheNodeThatWasIdle).hasMessageContaining("100 tasks");
+        assertThatThrownBy(tck::refusesInvalidSpecsWithAReason).hasMessageContaining("no message");
     }
 
     @Test

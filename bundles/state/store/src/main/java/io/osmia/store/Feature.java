@@ -11,9 +11,11 @@ import io.osmia.settings.RenewalAction;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
+import io.osmia.settings.StrategyWeight;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.VolumeKeys;
+import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.SecretSpec;
@@ -36,6 +38,7 @@ public record Feature(int level, String text) {
 
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
     public static final Feature REHEARSAL = new Feature(5, "a rehearsal");
+    public static final Feature COMBINED_STRATEGIES = new Feature(6, "a combination of strategies");
     public static final Feature TEAMS = new Feature(4, "a team");
     public static final Feature PLUGIN_SETTINGS = new Feature(4, "a setting of a plugin");
     public static final Feature PRIVATE_RESOURCE = new Feature(4, "a private resource");
@@ -70,6 +73,9 @@ public record Feature(int level, String text) {
     public static Set<Feature> of(ServiceSpec spec) {
         Set<Feature> used = new TreeSet<>(HIGHEST_FIRST);
         ServiceSettings.TABLE.gates(spec).forEach(gate -> used.add(of(gate)));
+        if (combinesStrategies(spec.getAnnotations())) {
+            used.add(COMBINED_STRATEGIES);
+        }
         if (!SecretVariables.names(spec.getTask().getContainer().getEnvList()).isEmpty()) {
             used.add(SECRET_VARIABLE);
         }
@@ -112,6 +118,10 @@ public record Feature(int level, String text) {
         return used;
     }
 
+    private static boolean combinesStrategies(Annotations annotations) {
+        return StrategyWeight.isCombination(annotations.getLabelsOrDefault(ServiceSettings.STRATEGY.key(), ""));
+    }
+
     private static Set<Feature> withNetworks(TaskSpec task, List<PortConfig> ports) {
         Set<Feature> used = new TreeSet<>(HIGHEST_FIRST);
         if (task.getContainer().getDnsConfig().getNameserversCount() > 0) {
@@ -128,6 +138,9 @@ public record Feature(int level, String text) {
         boolean pool = !spec.getAnnotations().getLabelsOrDefault(NetworkLabels.POOL, "").isBlank()
                 || !spec.getAnnotations().getLabelsOrDefault(NetworkLabels.POOL_MASK_LENGTH, "").isBlank();
         Set<Feature> used = new TreeSet<>(HIGHEST_FIRST);
+        if (combinesStrategies(spec.getAnnotations())) {
+            used.add(COMBINED_STRATEGIES);
+        }
         if (pool) {
             used.add(ADDRESS_POOL);
         }

@@ -21,6 +21,7 @@ import io.osmia.orchestrator.internal.service.JobTimer;
 import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Registration;
+import io.osmia.scheduler.internal.LoadCache;
 import io.osmia.scheduler.internal.Scheduler;
 import io.osmia.secrets.SecretValues;
 import io.osmia.store.Store;
@@ -42,7 +43,9 @@ final class Leader implements AutoCloseable {
     private final long term;
     private final Store mortal;
     private final LoopRunner loops;
+    private final Scheduler scheduler;
     private final Dispatching dispatching;
+    private final SteppedLoop scheduling;
     private final SteppedLoop dispatcher;
     private @Nullable SteppedLoop autoscaler;
     private boolean alive = true;
@@ -61,7 +64,10 @@ final class Leader implements AutoCloseable {
                 cluster.ids(), placement::check));
         add("enforcer", store, new ConstraintEnforcer(placement::check));
         add("reaper", store, new TaskReaper());
-        add("scheduler", store, new Scheduler(placement::plugins, Attempts.DIRECT, cluster::now));
+        LoadCache loads = new LoadCache(cluster.load()::machines, cluster::now,
+                work -> cluster.after(cluster.chance().millis(1000, 3000), work));
+        scheduler = new Scheduler(placement::plugins, Attempts.DIRECT, cluster::now, loads.notifying(this::measured));
+        scheduling = loops.addUnstarted("scheduler", new Reconciliation(store, term, scheduler));
         Timing timing = Timing.DEFAULT;
         StatusWriter writer = new StatusWriter(
                 store,
@@ -105,6 +111,11 @@ final class Leader implements AutoCloseable {
         add("volume-homes", mortal, new HomeTracker(term, (_, _) -> {},
                 node -> cluster.agents().stream().filter(agent -> agent.id().equals(node))
                         .forEach(Agent::reportVolumes)));
+    }
+
+    private void measured() {
+        scheduler.inputsChanged();
+        scheduling.wake();
     }
 
     void runContainers() {

@@ -1,8 +1,12 @@
 package io.osmia.simulation;
 
+import io.osmia.dispatcher.internal.usage.MachineLoads;
 import io.osmia.roles.ClusterUsage;
+import io.osmia.wire.osmia.MachineLoad;
 import io.osmia.wire.osmia.TaskUsage;
+import io.osmia.wire.osmia.UsageReport;
 import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +20,7 @@ final class Load implements ClusterUsage {
 
     private final SimulatedCluster cluster;
     private final Map<String, Long> percents = new TreeMap<>();
+    private final Map<String, Double> busyShares = new TreeMap<>();
     private final Set<String> silentNodes = new TreeSet<>();
 
     Load(SimulatedCluster cluster) {
@@ -26,6 +31,24 @@ final class Load implements ClusterUsage {
     void set(String service, long percent) {
         cluster.history().add("the load of %s is %d %%", service, percent);
         percents.put(service, percent);
+    }
+
+    /** @param percent of all CPUs of the machine, whatever tasks it has */
+    void setMachine(String node, int percent) {
+        cluster.history().add("machine %s is %d %% busy", node, percent);
+        busyShares.put(node, percent / 100.0);
+    }
+
+    List<MachineLoad> machines() {
+        List<MachineLoad> loads = new ArrayList<>();
+        for (Agent agent : cluster.agents()) {
+            UsageReport.Builder report = UsageReport.newBuilder();
+            if (!silentNodes.contains(agent.id())) {
+                report.getMachineBuilder().setCpu(busyShares.getOrDefault(agent.id(), 0.0));
+            }
+            MachineLoads.of(cluster.view(), agent.id(), report.build(), cluster.clock().now()).ifPresent(loads::add);
+        }
+        return loads;
     }
 
     /** Whether the node reports no statistics, like a Docker Engine. */

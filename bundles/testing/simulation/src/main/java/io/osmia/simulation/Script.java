@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.RecordKind.JOB_RUNS;
+
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.TaskRole;
@@ -64,6 +65,7 @@ public final class Script {
      * run sum                          a run of a periodic job by hand; show runs: the runs of all of them
      * service web autoscale=max=9,...  replicas by load; show scaling: the changes of all services
      * load web 560                     the processor load of all its tasks together, in percent of a core
+     * node a busy 80                   the CPU load of its machine in percent, for strategy=least-loaded
      * statistics a fails|returns       the node reports no usage
      * rebalance web max-moves=2        without a name, all services
      * update web image=broken ...      change; also: rollback web, promote web, remove web
@@ -176,6 +178,7 @@ public final class Script {
                 String[] label = more.get(1).split("=", 2);
                 users.change(name, spec -> spec.getAnnotationsBuilder().putLabels(label[0], label[1]));
             }
+            case "busy" -> cluster.load().setMachine(name, Integer.parseInt(more.get(1)));
             case "remove" -> users.removeNode(name);
             case "disk" -> users.disk(name, more);
             default -> users.change(

@@ -86,6 +86,7 @@ final class Settings {
                 spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
                         .setSource(DockerSocket.PATH).setTarget(DockerSocket.PATH);
             }
+            case "strategy" -> label(spec, ServiceSettings.STRATEGY.key(), value);
             case "autoscale" -> label(spec, ServiceSettings.AUTOSCALE.key(), value);
             case "every" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key(), "@every " + value);
             case "overlap", "missed", "timeout", "suspended" ->

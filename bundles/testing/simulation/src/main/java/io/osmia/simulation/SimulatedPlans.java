@@ -11,6 +11,7 @@ import io.osmia.roles.Membership;
 import io.osmia.roles.Membership.Member;
 import io.osmia.roles.Registration;
 import io.osmia.scheduler.internal.DryRunPlugins;
+import io.osmia.scheduler.internal.LoadCache;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PlanChange;
@@ -26,7 +27,8 @@ final class SimulatedPlans implements AutoCloseable {
 
     SimulatedPlans(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.placement = new DryRunPlugins(cluster.clock(), cluster.placement().plugins()::plugins);
+        this.placement = new DryRunPlugins(cluster.clock(), cluster.placement().plugins()::plugins,
+                new LoadCache(cluster.load()::machines, cluster::now, Runnable::run)::await);
     }
 
     GetPlanResponse plan(GetPlanRequest request, boolean viewer) {

@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.ByteString;
 import io.osmia.store.Table;
 import io.osmia.wire.osmia.AddedNodes;
@@ -68,6 +69,20 @@ class PlanTest {
 
     private GetPlanResponse plan(PlanChange.Builder... changes) {
         return plans.plan(request(changes).build(), false);
+    }
+
+    @Test
+    void aPlanFollowsTheLoadAndRepeats() {
+        PlanChange.Builder change = update("strategy=least-loaded", "replicas=5");
+        cluster.load().setMachine("b", 90);
+        GetPlanResponse first = plan(change);
+        cluster.run(Duration.ofMinutes(1));
+        assertThat(plan(change).getServicesList()).isEqualTo(first.getServicesList());
+
+        cluster.load().setMachine("b", 0);
+        cluster.load().setMachine("c", 90);
+        cluster.run(Duration.ofMinutes(1));
+        assertThat(plan(change).getServicesList()).isNotEqualTo(first.getServicesList());
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.osmia.control.internal.rules.ClusterRules;
 import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.roles.Credentials;
+import io.osmia.settings.StrategyWeight;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.swarmkit.Cluster;
@@ -76,6 +77,8 @@ public final class ClusterCalls {
         Cluster stored = existing(tx.get(Table.CLUSTERS, request.getClusterId()), request);
         Cluster.Builder changed = Blacklist.purged(stored, store.now()).toBuilder();
         changed.setSpec(request.getSpec());
+        Refusal.raise(StrategyWeight.problem(request.getSpec().getAnnotations(), stored.getSpec().getAnnotations())
+                .map(Refusal::invalid));
         Refusal.raise(ClusterRules.backupTarget(tx, stored.getSpec(), request.getSpec()));
         AddressPools pools = AddressPools.of(request.getSpec());
         if (!pools.equals(AddressPools.of(stored.getSpec()))) {

@@ -2,6 +2,7 @@ package io.osmia.control.calls;
 
 import static io.osmia.settings.ServiceSettings.PROMOTE;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+
 import io.osmia.control.Refusal;
 import io.osmia.control.admission.Admission;
 import io.osmia.control.admission.ReviewedObjects;
@@ -104,6 +105,7 @@ public final class ServiceCalls {
         Refusal.raise(ServiceRules.check(spec));
         Refusal.raise(ServiceRules.replicas(spec, 1));
         Refusal.raise(ConstraintRules.check(spec, ServiceSpec.getDefaultInstance(), placement));
+        Refusal.raise(StrategyRules.check(store.store().view(), spec, ServiceSpec.getDefaultInstance(), placement));
         // Invalid specs are reported first, so that users do not wait for a feature with a spec that would be refused
         // anyway.
         Refusal.raise(UnsupportedFields.in(SupportedFields.SERVICE, spec));
@@ -147,6 +149,7 @@ public final class ServiceCalls {
         Refusal.raise(ServiceRules.check(request.getSpec()));
         Service known = StoreAccess.existing(store.view(), Table.SERVICES, request.getServiceId());
         Refusal.raise(ConstraintRules.check(request.getSpec(), known.getSpec(), placement));
+        Refusal.raise(StrategyRules.check(store.store().view(), request.getSpec(), known.getSpec(), placement));
         StackHistory history = history();
         Service updated = admission.update(store, request,
                 tx -> promotes ? promote(tx, request, history) : update(tx, request, history));

@@ -5,6 +5,7 @@ import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.roles.ManagerRole;
+import io.osmia.scheduler.DryRunPlacement;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.ShadowDecisions;
 import io.osmia.scheduler.TaskObjections;
@@ -17,6 +18,8 @@ import io.osmia.wire.osmia.ListObjectionsResponse;
 import io.osmia.wire.osmia.ListShadowDecisionsResponse;
 import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.swarmkit.Task;
+import java.util.List;
+import java.util.Map;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -26,6 +29,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class PlacementReasons extends UnaryService {
 
     private final TaskObjections objections;
+    private final DryRunPlacement placement;
     private final StoreAccess store;
 
     /** @param manager restricts the component to managers */
@@ -33,10 +37,12 @@ public final class PlacementReasons extends UnaryService {
     public PlacementReasons(
             @Reference ManagerRole manager,
             @Reference TaskObjections objections,
+            @Reference DryRunPlacement placement,
             @Reference Store store,
             @Reference ShadowDecisions shadows) {
         super(PlacementsGrpc.getServiceDescriptor());
         this.objections = objections;
+        this.placement = placement;
         this.store = StoreAccess.reading(store);
         serve(PlacementsGrpc.getListShadowDecisionsMethod(), wanted -> own(shadows.list(wanted.getServiceId())));
         serve(PlacementsGrpc.getListObjectionsMethod(), this::objections);
@@ -60,9 +66,13 @@ public final class PlacementReasons extends UnaryService {
             throw Refusal.notFound(Table.TASKS.kind(), request.getTaskId()).exception();
         }
         ListObjectionsResponse.Builder answer = ListObjectionsResponse.newBuilder();
-        objections.byNode(view, task).forEach((node, found) -> answer.addNodesBuilder()
+        Map<String, List<Objection>> byNode = objections.byNode(view, task);
+        byNode.forEach((node, found) -> answer.addNodesBuilder()
                 .setNodeId(node)
                 .addAllReasons(found.stream().map(Objection::text).toList()));
+        if (request.getRanks()) {
+            placement.ranks(view, task, node -> byNode.getOrDefault(node, List.of()).isEmpty()).ifPresent(answer::setRanks);
+        }
         return answer.build();
     }
 }

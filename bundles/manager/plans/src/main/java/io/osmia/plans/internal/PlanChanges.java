@@ -10,6 +10,7 @@ import io.osmia.model.TaskCredentials;
 import io.osmia.roles.Ids;
 import io.osmia.scheduler.DryRunPlacement;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.StrategyWeight;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -157,9 +158,12 @@ public record PlanChanges(DryRunPlacement placement, Function<StoreAccess, NodeC
     }
 
     private void choose(Tx tx, String strategy) {
-        if (!placement.strategies().contains(strategy)) {
-            throw Refusal.invalid("strategy " + strategy + " is not installed; the leader has "
-                    + String.join(", ", placement.strategies())).exception();
+        Refusal.raise(StrategyWeight.problem(strategy).map(Refusal::invalid));
+        for (StrategyWeight part : StrategyWeight.parse(strategy)) {
+            if (!placement.strategies().contains(part.name())) {
+                throw Refusal.invalid("strategy " + part.name() + " is not installed; the leader has "
+                        + String.join(", ", placement.strategies())).exception();
+            }
         }
         for (Cluster cluster : tx.find(Table.CLUSTERS, By.ALL)) {
             Cluster.Builder changed = cluster.toBuilder();

@@ -1,5 +1,6 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.api.scheduling.NodeLoad;
 import io.osmia.containment.Containment;
 import io.osmia.containment.WatchedAttempts;
 import io.osmia.roles.Clock;
@@ -9,10 +10,17 @@ import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.PluginSet;
+import io.osmia.store.View;
 import io.osmia.store.loop.Reconciler;
+import io.osmia.wire.osmia.StrategyRanks;
+import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -31,18 +39,20 @@ public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
     private final Containment containment = new Containment();
     private final Supplier<PluginSet> installed;
     private final Clock running;
+    private final Supplier<Map<String, NodeLoad>> loads;
     private final InstalledRules rules = new InstalledRules(this::current, listener -> () -> {});
 
     // guarded by this
     private ConstraintCompiler compiler = new ConstraintCompiler(PluginSet.EMPTY);
 
     @Activate
-    public DryRunPlugins(@Reference PlacementPlugins plugins, @Reference Clock clock) {
-        this(clock, () -> plugins.current().plugins());
+    public DryRunPlugins(@Reference PlacementPlugins plugins, @Reference Clock clock, @Reference LoadCache loads) {
+        this(clock, () -> plugins.current().plugins(), loads::await);
     }
 
     /** @param clock measures how long plugins take */
-    public DryRunPlugins(Clock clock, Supplier<PluginSet> installed) {
+    public DryRunPlugins(Clock clock, Supplier<PluginSet> installed, Supplier<Map<String, NodeLoad>> loads) {
+        this.loads = loads;
         this.installed = installed;
         this.running = clock.running();
     }
@@ -57,7 +67,28 @@ public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
 
     @Override
     public Reconciler scheduler(FormerNodes former) {
-        return Scheduler.forDryRun(containment, this::current, attempts, running::now, former);
+        return Scheduler.forDryRun(containment, this::current, attempts, running::now, former, measuredOnce());
+    }
+
+    /** One dry run sees one measurement, however long it takes. */
+    private NodeLoads measuredOnce() {
+        return new NodeLoads() {
+            private @Nullable Map<String, NodeLoad> measured;
+
+            @Override
+            public Optional<Map<String, NodeLoad>> request() {
+                if (measured == null) {
+                    measured = loads.get();
+                }
+                return Optional.of(measured);
+            }
+        };
+    }
+
+    @Override
+    public Optional<StrategyRanks> ranks(View view, Task task, Predicate<String> suitable) {
+        PluginCalls calls = new PluginCalls(containment, this::current, attempts, "see the log of this manager", measuredOnce());
+        return new RankExplainer(calls, running::now).ranks(view, task, suitable);
     }
 
     @Override

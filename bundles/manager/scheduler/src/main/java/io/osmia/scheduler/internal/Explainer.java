@@ -41,7 +41,7 @@ final class Explainer {
         Group group = Group.of(view, List.of(task));
         // Only the running scheduler knows recent failures; the filters of plugins see none here.
         FailureMemory failures = new FailureMemory();
-        Pipeline common = Pipeline.of(task, ExecutorNeed.of(task.getSpec()), group.forPlugins(), plugins, containment,
+        Pipeline common = Pipeline.of(task, ExecutorNeed.of(task.getSpec()), group.forPlugins(), plugins, containment::setAside,
                 node -> group.candidate(node, failures, Instant.EPOCH), tracker);
         Pipeline pipeline = VolumeUse.of(view).filter(task).map(common::and).orElse(common);
 
@@ -83,7 +83,7 @@ final class Explainer {
                 : "its volumes are on " + SlotHomes.nodeName(view, home.nodeId()));
     }
 
-    private static boolean isAccounted(Task task) {
+    static boolean isAccounted(Task task) {
         return task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && !Rejections.isOver(task);
     }
 

@@ -12,6 +12,7 @@ import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,6 +62,15 @@ record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strateg
         return forPlugins.serviceName();
     }
 
+    /** The id against which faults of plugins count: that of the service, or of a task without one. */
+    String subject() {
+        return serviceId().isEmpty() ? sample().getId() : serviceId();
+    }
+
+    String describe() {
+        return serviceId().isEmpty() ? "task " + sample().getId() : "service " + serviceName();
+    }
+
     /** Whether the tasks had a service that does not exist any more. */
     boolean orphaned() {
         return service == null && !serviceId().isEmpty();
@@ -69,12 +79,12 @@ record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strateg
     private static TaskGroup forPlugins(List<Task> tasks, @Nullable Service service) {
         Task sample = tasks.getFirst();
         Annotations about = service != null ? service.getSpec().getAnnotations() : sample.getServiceAnnotations();
-        return new TaskGroup(
-                sample.getServiceId(),
-                about.getName(),
-                about.getLabelsMap(),
-                tasks.size(),
-                Facts.amounts(NodeState.reservation(sample)));
+        return forPlugins(sample.getServiceId(), about, sample.getSpec(), tasks.size());
+    }
+
+    static TaskGroup forPlugins(String serviceId, Annotations about, TaskSpec spec, int size) {
+        return new TaskGroup(serviceId, about.getName(), about.getLabelsMap(), size,
+                Facts.amounts(spec.getResources().getReservations()), spec.getContainer().getImage());
     }
 
     /** A node as plugins see it when they place this group. */

@@ -1,20 +1,17 @@
 package io.osmia.scheduler.internal;
 
-import io.osmia.api.scheduling.SchedulingStrategy;
-import io.osmia.containment.InstalledPlugin;
 import io.osmia.wire.swarmkit.Task;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result of placing one group of tasks.
  *
  * @param serviceId service of its tasks
  * @param serviceName name of that service
- * @param strategy the strategy that placed them; null when none did
+ * @param strategy the strategies that placed them, if any got a node
  * @param decisions decisions to write
  * @param dropped tasks whose service was removed; they leave the queue
  * @param again whether a plugin failed, so that the group must be tried once more
@@ -22,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record GroupOutcome(
         String serviceId,
         String serviceName,
-        @Nullable InstalledPlugin<SchedulingStrategy> strategy,
+        Strategies.Ready strategy,
         List<Decision> decisions,
         List<Task> dropped,
         boolean again) {
@@ -54,8 +51,13 @@ record GroupOutcome(
         return new GroupOutcome(serviceId, serviceName, strategy, List.copyOf(byTask.values()), dropped, again);
     }
 
+    /** The outcome for a group that waits for a measurement. */
+    static GroupOutcome postponed(Group group) {
+        return new GroupOutcome(group.serviceId(), group.serviceName(), Strategies.BUILT_IN, List.of(), List.of(), false);
+    }
+
     /** The outcome for a group whose placement a plugin's fault has ended. */
     static GroupOutcome again(Group group) {
-        return new GroupOutcome(group.serviceId(), group.serviceName(), null, List.of(), List.of(), true);
+        return new GroupOutcome(group.serviceId(), group.serviceName(), Strategies.BUILT_IN, List.of(), List.of(), true);
     }
 }

@@ -1,8 +1,11 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.api.NodeFacts;
+import io.osmia.api.scheduling.SpecValidator;
+import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.Containment;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.PluginFault;
 import io.osmia.containment.WatchedAttempts;
 import io.osmia.scheduler.Objection;
@@ -11,11 +14,14 @@ import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
+import io.osmia.settings.StrategyWeight;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +48,7 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
     private final WatchedAttempts attempts = new WatchedAttempts("constraint-plugins", CALL_LIMIT);
-    private final Containment blockedFilters = new Containment();
+    private final Containment blocked = new Containment();
     private final Supplier<ConstraintCompiler> plugins;
     private final Function<Runnable, AutoCloseable> listeners;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
@@ -78,17 +84,48 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
 
     @Override
     public SortedMap<String, List<Objection>> byNode(View view, Task task) {
-        return watched(tracker -> Explainer.byNode(view, task, plugins.get(), blockedFilters, tracker));
+        return watched(tracker -> Explainer.byNode(view, task, plugins.get(), blocked, tracker));
     }
 
-    /** Repeats the attempt without each evaluator and filter that blocks. */
+    @Override
+    public List<String> strategyObjections(View view, ServiceSpec spec) {
+        if (spec.hasGlobal() || spec.hasGlobalJob()) {
+            return List.of(); // no strategy places their tasks
+        }
+        TaskGroup group = Group.forPlugins("", spec.getAnnotations(), spec.getTask(), 1);
+        List<String> objections = new ArrayList<>();
+        for (StrategyWeight part : StrategyWeight.parse(StrategyChoice.of(view, group).name())) {
+            var strategy = plugins.get().plugins().strategy(part.name()).orElse(null);
+            if (strategy != null && strategy.plugin() instanceof SpecValidator validator) {
+                watched(tracker -> blocked.setAside(strategy) ? Optional.<String>empty()
+                        : tracker.call(strategy, () -> validate(strategy, validator, group))).ifPresent(objections::add);
+            }
+        }
+        return objections;
+    }
+
+    private static Optional<String> validate(InstalledPlugin<?> strategy, SpecValidator validator, TaskGroup group) {
+        try {
+            synchronized (strategy) {
+                validator.validate(group);
+            }
+        } catch (IllegalArgumentException refused) {
+            return Optional.of("strategy " + strategy.name() + " refuses the service: "
+                    + ServiceFaults.shortened(refused.getMessage()));
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            LOG.warn("strategy {} failed to check service {}, which is accepted", strategy.label(), group.serviceName(), e);
+        }
+        return Optional.empty();
+    }
+
+    /** Repeats the attempt without each plugin that blocks. */
     private <R> R watched(Function<CallTracker, R> attempt) {
         while (true) {
             try {
                 return attempts.run(attempt);
             } catch (PluginFault fault) {
                 plugins.get().blocked().note(fault);
-                blockedFilters.count(fault);
+                blocked.count(fault);
                 LOG.error("{}, is set aside until it is replaced", fault.getMessage());
             }
         }

@@ -1,7 +1,6 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.Candidate;
-import io.osmia.api.scheduling.PackingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
@@ -9,8 +8,6 @@ import io.osmia.model.Rejections;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
-import io.osmia.scheduler.internal.cluster.Ranking;
-import io.osmia.scheduler.internal.cluster.Shortlist;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.filter.DataFilter;
 import io.osmia.scheduler.internal.filter.DiskFilter;
@@ -22,7 +19,6 @@ import io.osmia.scheduler.internal.placement.GroupPlacement;
 import io.osmia.scheduler.internal.placement.Placed;
 import io.osmia.scheduler.internal.plugin.Constraints;
 import io.osmia.scheduler.internal.plugin.GuardedOrder;
-import io.osmia.scheduler.internal.plugin.GuardedRank;
 import io.osmia.store.By;
 import io.osmia.store.DataUse;
 import io.osmia.store.Table;
@@ -32,15 +28,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 final class Placer {
 
     private static final String NO_NODE = "no suitable node";
-    /** The strategy number of {@link #PLAIN} in rankings; installed strategies use their service id. */
-    private static final long BUILT_IN = -1;
-
     /** The fallback order when a strategy is set aside and the service allows another; ties are broken by node id. */
     private static final Comparator<Candidate> PLAIN = Comparator.comparingInt(Candidate::activeTasks)
             .thenComparing(candidate -> candidate.node().id());
@@ -60,13 +50,11 @@ final class Placer {
     /** Leaves an assigned task unchanged, for tasks without cluster volumes. */
     private static final BiFunction<Task, NodeState, Task> ALONE = (task, node) -> task;
 
-    /** A service on at most this many nodes gets no ranking of its own: comparing those nodes directly is as fast. */
-    private static final int FEW = 8;
-
     private final FailureMemory failures;
     private final PluginCalls plugins;
     private final Supplier<Instant> time;
     private final FormerNodes former;
+    private final Shortlists shortlists;
     /** The use of volumes, including the tasks placed in this round; null between rounds. */
     private @Nullable VolumeUse volumes;
     private @Nullable DataPartners partners;
@@ -78,6 +66,7 @@ final class Placer {
         this.failures = failures;
         this.plugins = plugins;
         this.time = time;
+        this.shortlists = new Shortlists(failures, time, former);
     }
 
     /**
@@ -94,7 +83,7 @@ final class Placer {
                 tentative,
                 (tasks, tracker) -> tentative.withoutPredecessor(tasks.getFirst(),
                         () -> place(view, tentative, tasks, tracker, now)),
-                tasks -> GroupOutcome.again(Group.of(view, tasks)));
+                tasks -> Group.of(view, tasks), GroupOutcome::again);
         volumes = null; // the view must not stay reachable
         partners = null;
         return outcomes;
@@ -110,7 +99,7 @@ final class Placer {
                 tentative,
                 (each, tracker) -> tentative.withoutPredecessor(each.sample(),
                         () -> placeWanted(view, tentative, each, tracker, now)),
-                GroupOutcome::again).getFirst();
+                Function.identity(), GroupOutcome::again).getFirst();
         volumes = null;
         partners = null;
         return outcome;
@@ -127,7 +116,7 @@ final class Placer {
                 .filter(task -> !TaskStatuses.wanted(task))
                 .forEach(task -> all.add(new Decision.Retire(TaskStatuses.retired(task))));
         if (wanted.isEmpty()) {
-            return new GroupOutcome("", "", null, all, List.of(), false);
+            return new GroupOutcome("", "", Strategies.BUILT_IN, all, List.of(), false);
         }
         GroupOutcome outcome = placeWanted(view, tentative, Group.of(view, wanted), tracker, now);
         all.addAll(outcome.decisions());
@@ -151,22 +140,22 @@ final class Placer {
 
     private GroupOutcome placeWanted(View view, TentativePlacement tentative, Group group, CallTracker tracker,
             Instant now) {
-        StrategyChoice choice = group.strategy();
-        Optional<InstalledPlugin<SchedulingStrategy>> strategy = plugins.strategy(choice);
-        Optional<String> obstacle = plugins.obstacle(choice, strategy);
-        if (obstacle.isPresent()) {
-            return leave(group, obstacle.get());
+        Strategies strategies = plugins.strategies(group);
+        if (strategies instanceof Strategies.Unusable(String reason)) {
+            return leave(group, reason);
         }
-        @Nullable InstalledPlugin<SchedulingStrategy> used = plugins.usable(strategy).orElse(null);
+        if (!(strategies instanceof Strategies.Ready used)) {
+            return GroupOutcome.postponed(group);
+        }
         GroupOutcome outcome = DataUse.of(view, group.sample()).binds()
                 ? placeAtHomes(view, tentative, group, used, tracker, now)
                 : placeWith(view, tentative, group, DataFilter.NONE, used, tracker, now);
-        plugins.worked(used);
+        plugins.worked(group, used);
         return outcome;
     }
 
     private GroupOutcome placeAtHomes(View view, TentativePlacement tentative, Group group,
-            @Nullable InstalledPlugin<SchedulingStrategy> strategy, CallTracker tracker, Instant now) {
+            Strategies.Ready strategy, CallTracker tracker, Instant now) {
         Pipeline pipeline = plugins.pipeline(group, node -> group.candidate(node, failures, now), tracker);
         DataPartners round = Objects.requireNonNull(partners);
         HomeChoice homes = new HomeChoice(view, round, (task, id) -> tentative.node(id) instanceof NodeState node
@@ -183,7 +172,7 @@ final class Placer {
 
     /** A task that finds no other node restarts on its former one, although the disk there is nearly full. */
     private GroupOutcome placeWith(View view, TentativePlacement tentative, Group group, DataFilter data,
-            @Nullable InstalledPlugin<SchedulingStrategy> strategy, CallTracker tracker, Instant now) {
+            Strategies.Ready strategy, CallTracker tracker, Instant now) {
         GroupOutcome outcome = placeWhereRoomIs(tentative, group, data, strategy, tracker, now);
         int placed = outcome.placed();
         if (placed == group.tasks().size() || group.orphaned() || !refusals.hasUnusableDisk(tentative)) {
@@ -199,7 +188,7 @@ final class Placer {
             TentativePlacement tentative,
             Group group,
             DataFilter data,
-            @Nullable InstalledPlugin<SchedulingStrategy> strategy,
+            Strategies.Ready strategy,
             CallTracker tracker,
             Instant now) {
         Function<NodeState, Candidate> candidates = node -> group.candidate(node, failures, now);
@@ -240,11 +229,13 @@ final class Placer {
     private List<Placed> placeTogether(
             TentativePlacement tentative,
             Group group,
-            @Nullable InstalledPlugin<SchedulingStrategy> strategy,
+            Strategies.Ready strategy,
             Pipeline pipeline,
             Function<NodeState, Candidate> candidates,
             CallTracker tracker) {
-        Collection<NodeState> nodes = nodes(tentative, group, strategy, pipeline, tracker);
+        Collection<NodeState> nodes = strategy.allowsShortlist()
+                ? shortlists.nodes(tentative, group, strategy.first(), pipeline, tracker)
+                : tentative.nodes();
         // Skips the strategy when no node passes, because groups that stay pending are retried often.
         List<Placed> placed = pipeline.passesAny(nodes)
                 ? place(tentative, nodes, group, strategy, pipeline, candidates, tracker, ALONE)
@@ -259,46 +250,6 @@ final class Placer {
                 tentative, tentative.nodes(), rest, strategy, pipeline, candidates, tracker, ALONE));
     }
 
-    /** The shortlist of nodes for the group; all nodes when the strategy gives no ranks. */
-    private Collection<NodeState> nodes(
-            TentativePlacement tentative,
-            Group group,
-            @Nullable InstalledPlugin<SchedulingStrategy> strategy,
-            Pipeline pipeline,
-            CallTracker tracker) {
-        @Nullable ToLongFunction<Candidate> rank = strategy == null
-                ? Candidate::activeTasks
-                : GuardedRank.of(strategy, tracker, time).orElse(null);
-        // A shortlist breaks ties by node id, so it could leave out a former node.
-        if (rank == null || !former.equals(FormerNodes.NONE)) {
-            return tentative.nodes();
-        }
-        long number = strategy == null ? BUILT_IN : strategy.serviceId();
-        boolean byRoom = strategy != null && strategy.plugin() instanceof PackingStrategy;
-        Shortlist shortlist = pipeline.shortlist(group.sample(), group.tasks().size());
-        Set<NodeState> failed = group.failed(tentative, failures);
-        Set<NodeState> hosts = tentative.hosts(group.serviceId());
-        // With preferences the list must include every node of the service, to count the tasks of each branch.
-        if (hosts.size() > FEW && shortlist.preferences().isEmpty()) {
-            Optional<Ranking> own =
-                    tentative.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), group.serviceId()));
-            if (own.isPresent()) {
-                return shortlist.of(tentative, own.get(), node -> rank.applyAsLong(group.withoutFailures(node)),
-                        failed);
-            }
-        }
-        Set<NodeState> known = failed.isEmpty() ? hosts : union(hosts, failed);
-        return tentative.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), ""))
-                .map(ranking -> shortlist.of(tentative, ranking, node -> rank.applyAsLong(Group.newcomer(node)), known))
-                .orElse(tentative.nodes());
-    }
-
-    private static <T> Set<T> union(Set<T> some, Set<T> more) {
-        Set<T> all = new LinkedHashSet<>(some);
-        all.addAll(more);
-        return all;
-    }
-
     /**
      * Places tasks with cluster volumes one at a time: a volume given to one task may be unavailable for the next, on
      * any node (rule 4.6).
@@ -306,7 +257,7 @@ final class Placer {
     private GroupOutcome placeOneByOne(
             TentativePlacement tentative,
             Group group,
-            @Nullable InstalledPlugin<SchedulingStrategy> strategy,
+            Strategies.Ready strategy,
             Pipeline conditions,
             Function<NodeState, Candidate> candidates,
             CallTracker tracker,
@@ -340,7 +291,7 @@ final class Placer {
             TentativePlacement tentative,
             Collection<NodeState> nodes,
             Group group,
-            @Nullable InstalledPlugin<SchedulingStrategy> strategy,
+            Strategies.Ready strategy,
             Pipeline pipeline,
             Function<NodeState, Candidate> candidates,
             CallTracker tracker,
@@ -348,13 +299,19 @@ final class Placer {
         BiFunction<Task, NodeState, Task> assigned =
                 (task, node) -> more.apply(TaskStatuses.assigned(task, node, TaskStatuses.ASSIGNED), node);
         boolean chosen = nodes.size() == 1 && tentative.nodes().size() > 1; // the shortlist has already chosen by rank
-        if (strategy == null || chosen) {
-            return new GroupPlacement(tentative, nodes, pipeline, PLAIN, candidates, assigned, former)
+        InstalledPlugin<SchedulingStrategy> first = strategy.first();
+        if (first == null || chosen) {
+            return new GroupPlacement(tentative, nodes, pipeline, PLAIN, List.of(), candidates, assigned, former)
                     .place(group.tasks());
         }
-        GuardedOrder order = GuardedOrder.of(strategy, group.forPlugins(), tracker, time, former);
+        Function<NodeState, Candidate> informed = strategy.informed(candidates);
+        if (strategy.isCombination()) {
+            return new GroupPlacement(tentative, nodes, pipeline, GuardedOrder.ties(former),
+                    strategy.orders(group, tracker, time), informed, assigned, former).place(group.tasks());
+        }
+        GuardedOrder order = GuardedOrder.of(first, group.forPlugins(), tracker, time, former);
         return order.guard(
-                () -> new GroupPlacement(tentative, nodes, pipeline, order, candidates, assigned, former)
+                () -> new GroupPlacement(tentative, nodes, pipeline, order, List.of(), informed, assigned, former)
                         .place(group.tasks()));
     }
 
@@ -362,7 +319,7 @@ final class Placer {
             TentativePlacement tentative,
             Group group,
             List<Placed> placed,
-            @Nullable InstalledPlugin<SchedulingStrategy> strategy,
+            Strategies.Ready strategy,
             Pipeline pipeline) {
         List<Decision> decisions = new ArrayList<>(group.tasks().size());
         for (Placed one : placed) {
@@ -389,7 +346,7 @@ final class Placer {
         return new GroupOutcome(
                 group.serviceId(),
                 group.serviceName(),
-                null,
+                Strategies.BUILT_IN,
                 drop ? List.of() : refuse(group.tasks(), reason),
                 drop ? group.tasks() : List.of(),
                 false);
@@ -424,7 +381,7 @@ final class Placer {
                 tentative,
                 (task, tracker) -> tentative.withoutPredecessor(task,
                         () -> new Confirmation(confirm(view, tentative, task, task.getNodeId(), tracker, now), false)),
-                task -> new Confirmation(Optional.empty(), true));
+                task -> Group.of(view, List.of(task)), _ -> new Confirmation(Optional.empty(), true));
     }
 
     private Optional<Decision> confirm(View view, TentativePlacement tentative, Task task, String nodeId,
@@ -444,7 +401,9 @@ final class Placer {
         Pipeline pipeline = volume.map(conditions::and).orElse(conditions).at(view, task, node);
         String explanation = pipeline.summary(List.of(node));
         boolean volumeWait = !explanation.isEmpty() && pipeline.waitsForVolumeUsers(List.of(node));
-        plugins.worked(null);
+        if (!task.getNodeId().isEmpty()) { // otherwise the rest of its group may still fail
+            plugins.worked(group, Strategies.BUILT_IN);
+        }
         if (!explanation.isEmpty()) {
             return TaskStatuses.refusal(task, explanation, volumeWait);
         }

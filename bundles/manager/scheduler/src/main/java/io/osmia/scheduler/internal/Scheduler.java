@@ -72,7 +72,10 @@ public final class Scheduler implements Reconciler {
     private final Map<String, Task> preassigned = new LinkedHashMap<>();
     private final Set<String> preassignedDue = new LinkedHashSet<>();
     private final Containment containment;
-    private final boolean logsPlacements;
+    private final ServiceFaults faults;
+
+    /** False in a dry run, which logs no placements and has to come to an end. */
+    private final boolean live;
     private final Placer placer;
     private Accounting accounting = new Accounting();
     private TentativePlacement tentative = accounting.tentative();
@@ -93,22 +96,28 @@ public final class Scheduler implements Reconciler {
      * @param time measures how long plugins take; not used for decisions
      */
     public Scheduler(Supplier<ConstraintCompiler> plugins, Attempts attempts, Supplier<Instant> time) {
-        this(new Containment(), true, plugins, attempts, time, FormerNodes.NONE);
+        this(plugins, attempts, time, NodeLoads.UNKNOWN);
+    }
+
+    /** @param loads its owner calls {@link #inputsChanged} after a measurement that it has announced */
+    public Scheduler(Supplier<ConstraintCompiler> plugins, Attempts attempts, Supplier<Instant> time, NodeLoads loads) {
+        this(new Containment(), true, plugins, attempts, time, FormerNodes.NONE, loads);
     }
 
     /** A scheduler that does not log its placements. */
     static Scheduler forDryRun(
             Containment containment, Supplier<ConstraintCompiler> plugins, Attempts attempts, Supplier<Instant> time,
-            FormerNodes former) {
-        return new Scheduler(containment, false, plugins, attempts, time, former);
+            FormerNodes former, NodeLoads loads) {
+        return new Scheduler(containment, false, plugins, attempts, time, former, loads);
     }
 
-    private Scheduler(Containment containment, boolean logsPlacements, Supplier<ConstraintCompiler> plugins,
-            Attempts attempts, Supplier<Instant> time, FormerNodes former) {
+    private Scheduler(Containment containment, boolean live, Supplier<ConstraintCompiler> plugins,
+            Attempts attempts, Supplier<Instant> time, FormerNodes former, NodeLoads loads) {
         this.containment = containment;
-        this.logsPlacements = logsPlacements;
+        this.live = live;
         PluginCalls calls =
-                new PluginCalls(containment, plugins, attempts, "'osmia plugin ls --all' says why");
+                new PluginCalls(containment, plugins, attempts, "'osmia plugin ls --all' says why", loads);
+        this.faults = calls.faults();
         this.placer = new Placer(failures, calls, time, former);
     }
 
@@ -136,13 +145,13 @@ public final class Scheduler implements Reconciler {
         everythingDue();
     }
 
-    /** Why the plugin with that registration is not called any more. May be asked on any thread. */
+    /** Why the plugin with that registration fails. May be asked on any thread. */
     Optional<String> trouble(long serviceId) {
-        return containment.trouble(serviceId);
+        return containment.trouble(serviceId).or(() -> faults.trouble(serviceId));
     }
 
-    /** Retries all pending tasks, because a plugin was installed or removed. */
-    public void pluginsChanged() {
+    /** Retries all pending tasks, because a plugin was installed or removed, or the load was measured. */
+    public void inputsChanged() {
         everythingDue();
     }
 
@@ -150,6 +159,9 @@ public final class Scheduler implements Reconciler {
     public void commit(Commit commit, Instant now) {
         for (Change<?> change : commit.changes()) {
             boolean gone = change.kind() == Change.Kind.REMOVE;
+            if (change.object() instanceof Service service) {
+                forgetFaults(service, change);
+            }
             switch (change.object()) {
                 case Task task when gone -> forget(task.getId());
                 case Task task when seen(task) -> {}
@@ -168,6 +180,18 @@ public final class Scheduler implements Reconciler {
                 case Volume volume -> everythingDue();
                 default -> {}
             }
+        }
+    }
+
+    /** A new spec may have corrected the input on which a plugin failed. */
+    private void forgetFaults(Service service, Change<?> change) {
+        if (change.kind() == Change.Kind.UPDATE && change.former() instanceof Service former
+                && former.getSpec().equals(service.getSpec())) {
+            return;
+        }
+        containment.forget(service.getId());
+        if (faults.forget(service.getId())) {
+            queue.due(service.getId());
         }
     }
 
@@ -254,11 +278,14 @@ public final class Scheduler implements Reconciler {
 
     @Override
     public @Nullable Instant deadline() {
-        return queue.anyDue() || !preassignedDue.isEmpty() ? notBefore : null;
+        return queue.anyDue() || !preassignedDue.isEmpty() ? notBefore : faults.retryAt();
     }
 
     @Override
     public Result decide(View view, Instant now) {
+        if (live && faults.expire(now)) {
+            everythingDue();
+        }
         boolean due = queue.anyDue() || !preassignedDue.isEmpty();
         if (!due || now.isBefore(notBefore)) {
             return Result.REST;
@@ -297,7 +324,7 @@ public final class Scheduler implements Reconciler {
     }
 
     private void settle(GroupOutcome outcome, List<Task> group) {
-        if (logsPlacements && outcome.placedSome()) {
+        if (live && outcome.placedSome()) {
             servicesPlaced++;
             if (reported.size() < REPORTED) {
                 reported.add(outcome);
@@ -377,7 +404,7 @@ public final class Scheduler implements Reconciler {
         if (own > 0 && outcome.serviceId().isEmpty()) {
             LOG.debug("placed a task without a service");
         } else if (own > 0) {
-            String strategy = outcome.strategy() == null ? "the built-in order" : outcome.strategy().label();
+            String strategy = outcome.strategy().label();
             logQuota.take(outcome.serviceId() + strategy, now).ifPresent(note -> LOG.info(
                     "service {} ({}): {} placed {} of its tasks{}", outcome.serviceName(), outcome.serviceId(),
                     strategy, own, note));

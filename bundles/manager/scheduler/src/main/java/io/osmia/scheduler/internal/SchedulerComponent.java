@@ -40,13 +40,18 @@ public final class SchedulerComponent implements PluginFaults {
             @Reference Leadership leadership,
             @Reference Store store,
             @Reference Clock clock,
-            @Reference PlacementPlugins plugins) {
+            @Reference PlacementPlugins plugins,
+            @Reference LoadCache loads) {
         this.context = context;
         this.plugins = plugins;
-        scheduler = new Scheduler(plugins::current, attempts, clock.running()::now);
+        scheduler = new Scheduler(plugins::current, attempts, clock.running()::now, loads.notifying(this::retry));
         loop = new StoreLoop("scheduler", store, clock, new Reconciliation(store, leadership.term(), scheduler));
-        listening = plugins.onChange(() -> loop.post(scheduler::pluginsChanged));
+        listening = plugins.onChange(this::retry);
         loop.start();
+    }
+
+    private void retry() {
+        loop.post(scheduler::inputsChanged);
     }
 
     @Override

@@ -37,6 +37,7 @@ final class Shadow implements Reactor {
     private final Supplier<ConstraintCompiler> plugins;
     private final Attempts attempts;
     private final Supplier<Instant> time;
+    private final NodeLoads loads;
 
     /** Ids of the services and clusters that have a strategy in shadow. */
     private final Set<String> withShadow = new HashSet<>();
@@ -88,7 +89,9 @@ final class Shadow implements Reactor {
             ShadowRecord decisions,
             Supplier<ConstraintCompiler> plugins,
             Attempts attempts,
-            Supplier<Instant> time) {
+            Supplier<Instant> time,
+            NodeLoads loads) {
+        this.loads = loads;
         this.decisions = decisions;
         this.plugins = plugins;
         this.attempts = attempts;
@@ -132,7 +135,7 @@ final class Shadow implements Reactor {
             round = null;
         } else if (placer == null) {
             PluginCalls calls =
-                    new PluginCalls(new Containment(), plugins, attempts, "see the log of this manager");
+                    new PluginCalls(new Containment(), plugins, attempts, "see the log of this manager", loads);
             ShadowPlacer fresh = new ShadowPlacer(decisions, calls, time);
             view.find(Table.NODES, By.ALL).forEach(fresh::fold);
             view.find(Table.TASKS, By.ALL).forEach(task -> fresh.fold(task, now));

@@ -8,6 +8,7 @@ import io.osmia.store.Store;
 import io.osmia.store.loop.StoreLoop;
 import io.osmia.wire.osmia.ListShadowDecisionsResponse;
 import java.time.Duration;
+import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -33,8 +34,9 @@ public final class ShadowComponent implements ShadowDecisions {
             @Reference ManagerRole manager,
             @Reference Store store,
             @Reference Clock clock,
-            @Reference PlacementPlugins plugins) {
-        Shadow shadow = new Shadow(decisions, plugins::current, attempts, clock.running()::now);
+            @Reference PlacementPlugins plugins,
+            @Reference LoadCache loads) {
+        Shadow shadow = new Shadow(decisions, plugins::current, attempts, clock.running()::now, () -> Optional.of(loads.await()));
         loop = new StoreLoop("shadow", store, clock, shadow).start();
     }
 

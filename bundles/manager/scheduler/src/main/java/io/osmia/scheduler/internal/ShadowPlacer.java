@@ -1,9 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.Candidate;
-import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.CallTracker;
-import io.osmia.containment.InstalledPlugin;
 import io.osmia.model.Rejections;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.ShadowRecord.Pair;
@@ -12,11 +10,13 @@ import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.filter.Pipeline;
-import io.osmia.scheduler.internal.plugin.GuardedOrder;
+import io.osmia.scheduler.internal.placement.WeightedQueue;
 import io.osmia.store.Change;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.ShadowDifference;
+import io.osmia.wire.osmia.StrategyRanks;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;
@@ -52,7 +52,7 @@ final class ShadowPlacer {
         this.placer = new Placer(failures, plugins, time, FormerNodes.NONE);
     }
 
-    /** Applies a change of a task or node to the accounting. */
+    /** Applies a change of a task, node or service. */
     void fold(Change<?> change, Instant now) {
         boolean gone = change.kind() == Change.Kind.REMOVE;
         switch (change.object()) {
@@ -60,6 +60,7 @@ final class ShadowPlacer {
             case Task task -> fold(task, now);
             case Node node when gone -> accounting.removeNode(node.getId());
             case Node node -> fold(node);
+            case Service service -> plugins.faults().forget(service.getId());
             default -> {}
         }
     }
@@ -96,7 +97,8 @@ final class ShadowPlacer {
     private void compare(View view, Group group, StrategyChoice choice, Map<String, Integer> nodes, Instant now) {
         Pair pair = new Pair(group.serviceId(), group.serviceName(), group.strategy().name(), choice.name());
         Group shadowed = group.with(choice);
-        Optional<String> obstacle = obstacle(choice);
+        plugins.faults().expire(now);
+        Optional<String> obstacle = obstacle(shadowed);
         if (obstacle.isPresent()) {
             decisions.failed(pair, obstacle.get());
             return;
@@ -104,7 +106,7 @@ final class ShadowPlacer {
         GroupOutcome outcome = placer.place(view, tentative, shadowed, now);
         tentative.undo();
         if (outcome.again()) {
-            decisions.failed(pair, obstacle(choice).orElse("a plugin failed, see the log of this manager"));
+            decisions.failed(pair, obstacle(shadowed).orElse("a plugin failed, see the log of this manager"));
             return;
         }
         // the tasks are equal, so only their number on each node counts
@@ -125,32 +127,27 @@ final class ShadowPlacer {
                 : differences(pair, chosen, others, order(shadowed, now)));
     }
 
-    private Optional<String> obstacle(StrategyChoice choice) {
-        return plugins.obstacle(choice, plugins.strategy(choice));
+    private Optional<String> obstacle(Group group) {
+        return plugins.strategies(group) instanceof Strategies.Unusable(String reason) ? Optional.of(reason)
+                : Optional.empty();
     }
 
     /** Ids of the nodes that may get a task of the group, in the order of its strategy; none if that fails. */
     private List<String> order(Group group, Instant now) {
         return plugins.inTurn(
-                List.of(group), tentative, (each, tracker) -> order(each, tracker, now), failed -> List.<String>of())
+                List.of(group), tentative, (each, tracker) -> order(each, tracker, now), Function.identity(), _ -> List.<String>of())
                 .getFirst();
     }
 
     private List<String> order(Group group, CallTracker tracker, Instant now) {
         Function<NodeState, Candidate> candidates = node -> group.candidate(node, failures, now);
         Pipeline pipeline = plugins.pipeline(group, candidates, tracker);
-        Optional<InstalledPlugin<SchedulingStrategy>> strategy =
-                plugins.usable(plugins.strategy(group.strategy()));
-        if (strategy.isEmpty()) {
+        if (!(plugins.strategies(group) instanceof Strategies.Ready strategies)) {
             return List.of();
         }
-        GuardedOrder order = GuardedOrder.of(strategy.get(), group.forPlugins(), tracker, time, FormerNodes.NONE);
-        return order.guard(() -> tentative.nodes().stream()
-                .filter(pipeline::passes)
-                .map(candidates)
-                .sorted(order)
-                .map(candidate -> candidate.node().id())
-                .toList());
+        List<NodeState> suitable = tentative.nodes().stream().filter(pipeline::passes).toList();
+        return WeightedQueue.ranks(strategies.orders(group, tracker, time), suitable, strategies.informed(candidates))
+                .stream().map(StrategyRanks.RankedNode::getNodeId).toList();
     }
 
     /**

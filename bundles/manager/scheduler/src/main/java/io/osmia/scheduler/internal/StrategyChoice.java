@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * Which strategy is to place a task: the service's label, else the cluster's, else spread.
  *
- * @param name its name
+ * @param name its name, or several with weights
  * @param insists whether a label names the strategy; the built-in order may then not replace it
  */
 record StrategyChoice(String name, boolean insists) {

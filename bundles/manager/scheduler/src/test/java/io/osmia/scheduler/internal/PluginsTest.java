@@ -3,6 +3,7 @@ package io.osmia.scheduler.internal;
 import static io.osmia.scheduler.internal.Scene.SPREAD;
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter;
@@ -145,7 +146,8 @@ class PluginsTest {
         String task = scene.tasks("s", 2, spec(1)).getFirst();
         scene.run();
         assertThat(scene.error(task))
-                .isEqualTo("no suitable node (strategy mine@1.0.0 failed too often; 'osmia plugin ls --all' says why)");
+                .isEqualTo("no suitable node (strategy mine@1.0.0 failed: java.lang.IllegalStateException: broken;"
+                        + " correct the service's labels, or update the plugin)");
         scene.install(scene.builtIn().strategy(scene.strategy("mine", "1.0.1", SPREAD)));
         scene.run();
         assertThat(scene.nodeOf(task)).isNotEmpty();
@@ -401,7 +403,7 @@ class PluginsTest {
         })));
         scene.start();
         String task = scene.task("s");
-        String fixed = scene.task("g", builder -> builder.setNodeId("n1"));
+        String fixed = scene.task("s", builder -> builder.setNodeId("n1"));
         scene.run();
         assertThat(scene.nodeOf(task)).isNotEmpty();
         assertThat(calls).hasValue(3);

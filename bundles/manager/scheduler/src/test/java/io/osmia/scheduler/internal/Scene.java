@@ -48,8 +48,9 @@ final class Scene {
     private long serviceId;
     private long tasks;
     private ConstraintCompiler plugins;
-    private Scheduler scheduler;
+    Scheduler scheduler;
     Attempts attempts = Attempts.DIRECT;
+    NodeLoads loads = NodeLoads.UNKNOWN;
     private Duration slowness = Duration.ZERO;
 
     Scene() {
@@ -106,7 +107,7 @@ final class Scene {
     void install(PluginSet.Builder builder) {
         plugins = new ConstraintCompiler(builder.build());
         if (scheduler != null) {
-            scheduler.pluginsChanged();
+            scheduler.inputsChanged();
         }
     }
 
@@ -119,12 +120,12 @@ final class Scene {
 
     /** A scheduler outside the simulation, which the test calls directly. */
     Scheduler scheduler() {
-        return new Scheduler(() -> plugins, attempts, () -> simulation.now().plus(slowness));
+        return new Scheduler(() -> plugins, attempts, () -> simulation.now().plus(slowness), loads);
     }
 
     /** A shadow of the scheduler; the caller adds it to the simulation. */
     Shadow shadow(ShadowRecord decisions) {
-        return new Shadow(decisions, () -> plugins, attempts, () -> simulation.now().plus(slowness));
+        return new Shadow(decisions, () -> plugins, attempts, () -> simulation.now().plus(slowness), loads);
     }
 
     /** Advances the scheduler's clock during a call, to simulate a slow plugin. */

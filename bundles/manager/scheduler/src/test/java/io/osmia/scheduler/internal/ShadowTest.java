@@ -153,7 +153,7 @@ class ShadowTest {
             scene.tasks("s", 3, spec(1));
             run();
         }
-        assertThat(total().getProblem()).isEqualTo("strategy last@1.0.0 failed too often; see the log of this manager");
+        assertThat(total().getProblem()).startsWith("strategy last@1.0.0 failed: java.lang.IllegalStateException: broken");
         assertThat(scene.spread("s")).isEqualTo(Map.of("n1", 4L, "n2", 4L, "n3", 4L));
     }
 
@@ -168,7 +168,7 @@ class ShadowTest {
             scene.tasks("s", 3, spec(1));
             run();
         }
-        assertThat(total().getProblem()).isEqualTo("strategy last@1.0.0 failed too often; see the log of this manager");
+        assertThat(total().getProblem()).startsWith("strategy last@1.0.0 took ");
         assertThat(total().getTasks()).isZero();
     }
 

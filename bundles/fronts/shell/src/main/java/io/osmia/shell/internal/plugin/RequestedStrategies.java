@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.plugin;
 
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.StrategyWeight;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ListClustersRequest;
@@ -28,12 +29,13 @@ record RequestedStrategies(Map<String, Long> services) {
                 .findFirst()
                 .orElse("");
         if (!common.isEmpty()) {
-            services.put(common, 0L);
+            StrategyWeight.parse(common).forEach(part -> services.put(part.name(), 0L));
         }
         String usual = common.isEmpty() ? OTHERWISE : common;
         for (Service service : session.control().listServices(ListServicesRequest.getDefaultInstance())
                 .getServicesList()) {
-            services.merge(named(service.getSpec().getAnnotations(), usual), 1L, Long::sum);
+            StrategyWeight.parse(named(service.getSpec().getAnnotations(), usual))
+                    .forEach(part -> services.merge(part.name(), 1L, Long::sum));
         }
         return new RequestedStrategies(services);
     }

@@ -69,8 +69,8 @@ final class StrategyLs extends ListCommand<Plugin> {
         return plugin.getState().equals(ACTIVE);
     }
 
-    /** An active plugin has a message only when it has been set aside. */
+    /** An active plugin has a message only when it fails. */
     private static String state(Plugin plugin) {
-        return isActive(plugin) && !plugin.getMessage().isEmpty() ? "set aside" : plugin.getState();
+        return isActive(plugin) && !plugin.getMessage().isEmpty() ? "failing" : plugin.getState();
     }
 }

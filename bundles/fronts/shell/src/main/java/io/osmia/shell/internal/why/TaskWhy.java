@@ -8,17 +8,21 @@ import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.ListObjectionsRequest;
 import io.osmia.wire.osmia.ListObjectionsResponse;
 import io.osmia.wire.osmia.NodeObjections;
+import io.osmia.wire.osmia.StrategyRanks;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "why", description = "Tell for each node why a task does not run there.")
+@Command(name = "why", description = "Tell for each node why a task does not run there, or how its strategies rank the node.")
 public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
     public static final Entry ENTRY = Entry.command("why", TaskWhy::new).calling("Placements/ListObjections");
@@ -36,15 +40,18 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
     protected ListObjectionsResponse find() {
         task = session.client().tasks().get(given);
         return session.placements()
-                .listObjections(ListObjectionsRequest.newBuilder().setTaskId(task.getId()).build());
+                .listObjections(ListObjectionsRequest.newBuilder().setTaskId(task.getId()).setRanks(isPlaced()).build());
     }
 
     @Override
     protected void print(ListObjectionsResponse found) {
         NodeNames names = NodeNames.ask(session);
         Words.print(session.out(), new Slots(session).name(task, task.getNodeId()) + ": ", state(names));
-        if (task.getStatus().getState().getNumber() > TaskState.PENDING_VALUE) {
-            return; // the task has a node, so the reasons against other nodes do not matter
+        if (isPlaced()) {
+            if (found.hasRanks()) {
+                printRanks(found, names);
+            }
+            return;
         }
         session.out().println();
         TextTable table = new TextTable("Node", "Why Not");
@@ -52,6 +59,40 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
                 .sorted(Comparator.comparing(node -> names.get(node.getNodeId())))
                 .forEach(node -> table.row(names.get(node.getNodeId()), reasons(node)));
         table.print(session.out());
+    }
+
+    private boolean isPlaced() {
+        return task.getStatus().getStateValue() > TaskState.PENDING_VALUE;
+    }
+
+    private void printRanks(ListObjectionsResponse found, NodeNames names) {
+        StrategyRanks ranks = found.getRanks();
+        boolean combined = ranks.getStrategiesCount() > 1;
+        List<String> strategies = ranks.getStrategiesList().stream()
+                .map(one -> VisibleText.line(one.getName()) + (combined ? ":" + one.getWeight() : "")).toList();
+        session.out().println("Strategy: " + String.join(",", strategies));
+        if (!ranks.getProblem().isEmpty()) {
+            Words.print(session.out(), "No ranks: ", VisibleText.line(ranks.getProblem()));
+            return;
+        }
+        session.out().println("Ranks of the nodes now, without this task; the lowest is preferred:");
+        session.out().println();
+        TextTable table = new TextTable(cells("Node", strategies, "Total"));
+        for (StrategyRanks.RankedNode node : ranks.getNodesList()) {
+            table.row(cells(names.get(node.getNodeId()), node.getRanksList(), Integer.toString(node.getTotal())));
+        }
+        found.getNodesList().stream().filter(node -> node.getReasonsCount() > 0)
+                .sorted(Comparator.comparing(node -> names.get(node.getNodeId())))
+                .forEach(node -> table.row(cells(names.get(node.getNodeId()), Collections.nCopies(strategies.size(), "-"),
+                        "unsuitable: " + reasons(node))));
+        table.print(session.out());
+    }
+
+    private static String[] cells(String first, List<?> middle, String last) {
+        List<String> cells = new ArrayList<>(List.of(first));
+        middle.forEach(cell -> cells.add(cell.toString()));
+        cells.add(last);
+        return cells.toArray(String[]::new);
     }
 
     private String state(NodeNames names) {

@@ -16,6 +16,8 @@ import io.osmia.store.View;
 import io.osmia.transport.Caller;
 import io.osmia.transport.NodeCallRegistry;
 import io.osmia.transport.QueriedNode;
+import io.osmia.wire.osmia.ListMachineLoadsRequest;
+import io.osmia.wire.osmia.ListMachineLoadsResponse;
 import io.osmia.wire.osmia.ListUsageRequest;
 import io.osmia.wire.osmia.ListUsageResponse;
 import io.osmia.wire.osmia.StatisticsGrpc;
@@ -46,7 +48,11 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     /** A node needs up to four seconds for each of two readings, and one second between them. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
+    /** Placements wait for the load of the machines, so a silent node gets little time. */
+    private static final Duration LOAD_TIME_LIMIT = Duration.ofSeconds(3);
+
     private final Store store;
+    private final Clock clock;
     private final UsageRecorder recorder;
     private final Ticker recording;
     private final NodeCallRegistry<QueriedNode<UsageReport, UsageQuery>> nodes = new NodeCallRegistry<>();
@@ -54,6 +60,7 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     @Activate
     public StatisticsService(@Reference Leadership leadership, @Reference Store store, @Reference Clock clock) {
         this.store = store;
+        this.clock = clock;
         this.recorder = new UsageRecorder(store, this::askNodes, clock);
         this.recording = new Ticker("usage-history", UsageRecorder.PERIOD, recorder::recordIfDue);
     }
@@ -85,6 +92,28 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
             answer.onNext(ListUsageResponse.newBuilder().addAllTasks(measure(tasks, all).values()).build());
             answer.onCompleted();
         });
+    }
+
+    @Override
+    public void listMachineLoads(ListMachineLoadsRequest request, StreamObserver<ListMachineLoadsResponse> answer) {
+        ((ServerCallStreamObserver<ListMachineLoadsResponse>) answer).setOnCancelHandler(() -> {});
+        Thread.ofVirtual().name("machine-loads").start(() -> {
+            answer.onNext(measureMachines(store.view()));
+            answer.onCompleted();
+        });
+    }
+
+    private ListMachineLoadsResponse measureMachines(View view) {
+        Map<String, CompletableFuture<UsageReport>> reports = new TreeMap<>();
+        for (Node node : view.find(Table.NODES, By.ALL)) {
+            if (node.getStatus().getState() == NodeStatus.State.READY) {
+                nodes.of(node.getId()).ifPresent(call -> reports.put(node.getId(),
+                        call.ask(id -> UsageQuery.newBuilder().setId(id).setMachine(true).build(), LOAD_TIME_LIMIT)));
+            }
+        }
+        ListMachineLoadsResponse.Builder loads = ListMachineLoadsResponse.newBuilder();
+        reports.forEach((id, report) -> MachineLoads.of(view, id, report.join(), clock.now()).ifPresent(loads::addLoads));
+        return loads.build();
     }
 
     @Override

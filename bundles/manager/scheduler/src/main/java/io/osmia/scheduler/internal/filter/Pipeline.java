@@ -4,7 +4,6 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.containment.CallTracker;
-import io.osmia.containment.Containment;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.PluginFault;
 import io.osmia.model.ExecutorNeed;
@@ -25,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -54,7 +54,7 @@ public final class Pipeline {
      * The filters for a task.
      *
      * @param compiler holds the plugins, whose own filters come last
-     * @param containment tells which filters of plugins are set aside
+     * @param skipped the filters of plugins that are left out after faults
      * @param candidates a node as filters of plugins see it
      * @param tracker tracks the calls of plugins
      */
@@ -63,7 +63,7 @@ public final class Pipeline {
             ExecutorNeed need,
             TaskGroup group,
             ConstraintCompiler compiler,
-            Containment containment,
+            Predicate<InstalledPlugin<?>> skipped,
             Function<NodeState, Candidate> candidates, CallTracker tracker) {
         List<Filter> filters = new ArrayList<>();
         filters.add(new ReadyFilter());
@@ -82,7 +82,7 @@ public final class Pipeline {
         HostPortFilter.of(task).ifPresent(filters::add);
         MaxReplicasFilter.of(task).ifPresent(filters::add);
         for (InstalledPlugin<NodeFilter> filter : compiler.plugins().filters().values()) {
-            if (!containment.setAside(filter)) {
+            if (!skipped.test(filter)) {
                 filters.add(new VetoFilter(filter, group, candidates, tracker));
             }
         }

@@ -39,7 +39,7 @@ record VetoFilter(
             synchronized (filter) {
                 veto = filter.plugin().veto(group, candidate);
             }
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
             throw PluginFault.thrown(filter, e);
         } finally {
             tracker.leave();

@@ -6,6 +6,7 @@ import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.filter.Pipeline;
+import io.osmia.scheduler.internal.plugin.WeightedOrder;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +25,7 @@ public final class GroupPlacement {
     private final Collection<NodeState> nodes;
     private final Pipeline pipeline;
     private final Comparator<Candidate> order;
+    private final List<WeightedOrder> combined;
     private final Function<NodeState, Candidate> candidates;
     private final BiFunction<Task, NodeState, Task> assigned;
     private final FormerNodes former;
@@ -33,6 +35,7 @@ public final class GroupPlacement {
      * @param tentative gets the tasks
      * @param nodes all nodes, or a shortlist
      * @param order a total order, the preferred node first
+     * @param combined the orders of several strategies, whose ties {@code order} then breaks; empty for a single strategy
      * @param candidates a node as the strategy sees it now
      * @param assigned builds the task as it is stored with its node
      */
@@ -41,6 +44,7 @@ public final class GroupPlacement {
             Collection<NodeState> nodes,
             Pipeline pipeline,
             Comparator<Candidate> order,
+            List<WeightedOrder> combined,
             Function<NodeState, Candidate> candidates,
             BiFunction<Task, NodeState, Task> assigned,
             FormerNodes former) {
@@ -49,6 +53,7 @@ public final class GroupPlacement {
         this.nodes = nodes;
         this.pipeline = pipeline;
         this.order = order;
+        this.combined = combined;
         this.candidates = candidates;
         this.assigned = assigned;
     }
@@ -86,7 +91,8 @@ public final class GroupPlacement {
             }
             @Nullable BestNodes best = branch.best();
             if (best == null) {
-                best = new BestNodes(size, order);
+                // In a combination each suitable node counts for the ranks of the others.
+                best = new BestNodes(combined.isEmpty() ? size : nodes.size(), order);
                 branch.best(best);
             }
             best.offer(ranked(node), pipeline::passes);
@@ -121,7 +127,9 @@ public final class GroupPlacement {
 
     /** Gives each task to the best node, which is ranked again afterwards (rule 4.4.5). */
     private long placeOnNodes(List<NodeState> nodes, Iterator<Task> tasks, long most) {
-        NodeQueue open = new NodeQueue(Comparator.comparing(BestNodes.Ranked::candidate, order));
+        NodeQueue open = combined.isEmpty()
+                ? new SortedQueue(Comparator.comparing(BestNodes.Ranked::candidate, order))
+                : new WeightedQueue(combined, order);
         nodes.forEach(node -> open.add(ranked(node)));
         long done = 0;
         while (done < most) {
@@ -131,7 +139,9 @@ public final class GroupPlacement {
             }
             if (pipeline.stillPasses(best.node())) {
                 assign(tasks.next(), best.node());
-                open.add(ranked(best.node()));
+                if (combined.isEmpty() || pipeline.stillPasses(best.node())) {
+                    open.add(ranked(best.node()));
+                }
                 done++;
             }
         }

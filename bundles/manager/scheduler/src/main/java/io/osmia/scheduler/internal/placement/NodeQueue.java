@@ -1,42 +1,13 @@
 package io.osmia.scheduler.internal.placement;
 
 import io.osmia.scheduler.internal.placement.BestNodes.Ranked;
-import java.util.ArrayDeque;
-import java.util.Comparator;
-import java.util.Deque;
-import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The nodes that may get the next task, the best first. With spreading, a node that got a task usually ranks last, and
- * appending it takes one comparison.
- */
-final class NodeQueue {
+/** The nodes that may get the next task. */
+interface NodeQueue {
 
-    private final Comparator<Ranked> order;
-    /** The nodes that were added in sorted order. */
-    private final Deque<Ranked> inOrder = new ArrayDeque<>();
-    private final PriorityQueue<Ranked> others;
-
-    NodeQueue(Comparator<Ranked> order) {
-        this.order = order;
-        this.others = new PriorityQueue<>(order);
-    }
-
-    void add(Ranked node) {
-        if (inOrder.isEmpty() || order.compare(inOrder.getLast(), node) <= 0) {
-            inOrder.addLast(node);
-        } else {
-            others.add(node);
-        }
-    }
+    void add(Ranked node);
 
     /** Takes the best one; null when there is none. */
-    @Nullable
-    Ranked poll() {
-        if (inOrder.isEmpty() || (!others.isEmpty() && order.compare(others.element(), inOrder.getFirst()) < 0)) {
-            return others.poll();
-        }
-        return inOrder.removeFirst();
-    }
+    @Nullable Ranked poll();
 }

@@ -98,7 +98,7 @@ public final class ConstraintCompiler {
             return Optional.empty();
         } catch (IllegalArgumentException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
             return Optional.empty();
         }
     }
@@ -127,7 +127,7 @@ public final class ConstraintCompiler {
                     ? new Constraints.Compiled(expression, predicate, owner, blocked)
                     : new Constraints.Unjudged(owner.label() + " gave no answer to " + expression,
                             expression + ": its plugin gives no answer");
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
             return new Constraints.Unjudged(owner.label() + " refused " + expression + ": " + e.getMessage(),
                     Constraints.failure(expression, e.getMessage()));
         }

@@ -112,7 +112,7 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
             tracker.enter(owner);
             try {
                 return isMet(node, place) ? Match.YES : Match.NO;
-            } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
                 // an evaluator that fails, perhaps because it is just being replaced, says nothing about the node
                 return Match.UNKNOWN;
             } finally {
@@ -136,7 +136,7 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
                         : predicate.explain(node.facts());
                 return Optional
                         .of(expression + (actual == null || actual.isEmpty() ? " is not met" : ", but " + actual));
-            } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
                 return Optional.of(failure(expression, e.getMessage()));
             }
         }

@@ -55,7 +55,7 @@ public final class GuardedOrder implements Comparator<Candidate> {
             synchronized (strategy) {
                 order = strategy.plugin().order(group);
             }
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
             throw PluginFault.thrown(strategy, e);
         } finally {
             tracker.leave();
@@ -85,6 +85,12 @@ public final class GuardedOrder implements Comparator<Candidate> {
 
     @Override
     public int compare(Candidate one, Candidate other) {
+        int result = preference(one, other);
+        return result != 0 ? result : tie(former, one, other);
+    }
+
+    /** The strategy's own answer, which may be a tie. */
+    int preference(Candidate one, Candidate other) {
         int result = ask(one, other);
         if (budget.count() <= CHECKED && Integer.signum(ask(other, one)) != -Integer.signum(result)) {
             throw new PluginFault(
@@ -93,14 +99,21 @@ public final class GuardedOrder implements Comparator<Candidate> {
                             + other.node().id(),
                     null);
         }
-        if (result == 0) {
-            result = Integer.compare(missing(other), missing(one));
-        }
+        return result;
+    }
+
+    /** The order of nodes that strategies cannot tell apart. */
+    public static Comparator<Candidate> ties(FormerNodes former) {
+        return (one, other) -> tie(former, one, other);
+    }
+
+    private static int tie(FormerNodes former, Candidate one, Candidate other) {
+        int result = Integer.compare(missing(former, other), missing(former, one));
         return result != 0 ? result : one.node().id().compareTo(other.node().id());
     }
 
     /** The number of the node's former tasks that it has not got back yet. */
-    private int missing(Candidate candidate) {
+    private static int missing(FormerNodes former, Candidate candidate) {
         return Math.max(0, former.tasksOn(candidate.node().id()) - candidate.serviceTasks());
     }
 
@@ -110,7 +123,7 @@ public final class GuardedOrder implements Comparator<Candidate> {
             synchronized (strategy) {
                 return order.compare(one, other);
             }
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
             throw PluginFault.thrown(strategy, e);
         } finally {
             tracker.leave();

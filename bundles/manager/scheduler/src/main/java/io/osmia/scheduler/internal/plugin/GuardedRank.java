@@ -48,7 +48,7 @@ public final class GuardedRank implements ToLongFunction<Candidate> {
             synchronized (strategy) {
                 return ranking.rank(candidate);
             }
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
             throw PluginFault.thrown(strategy, e);
         } finally {
             tracker.leave();

@@ -48,7 +48,7 @@ final class StrategyBudget {
     void check() {
         Duration taken = Duration.between(began, time.get());
         if (taken.compareTo(LIMIT.multipliedBy(1 + calls / CALLS)) > 0) {
-            throw new PluginFault(strategy, "took " + taken.toMillis() + " ms, which is too long", null);
+            throw PluginFault.overrun(strategy, taken);
         }
     }
 }

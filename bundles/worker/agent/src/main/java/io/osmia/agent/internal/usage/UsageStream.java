@@ -23,6 +23,7 @@ public final class UsageStream extends StandingCall.Call<UsageReport, UsageQuery
     private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     private final UsageMeter meter;
+    private final MachineMeter machine = new MachineMeter();
 
     private UsageStream(UsageMeter meter) {
         this.meter = meter;
@@ -44,7 +45,11 @@ public final class UsageStream extends StandingCall.Call<UsageReport, UsageQuery
     private void answer(UsageQuery query) {
         try {
             List<TaskUsage> tasks = meter.measure(query.getTaskIdsList(), Set.copyOf(query.getFreshTaskIdsList()));
-            send(UsageReport.newBuilder().setQueryId(query.getId()).addAllTasks(tasks).build());
+            UsageReport.Builder report = UsageReport.newBuilder().setQueryId(query.getId()).addAllTasks(tasks);
+            if (query.getMachine()) {
+                machine.measure().ifPresent(report::setMachine);
+            }
+            send(report.build());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IllegalStateException cancelled) {

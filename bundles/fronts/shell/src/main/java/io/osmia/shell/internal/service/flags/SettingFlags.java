@@ -5,6 +5,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
 import io.osmia.settings.Setting.Flag.Kind;
 import io.osmia.settings.SettingsTable;
+import io.osmia.settings.StrategyWeight;
 import io.osmia.settings.UnknownLabel;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -72,7 +73,8 @@ final class SettingFlags {
     /** Switches and labels of the container are left out at their default: the latter would replace the tasks. */
     private static String label(Setting<?> setting, String given) {
         // The strategy need not be installed yet: the tasks wait for it. But no plugin can have an invalid name.
-        if (setting.equals(ServiceSettings.STRATEGY) && !given.matches("[a-z0-9-]{0,63}")) {
+        if (setting.equals(ServiceSettings.STRATEGY) && !StrategyWeight.isCombination(given)
+                && !given.matches("[a-z0-9-]{0,63}")) {
             throw Failure.usage("--strategy " + given
                     + " is not the name of a strategy: it has lower-case letters, digits and dashes, at most 63");
         }
