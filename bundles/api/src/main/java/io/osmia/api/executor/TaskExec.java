@@ -44,7 +44,10 @@ public interface TaskExec {
         }
     }
 
-    /** A program that was started. Its streams block, and end when the program ends or the executor detaches. */
+    /**
+     * A program that was started. Its streams block, and end when the program ends. A session should outlive {@link Executor#detach},
+     * so that a swap does not cut it: the node keeps the plugin's classes until it has closed the session.
+     */
     @ConsumerType
     interface Session extends AutoCloseable {
 

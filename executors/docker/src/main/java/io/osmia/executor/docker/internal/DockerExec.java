@@ -32,7 +32,19 @@ final class DockerExec extends ExecSession {
         this.connection = connection;
     }
 
-    static DockerExec start(Engine engine, Container container, ExecRequest request)
+    /** The session has its own client, because that of the executor is closed at a swap. */
+    static DockerExec start(Settings settings, Container container, ExecRequest request)
+            throws EngineException, InterruptedException {
+        Engine engine = new Engine(settings);
+        try {
+            return start(engine, container, request);
+        } catch (EngineException | InterruptedException | RuntimeException e) {
+            engine.close();
+            throw e;
+        }
+    }
+
+    private static DockerExec start(Engine engine, Container container, ExecRequest request)
             throws EngineException, InterruptedException {
         ObjectNode body = Engine.JSON.createObjectNode()
                 .put("AttachStdin", request.stdin())
@@ -137,5 +149,6 @@ final class DockerExec extends ExecSession {
     @Override
     protected void disconnect() {
         connection.close();
+        engine.close();
     }
 }

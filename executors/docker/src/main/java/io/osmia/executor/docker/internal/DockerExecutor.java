@@ -25,7 +25,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -131,7 +130,7 @@ public final class DockerExecutor
                 Duration.ofSeconds(config.call_timeout()),
                 Duration.ofSeconds(config.work_timeout()),
                 Duration.ofSeconds(config.pull_timeout()),
-                PullPolicy.valueOf(config.pull().toUpperCase(Locale.ROOT)),
+                PullPolicy.named(config.pull()),
                 config.parallel());
     }
 
@@ -217,7 +216,7 @@ public final class DockerExecutor
     public Session exec(TaskHandle handle, ExecRequest request) throws ExecutorException, InterruptedException {
         String name = HANDLES.container(handle);
         try {
-            return DockerExec.start(host.engine(), running(handle, name), request);
+            return DockerExec.start(settings, running(handle, name), request);
         } catch (EngineException e) {
             throw e.ofTask(handle.taskId(), "run a program in container " + name);
         }

@@ -34,7 +34,16 @@ record Settings(
         /** Pulls only when the image does not exist locally. */
         MISSING,
         /** Never pulls. */
-        NEVER
+        NEVER;
+
+        static PullPolicy named(String word) {
+            for (PullPolicy policy : values()) {
+                if (policy.name().equalsIgnoreCase(word)) {
+                    return policy;
+                }
+            }
+            throw new IllegalArgumentException("pull '" + word + "' is not one of always, missing, never");
+        }
     }
 
     /** The default settings for this host. */

@@ -6,6 +6,7 @@ import io.osmia.api.executor.TaskExec;
 import io.osmia.executor.shared.engine.ExecSession;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -37,8 +38,10 @@ final class PodmanExec extends ExecSession {
         this.socket = socket;
     }
 
-    static PodmanExec start(PodmanApi api, String container, TaskExec.ExecRequest wanted)
+    /** The session has its own client, because that of the executor is closed at a swap. */
+    static PodmanExec start(Path engine, String container, TaskExec.ExecRequest wanted)
             throws ExecutorException, InterruptedException {
+        PodmanApi api = new PodmanApi(engine); // it keeps nothing open between calls
         JsonObject request = new JsonObject();
         request.add("Cmd", Json.array(wanted.command()));
         Json.addUnlessEmpty(request, "Env", wanted.env());

@@ -114,8 +114,8 @@ public final class PodmanExecutor
         this.honoured = ContainerFields.withCdi(ContainerFields.honoured(allow));
         if (!NETWORKS.contains(network)) {
             throw new IllegalArgumentException(
-                    "network '" + network + "' of io.osmia.executor.podman.cfg is not one of "
-                            + String.join(", ", NETWORKS.stream().sorted().toList()));
+                    "network '" + network + "' is not one of "
+                            + String.join(", ", NETWORKS.stream().filter(one -> !one.isEmpty()).sorted().toList()));
         }
         this.enabled = enabled;
         this.version = version;
@@ -288,7 +288,7 @@ public final class PodmanExecutor
             throw Refusals.never("container " + name + ": no program to run");
         }
         running(handle, name);
-        return PodmanExec.start(host.api(), name, request);
+        return PodmanExec.start(host.api().socket(), name, request);
     }
 
     @Override

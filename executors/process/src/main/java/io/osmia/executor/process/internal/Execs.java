@@ -53,6 +53,7 @@ final class Execs implements AutoCloseable {
             exec "$@\"""";
 
     private final ControllerContext host;
+    /** Health checks, which end with the executor. A session lasts until the node closes it. */
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
@@ -73,7 +74,7 @@ final class Execs implements AutoCloseable {
                 throw ProcessSpec.refused("environment entry '" + entry + "' is not NAME=value");
             }
         }
-        Process process = start(program(taskId, run, request));
+        Process process = program(taskId, run, request).start();
         if (!request.stdin()) {
             process.getOutputStream().close();
         }
