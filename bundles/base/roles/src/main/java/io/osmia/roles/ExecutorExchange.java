@@ -13,7 +13,7 @@ import java.util.Set;
  * </pre>
  *
  * If the new executor does not take over, its bundle is stopped, the old one is started, and {@code takenOver} is
- * called again for the old one.
+ * called again for the old one. For a change of settings, both are the same bundle.
  */
 public interface ExecutorExchange {
 
@@ -32,6 +32,9 @@ public interface ExecutorExchange {
     /** Why the executor of that bundle does not work; empty when it works or there is none. */
     Optional<String> trouble(long bundle);
 
+    /** Whether a {@code task exec} still needs the classes of that bundle, whose executor may have left. */
+    boolean hasSessions(long bundle);
+
     /**
      * Takes the old executors out of use: they get no new tasks, their running calls are cancelled, except that calls
      * which stop a workload get some more time; then they detach. The workloads keep running, and the tasks keep their
@@ -48,7 +51,7 @@ public interface ExecutorExchange {
     interface Exchange extends AutoCloseable {
 
         /**
-         * Waits until the executor of that bundle has arrived, has recovered every workload, and is in use.
+         * Waits until the executor of that bundle has arrived, has observed every workload, and is in use.
          *
          * @return empty on success; otherwise the reason, and the executor has only been asked about workloads, not
          *     used

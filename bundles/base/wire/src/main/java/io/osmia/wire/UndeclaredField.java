@@ -19,6 +19,8 @@ public enum UndeclaredField {
     VOLUME_WAIT(TaskStatus.class, 1003),
     /** A mark of the message. */
     REJECTED_BY_MANAGER(TaskStatus.class, 1004),
+    /** A mark of the error; see {@link Unobserved}. */
+    TASK_UNOBSERVED(TaskStatus.class, 1010),
     /** A mark of the message. */
     MASS_SILENCE(NodeStatus.class, 1001),
     /** A fixed64; see {@link UpdateCodes}. */

@@ -6,6 +6,7 @@ import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.Unobserved;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.ListServiceStatusesResponse.ServiceStatus;
 import io.osmia.wire.swarmkit.Service;
@@ -69,7 +70,7 @@ final class ServiceStatuses {
     }
 
     private static long observed(List<Task> tasks, TaskState state) {
-        return tasks.stream().filter(task -> task.getStatus().getState() == state).count();
+        return tasks.stream().map(Task::getStatus).filter(status -> status.getState() == state && !Unobserved.is(status)).count();
     }
 
     private static boolean isCurrent(Task task, Service service) {

@@ -1,6 +1,7 @@
 package io.osmia.overview.internal;
 
 import static io.osmia.overview.internal.TaskIndex.BY_END;
+
 import com.google.protobuf.Timestamp;
 import io.osmia.api.notification.Problem;
 import io.osmia.model.GoDuration;
@@ -68,6 +69,8 @@ final class ServiceProblems {
     static final String TASKS_LOST = "tasks-lost";
     /** Problem: a global service fits no node, a server has ended for good, or tasks are missing too long for any other cause. */
     static final String TASKS_MISSING = "tasks-missing";
+    /** Problem: no executor observes a task, so it would not be replaced if it ended. */
+    static final String TASKS_UNOBSERVED = "tasks-unobserved";
     /** Problem: a task runs on too long after its grace period. */
     private static final String TASKS_NOT_STOPPING = "tasks-not-stopping";
     /** Problem: an update or a rollback has changed no task for too long. */
@@ -106,8 +109,8 @@ final class ServiceProblems {
 
     /** @param shortSince since when {@link #isShort} has held */
     List<Concern> all(Instant shortSince) {
-        Optional<Concern> ofTasks = (ConvergenceRules.isJob(service) ? failedJob() : failing()).or(this::waiting)
-                .or(this::lost).or(() -> missing(shortSince)).or(this::slowLoop);
+        Optional<Concern> ofTasks = unobserved().or(ConvergenceRules.isJob(service) ? this::failedJob : this::failing)
+                .or(this::waiting).or(this::lost).or(() -> missing(shortSince)).or(this::slowLoop);
         Optional<Concern> ofUpdate = ofUpdate().or(() -> ofTasks.isEmpty() ? stalled() : Optional.empty());
         return Stream.of(ofUpdate, ofTasks, overdue(), notStopping()).flatMap(Optional::stream).toList();
     }
@@ -324,6 +327,19 @@ final class ServiceProblems {
                         .next("Look at its image, its health check and its node.",
                                 "osmia task inspect " + task.getId()),
                         task));
+    }
+
+    private Optional<Concern> unobserved() {
+        if (tasks.unobserved.isEmpty()) {
+            return Optional.empty();
+        }
+        Task task = tasks.unobserved.firstEntry().getValue();
+        String others = tasks.unobserved.size() == 1 ? "" : " and " + (tasks.unobserved.size() - 1) + " more";
+        String cause = "No executor observes " + Texts.name(task, facts.view()) + others + ": "
+                + task.getStatus().getErr();
+        return withTask(problem(TASKS_UNOBSERVED, counts.getRunning() == 0, cause).next(
+                "Check the engine and the executor's settings, or roll the executor back.",
+                "osmia plugin ls --node " + task.getNodeId()), task);
     }
 
     private Optional<Concern> lost() {

@@ -19,6 +19,7 @@ final class ServiceState {
             Map.entry(ServiceProblems.TASKS_FAILING, "failing"),
             Map.entry(ServiceProblems.TASKS_WAITING, "waiting"),
             Map.entry(ServiceProblems.TASKS_LOST, "lost"),
+            Map.entry(ServiceProblems.TASKS_UNOBSERVED, "unobserved"),
             Map.entry(ServiceProblems.TASKS_MISSING, "missing"),
             Map.entry(ServiceProblems.RUN_OVERDUE, "overdue"),
             Map.entry(ServiceProblems.ROLLED_BACK, "rolled-back"),

@@ -1,6 +1,7 @@
 package io.osmia.overview.internal;
 
 import io.osmia.model.TaskFacts;
+import io.osmia.wire.Unobserved;
 import io.osmia.wire.osmia.TaskCounts;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -22,7 +23,7 @@ final class Tally {
         int state = task.getStatus().getStateValue();
         if (state < TaskState.ASSIGNED_VALUE) {
             waiting += sign;
-        } else if (state < TaskState.RUNNING_VALUE) {
+        } else if (state < TaskState.RUNNING_VALUE || Unobserved.is(task.getStatus())) {
             starting += sign;
         } else if (state == TaskState.RUNNING_VALUE) {
             running += sign;

@@ -7,6 +7,7 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
+import io.osmia.wire.Unobserved;
 import io.osmia.wire.osmia.TaskCounts;
 import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Resources;
@@ -54,6 +55,8 @@ final class TaskIndex {
         /** By id, the other tasks that should run and do not yet, in the order of their last change. */
         final SequencedMap<String, Task> starting = new LinkedHashMap<>();
 
+        /** By id, the tasks that should run, and whose end no executor would notice. */
+        final SortedMap<String, Task> unobserved = new TreeMap<>();
         /** By id, the tasks that their nodes should stop. */
         final SortedMap<String, Task> stopping = new TreeMap<>();
 
@@ -111,6 +114,8 @@ final class TaskIndex {
         } else if (TaskFacts.isAlive(task) && !TaskFacts.isRunning(task)
                 && task.getDesiredStateValue() >= TaskState.RUNNING_VALUE) {
             service.starting.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
+        } else if (TaskFacts.isWanted(task) && Unobserved.is(task.getStatus())) {
+            service.unobserved.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
         } else if (!TaskFacts.isWanted(task) && Rejections.isOnNode(task)) {
             service.stopping.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
         }

@@ -40,6 +40,11 @@ public final class ScriptedWorker implements ExecutorExchange {
     }
 
     @Override
+    public boolean hasSessions(long bundle) {
+        return false;
+    }
+
+    @Override
     public Exchange begin(String kind, Set<Long> former, long newcomer) {
         events.add("begin " + kind + " " + former.stream().map(this::name).toList() + " -> " + name(newcomer));
         return new Exchange() {

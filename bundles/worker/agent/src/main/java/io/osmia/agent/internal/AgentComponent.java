@@ -2,6 +2,7 @@ package io.osmia.agent.internal;
 
 import static io.osmia.settings.node.NodeSetting.EXECUTOR;
 import static io.osmia.settings.node.NodeSetting.GENERIC_NODE_RESOURCES;
+
 import io.osmia.agent.DataGuard;
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
@@ -231,6 +232,11 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
     @Override
     public Optional<String> trouble(long bundle) {
         return handOver.trouble(bundle);
+    }
+
+    @Override
+    public boolean hasSessions(long bundle) {
+        return handOver.hasSessions(bundle);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.Unobserved;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.ListProblemsRequest;
 import io.osmia.wire.osmia.ListProblemsResponse;
@@ -134,6 +135,7 @@ public final class StatusCommand extends SessionCommand {
                 .map(Node::getId).collect(Collectors.toSet());
         long running = tasks.stream()
                 .filter(task -> task.getStatus().getState() == TaskState.RUNNING && !down.contains(task.getNodeId()))
+                .filter(task -> !Unobserved.is(task.getStatus()))
                 .count();
         print("Managers: ", managers(managers));
         print("Nodes:    ", nodes(nodes));

@@ -2,6 +2,7 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskRoles;
+import io.osmia.wire.Unobserved;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesResponse.ServiceStatus;
@@ -40,7 +41,7 @@ record RunningCounts(Map<String, Integer> running, Map<String, ServiceStatus> st
         Map<String, Integer> running = new TreeMap<>();
         for (Task task : session.control().listTasks(which).getTasksList()) {
             if (task.getStatus().getState() == TaskState.RUNNING && !down.contains(task.getNodeId())
-                    && roles.of(task).getsTraffic()) {
+                    && !Unobserved.is(task.getStatus()) && roles.of(task).getsTraffic()) {
                 running.merge(task.getServiceId(), 1, Integer::sum);
             }
         }

@@ -10,6 +10,7 @@ import io.osmia.api.executor.TaskExec;
 import io.osmia.api.executor.TaskExec.ExecRequest;
 import io.osmia.api.executor.TaskExec.Session;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.roles.Registration;
 import io.osmia.wire.osmia.ExecInput;
 import io.osmia.wire.osmia.ExecOutput;
 import io.osmia.wire.osmia.ExecStart;
@@ -124,7 +125,14 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
     }
 
     private void run(ExecStart start) throws ExecutorException, InterruptedException {
-        try (Session running = begin(start)) {
+        String taskId = start.getTaskId();
+        TaskHandle handle = worker.handle(taskId)
+                .orElseThrow(() -> ExecutorException.permanent("task " + taskId + " does not run here"));
+        ExecutorRegistry.Offer offer = executors.awaitOffer(handle, Duration.ZERO)
+                .orElseThrow(() -> ExecutorException.temporary(
+                        "executor " + handle.executorKind() + " is not installed at the moment"));
+        try (Registration _ = executors.sessions().add(offer.installed(), this::onCompleted);
+                Session running = begin(start, handle, offer)) {
             session = running;
             if (over) {
                 return;
@@ -139,13 +147,8 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
         }
     }
 
-    private Session begin(ExecStart start) throws ExecutorException, InterruptedException {
-        String taskId = start.getTaskId();
-        TaskHandle handle = worker.handle(taskId)
-                .orElseThrow(() -> ExecutorException.permanent("task " + taskId + " does not run here"));
-        ExecutorRegistry.Offer offer = executors.forHandle(handle)
-                .orElseThrow(() -> ExecutorException.temporary(
-                        "executor " + handle.executorKind() + " is not installed at the moment"));
+    private static Session begin(ExecStart start, TaskHandle handle, ExecutorRegistry.Offer offer)
+            throws ExecutorException, InterruptedException {
         if (!(offer.executor() instanceof TaskExec exec)) {
             throw ExecutorException.permanent(
                     "executor " + handle.executorKind() + " cannot run programs beside a task");

@@ -79,6 +79,7 @@ public final class ExecutorRegistry {
     private record Exchange(Set<Long> bundles, List<ExecutorDescription> kept) {}
 
     private final NodeNetworks networks = new NodeNetworks();
+    private final ExecSessions sessions = new ExecSessions();
     private volatile TaskVolumes volumes = TaskVolumes.NONE;
     private volatile TaskSockets sockets = TaskSockets.NONE;
     private volatile DataGuard data = DataGuard.NONE;
@@ -245,7 +246,7 @@ public final class ExecutorRegistry {
     }
 
     /** Like {@link #forHandle}, but waits for an executor until the bound has passed and no exchange is in progress. */
-    Optional<Offer> awaitOffer(TaskHandle handle, Duration bound) throws InterruptedException {
+    public Optional<Offer> awaitOffer(TaskHandle handle, Duration bound) throws InterruptedException {
         long begun = RunningTime.nanos();
         while (true) {
             Optional<Offer> offer = forHandle(handle);
@@ -395,6 +396,10 @@ public final class ExecutorRegistry {
     /** Sets the cluster volumes of this node. Call it before the first task arrives. */
     public void use(TaskVolumes those) {
         volumes = those;
+    }
+
+    public ExecSessions sessions() {
+        return sessions;
     }
 
     public TaskLeftovers leftovers() {

@@ -22,7 +22,7 @@ final class ExecutorBinder {
     private static final Logger LOG = LoggerFactory.getLogger(ExecutorBinder.class);
 
     /** How long an executor may be missing or fail before the task's status mentions it, in retry intervals. */
-    private static final int REPORT_AFTER = 10;
+    static final int REPORT_AFTER = 10;
 
     /** Longest pause between two queries for the state of a workload, in retry intervals. */
     private static final int LONGEST_PAUSE = 5;
@@ -119,7 +119,7 @@ final class ExecutorBinder {
     void awaitExecutor(Request request, String text) throws InterruptedException {
         requests.awaitChange(request.version(), context.retry().multipliedBy(REPORT_AFTER));
         if (requests.now().version() == request.version() && !context.executors().changing()) {
-            known.complain(context.executors().trouble(known.handle().orElse(null)).orElse(text));
+            known.lacksController(context.executors().trouble(known.handle().orElse(null)).orElse(text));
         }
     }
 
@@ -146,7 +146,7 @@ final class ExecutorBinder {
             } else if (++failed < REPORT_AFTER) {
                 known.trouble(ExecutorCall.text(e));
             } else {
-                known.complain(ExecutorCall.text(e));
+                known.lacksController(ExecutorCall.text(e));
             }
             return false;
         }
@@ -174,10 +174,14 @@ final class ExecutorBinder {
             recovery = new Recovery.Unknown(ExecutorCall.text(e));
         }
         if (recovery instanceof Recovery.Unknown(String why)) {
-            known.trouble("the state of its workload is not known, asking again: " + why);
+            String text = "the state of its workload is not known, asking again: " + why;
+            known.trouble(text);
             context.executors().expect(handle.executorKind());
             asked = asking ? asked + 1 : 1;
             asking = true;
+            if (asked >= REPORT_AFTER) {
+                known.lacksController(text);
+            }
             return false;
         }
         asking = false;
@@ -189,6 +193,7 @@ final class ExecutorBinder {
             recovery = new Recovery.Exited(new TaskExit(OptionalInt.empty(), Withdrawal.REBOOTED.text, exit.at()));
         }
         known.to(TaskMachine.recovered(known.status(), recovery, desired, known.now()));
+        known.observed();
         if (recovery instanceof Recovery.Running || recovery instanceof Recovery.Starting) {
             known.withdraw(Withdrawal.REBOOTED, false);
         }

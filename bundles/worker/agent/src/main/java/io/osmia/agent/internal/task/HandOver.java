@@ -32,6 +32,9 @@ public final class HandOver implements ExecutorExchange {
     /** How long to wait for a new executor when no task needs one. */
     private static final Duration SWITCHED_OFF = Duration.ofMillis(500);
 
+    /** Extends the time limit of the new executor, which asks its engine about each workload. */
+    private static final Duration PER_WORKLOAD = Duration.ofMillis(50);
+
     private final ExecutorRegistry executors;
     private final Worker worker;
 
@@ -74,6 +77,11 @@ public final class HandOver implements ExecutorExchange {
     }
 
     @Override
+    public boolean hasSessions(long bundle) {
+        return executors.sessions().anyOf(bundle);
+    }
+
+    @Override
     public Exchange begin(String kind, Set<Long> former, long newcomer) {
         List<InstalledExecutor> leaving = executors.of(former);
         @Nullable Set<String> known = leaving.isEmpty() ? null : known(leaving);
@@ -82,7 +90,7 @@ public final class HandOver implements ExecutorExchange {
         long begun = RunningTime.nanos();
         executors.reserve(bundles);
         leaving.forEach(executors::leave);
-        return new Running(kind, !leaving.isEmpty() || workloads(kind) > 0, known, begun);
+        return new Running(kind, !leaving.isEmpty(), known, begun);
     }
 
     /** Ids of the tasks whose workloads the old executors know; null when they cannot tell. */
@@ -105,27 +113,29 @@ public final class HandOver implements ExecutorExchange {
     private final class Running implements Exchange {
 
         private final String kind;
+        private final boolean replaces;
+        /** If not, it is no error when no executor arrives: it may be switched off. */
         private final boolean needed;
         private final @Nullable Set<String> known;
         private final long begun;
         private boolean open = true;
 
         /**
-         * @param needed whether there was an executor before, or there are workloads. If not, it is no error when no
-         *     executor arrives: it may be switched off
+         * @param replaces whether there was an executor before
          * @param known ids of the tasks whose workloads the old executor knew; null when unknown
          * @param begun nano time since which no executor has been in use
          */
-        Running(String kind, boolean needed, @Nullable Set<String> known, long begun) {
+        Running(String kind, boolean replaces, @Nullable Set<String> known, long begun) {
             this.kind = kind;
-            this.needed = needed;
+            this.replaces = replaces;
+            this.needed = replaces || workloads(kind) > 0;
             this.known = known;
             this.begun = begun;
         }
 
         @Override
         public Optional<String> takenOver(long bundle, Duration bound) {
-            long deadline = RunningTime.nanos() + bound.toNanos();
+            long deadline = RunningTime.nanos() + bound.plus(PER_WORKLOAD.multipliedBy(workloads(kind))).toNanos();
             try {
                 while (true) {
                     Duration left = Duration.ofNanos(Math.max(0, deadline - RunningTime.nanos()));
@@ -155,14 +165,6 @@ public final class HandOver implements ExecutorExchange {
         }
 
         private Optional<String> refusal(InstalledExecutor newcomer, long deadline) throws InterruptedException {
-            Optional<String> stranger = stranger(newcomer);
-            return stranger.isPresent()
-                    ? stranger
-                    : new RecoveryCheck(newcomer, worker.held(kind), known).refusal(deadline);
-        }
-
-        /** Why the new executor does not match its manifest. */
-        private Optional<String> stranger(InstalledExecutor newcomer) {
             Optional<ExecutorDescription> description = newcomer.describe();
             if (description.isEmpty()) {
                 return Optional.of("it cannot describe itself; the node's log says why");
@@ -170,7 +172,10 @@ public final class HandOver implements ExecutorExchange {
             if (!description.get().kind().equals(kind)) {
                 return Optional.of("it is of kind " + description.get().kind() + ", and its manifest says " + kind);
             }
-            return objection(kind, description.get().handleVersions());
+            Optional<String> objection = objection(kind, description.get().handleVersions());
+            ExecutorRegistry.Offer offer = new ExecutorRegistry.Offer(newcomer, description.get());
+            return objection.isPresent() ? objection
+                    : new RecoveryCheck(worker, offer, replaces, known).refusal(deadline);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.Unobserved;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.EnumSet;
@@ -24,6 +25,9 @@ final class ProblemReporter {
 
     // guarded by this
     private final Set<Withdrawal> withdrawals = EnumSet.noneOf(Withdrawal.class);
+    /** Why no executor observes the workload; empty while one does. */
+    private String unobserved = "";
+    private long failedObservations;
 
     /** @param id id of the task */
     ProblemReporter(String id, Reports reports) {
@@ -53,6 +57,9 @@ final class ProblemReporter {
         if (!withdrawals.isEmpty() && status.getState() == TaskState.RUNNING) {
             return Interruptions.withdrawn(status, withdrawals.iterator().next().text);
         }
+        if (!unobserved.isEmpty() && status.getState() == TaskState.RUNNING) {
+            return Unobserved.marked(status, unobserved);
+        }
         String text = complaint;
         return text.isEmpty() ? status : status.toBuilder().setErr(text).build();
     }
@@ -69,6 +76,36 @@ final class ProblemReporter {
         forget();
         if (said) {
             report(status);
+        }
+    }
+
+    /**
+     * Reports that no executor observes the running workload.
+     *
+     * @return ends this report from any thread, unless a later one has been made
+     */
+    synchronized Runnable unobserved(String why, Supplier<TaskStatus> status) {
+        long failure = ++failedObservations;
+        setUnobserved(why, status);
+        return () -> {
+            synchronized (this) {
+                if (failure == failedObservations) {
+                    observed(status);
+                }
+            }
+        };
+    }
+
+    void observed(Supplier<TaskStatus> status) {
+        setUnobserved("", status);
+    }
+
+    private synchronized void setUnobserved(String why, Supplier<TaskStatus> status) {
+        if (!why.equals(unobserved)) {
+            unobserved = why;
+            if (status.get().getState() == TaskState.RUNNING) {
+                report(status.get());
+            }
         }
     }
 

@@ -1,10 +1,13 @@
 package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.hosting.ExecutorCall;
+import io.osmia.agent.internal.hosting.ExecutorRegistry.Offer;
 import io.osmia.agent.internal.hosting.ExecutorThread;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.task.Worker.Held;
+import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
+import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.roles.loops.RunningTime;
 import java.time.Duration;
@@ -17,26 +20,32 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a new executor recover every workload before it is put to use. The executor is refused when it fails for one of
- * them, or does not find a workload that the old executor knew a moment ago: a task must not fail because its executor
- * was replaced.
+ * Makes a new executor recover every workload, and observe the running ones through controllers, before it is put to use. The
+ * executor is refused when it fails for one of them, or does not find a workload that the old executor knew a moment ago: a task
+ * must not fail because its executor was replaced.
  */
 final class RecoveryCheck {
 
     private static final int AT_ONCE = 8;
     private static final Duration PAUSE = Duration.ofMillis(50);
 
+    private final Worker worker;
+    private final Offer offer;
     private final InstalledExecutor executor;
+    private final boolean replaces;
     private final List<Held> held;
     private final @Nullable Set<String> known;
 
     /**
-     * @param held the workloads to recover
+     * @param replaces whether there is an old executor to return to. Without one, a controller that fails concerns only its task
      * @param known ids of the tasks whose workloads the old executor knew; null when it could not tell
      */
-    RecoveryCheck(InstalledExecutor executor, List<Held> held, @Nullable Set<String> known) {
-        this.executor = executor;
-        this.held = held;
+    RecoveryCheck(Worker worker, Offer offer, boolean replaces, @Nullable Set<String> known) {
+        this.worker = worker;
+        this.offer = offer;
+        this.executor = offer.installed();
+        this.replaces = replaces;
+        this.held = worker.held(offer.description().kind());
         this.known = known;
     }
 
@@ -58,6 +67,9 @@ final class RecoveryCheck {
      * deadline (nano time).
      */
     Optional<String> refusal(long deadline) throws InterruptedException {
+        if (held.isEmpty() && known != null) {
+            return listFailure(deadline);
+        }
         List<Answer> left = held.stream().map(RecoveryCheck::late).toList();
         while (true) {
             List<Answer> answers = ask(left, deadline);
@@ -71,6 +83,21 @@ final class RecoveryCheck {
                         .map(why -> why + HandOver.others(refused.size()));
             }
             left = open;
+            TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
+        }
+    }
+
+    /** Without workloads, only a list shows that the executor reaches its engine as the old one did. */
+    private Optional<String> listFailure(long deadline) throws InterruptedException {
+        while (true) {
+            try {
+                worker.list(executor, InstalledExecutor.PROMPT);
+                return Optional.empty();
+            } catch (ExecutorException e) {
+                if (!e.temporary() || deadline - RunningTime.nanos() < PAUSE.toNanos()) {
+                    return Optional.of("it cannot list workloads, as the former one could: " + ExecutorCall.text(e));
+                }
+            }
             TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
         }
     }
@@ -135,8 +162,29 @@ final class RecoveryCheck {
             case Recovery.Gone() -> new Answer(one, had && one.runs()
                     ? Optional.of("it does not find " + named(handle) + ", which the former one had")
                     : Optional.empty(), false);
+            case Recovery.Running() when replaces && one.runs() -> observe(one, had);
             default -> new Answer(one, Optional.empty(), false);
         };
+    }
+
+    private Answer observe(Held one, boolean had) {
+        String failure = "it cannot observe " + named(one.handle()) + ": ";
+        SecretMask mask = new SecretMask(worker.context().payloads());
+        try {
+            TaskController controller =
+                    HandleAndController.of(worker.context(), one.task(), offer, one.handle(), false, false).controller();
+            try {
+                controller.status();
+            } finally {
+                controller.close();
+            }
+            return new Answer(one, Optional.empty(), false);
+        } catch (ExecutorException e) {
+            String why = failure + mask.hide(one.task(), ExecutorCall.text(e));
+            return new Answer(one, had || !e.temporary() ? Optional.of(why) : Optional.empty(), e.temporary());
+        } catch (RuntimeException | Error e) {
+            return new Answer(one, Optional.of(failure + mask.hide(one.task(), e.toString())), false);
+        }
     }
 
     private static String named(TaskHandle handle) {

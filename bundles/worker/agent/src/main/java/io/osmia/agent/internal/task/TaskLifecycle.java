@@ -235,6 +235,9 @@ final class TaskLifecycle {
                 if (!temporary || !text.equals(problem)) {
                     LOG.warn("task {}: {}", id, text);
                 }
+                if (temporary && step == Step.AWAIT && !problem.isEmpty()) {
+                    known.unobservedFor(context.retry().multipliedBy(ExecutorBinder.REPORT_AFTER), err);
+                }
                 problem = text;
                 if (temporary) {
                     pause(request);

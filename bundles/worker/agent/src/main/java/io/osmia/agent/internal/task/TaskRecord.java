@@ -6,12 +6,16 @@ import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.Times;
+import io.osmia.wire.Unobserved;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +61,7 @@ final class TaskRecord {
         this.journalled = journalled;
         this.handle = entry.handle();
         TaskStatus stored = entry.status();
-        this.status = stored == null ? Interruptions.notWithdrawn(entry.task().getStatus()) : stored;
+        this.status = stored == null ? Unobserved.unmarked(Interruptions.notWithdrawn(entry.task().getStatus())) : stored;
         withdraw(Withdrawal.REBOOTED, status.getState() == TaskState.RUNNING
                 && context.journal().hasRebootedSince(Times.of(status.getTimestamp())));
     }
@@ -213,6 +217,30 @@ final class TaskRecord {
     /** Reports the reason why the task waits, as the error of its status. */
     void complain(String text) {
         problems.complain(status, withoutSecrets(text));
+    }
+
+    /** Reports why the task has no working controller. A running task counts as unobserved until {@link #observed}. */
+    void lacksController(String text) {
+        if (status.getState() == TaskState.RUNNING) {
+            problems.unobserved(withoutSecrets(text), this::status);
+            trouble(text);
+        } else {
+            complain(text);
+        }
+    }
+
+    /** Reports a failed wait for the workload's end. A wait that works does not return, so the report ends by time. */
+    void unobservedFor(Duration time, String text) {
+        Runnable end = problems.unobserved(withoutSecrets(text), this::status);
+        CompletableFuture.delayedExecutor(time.toNanos(), TimeUnit.NANOSECONDS).execute(() -> {
+            if (!removed) {
+                end.run();
+            }
+        });
+    }
+
+    void observed() {
+        problems.observed(this::status);
     }
 
     private void at(TaskStatus reached, CrashPoint starting, CrashPoint running, CrashPoint ended)

@@ -233,7 +233,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
             runner.handle()
                     .filter(handle -> handle.executorKind().equals(kind))
                     .filter(handle -> !hasEnded(runner))
-                    .ifPresent(handle -> held.add(new Held(handle, runs(runner) && !runner.ending())));
+                    .ifPresent(handle -> held.add(new Held(runner.task(), handle, runs(runner) && !runner.ending())));
         }
         return held;
     }
@@ -243,7 +243,11 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
      *
      * @param runs whether it is starting or running, and is meant to
      */
-    record Held(TaskHandle handle, boolean runs) {}
+    record Held(Task task, TaskHandle handle, boolean runs) {}
+
+    RunnerContext context() {
+        return context;
+    }
 
     private void removeStray(TaskHandle handle) {
         synchronized (assigning) {

@@ -33,6 +33,8 @@ public class FakeExecutor implements Executor, TaskOutput {
     volatile boolean detached;
     /** Whether listing the workloads fails. */
     volatile boolean listless;
+    /** Whether the class of its controllers is missing. */
+    volatile boolean broken;
     /** The thread that is blocked while creating a controller. */
     volatile @Nullable Thread makes;
     /** The only handle version that this executor makes and understands. */
@@ -130,6 +132,9 @@ public class FakeExecutor implements Executor, TaskOutput {
 
     @Override
     public TaskController controller(ExecutorTask task, TaskHandle handle) throws ExecutorException {
+        if (broken) {
+            throw new NoClassDefFoundError("Controller");
+        }
         if (handle.version() != handles) {
             throw ExecutorException.permanent("handles of version " + handle.version() + " are not known");
         }

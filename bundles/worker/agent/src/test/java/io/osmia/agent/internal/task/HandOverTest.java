@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.agent.internal.hosting.DescribedExecutor;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
@@ -236,6 +237,22 @@ class HandOverTest {
     void oneThatCannotSayWhatTheFormerOneKnewIsRefused() throws Exception {
         newcomer.recovery = new Recovery.Unknown("wrong socket");
         refused(SHORT, "it cannot say what became of the workload of task t: wrong socket (1 more)");
+    }
+
+    @Test
+    void oneWhoseControllersCannotBeMadeIsRefused() throws Exception {
+        newcomer.broken = true;
+        refused(BOUND, "it cannot observe the workload of task t: java.lang.NoClassDefFoundError: Controller (1 more)");
+    }
+
+    @Test
+    void withoutWorkloadsOneThatDoesNotReachItsEngineIsRefused() {
+        newcomer.listless = true;
+        try (Exchange exchange = leave()) {
+            executors.add(newcomer, NEWCOMER);
+            assertThat(exchange.takenOver(NEWCOMER, Duration.ZERO))
+                    .contains("it cannot list workloads, as the former one could: the engine is away");
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Records the reported status of tasks; tests wait for a state, with a time limit. */
 final class RecordingReports implements Reports {
@@ -75,6 +76,18 @@ final class RecordingReports implements Reports {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (left <= 0) {
                 throw new AssertionError("not well after " + times + " times err '" + err + "': " + reported);
+            }
+            wait(left);
+        }
+    }
+
+    /** Waits until the task's reports, as a whole, fit. */
+    synchronized void awaitAll(String taskId, Predicate<List<TaskStatus>> fit) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (!fit.test(byTask.getOrDefault(taskId, List.of()))) {
+            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            if (left <= 0) {
+                throw new AssertionError("reported " + byTask.get(taskId));
             }
             wait(left);
         }
