@@ -30,8 +30,11 @@ public final class LabelPolicy implements BundleActivator, AdmissionPolicy {
                 .forEach(manifest.getMainAttributes()::putValue);
         Path jar = folder.resolve(name + ".jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
-            out.putNextEntry(new JarEntry(PluginJars.entry(LabelPolicy.class)));
-            out.write(PluginJars.code(LabelPolicy.class));
+            // This method uses PluginJars, and a node refuses a jar that lacks a class of its own package.
+            for (Class<?> type : List.of(LabelPolicy.class, PluginJars.class)) {
+                out.putNextEntry(new JarEntry(PluginJars.entry(type)));
+                out.write(PluginJars.code(type));
+            }
         }
         return jar;
     }

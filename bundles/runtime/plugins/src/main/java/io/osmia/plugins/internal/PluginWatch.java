@@ -1,14 +1,18 @@
 package io.osmia.plugins.internal;
 
 import static io.osmia.settings.node.NodeSetting.PLUGINS_SIGNED;
+
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.osmia.api.executor.Executor;
 import io.osmia.plugins.internal.follower.ClusterFollower;
 import io.osmia.plugins.internal.follower.ClusterJars;
 import io.osmia.plugins.internal.follower.LeaderJars;
 import io.osmia.plugins.internal.follower.PluginOrders;
+import io.osmia.plugins.internal.follower.SettingsOrders;
 import io.osmia.plugins.internal.framework.BundleInstaller;
+import io.osmia.plugins.internal.framework.ComponentFailures;
 import io.osmia.plugins.internal.framework.PluginNames;
 import io.osmia.plugins.internal.framework.SpiVersions;
 import io.osmia.plugins.internal.install.FolderChanges;
@@ -19,6 +23,7 @@ import io.osmia.plugins.internal.install.PluginInstaller;
 import io.osmia.plugins.internal.install.PluginStatus;
 import io.osmia.plugins.internal.install.RollbackCopies;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.plugins.internal.settings.LocalSettings;
 import io.osmia.plugins.internal.trust.SignatureCheck;
 import io.osmia.plugins.internal.trust.SignaturePolicy;
 import io.osmia.plugins.internal.trust.Signer;
@@ -49,6 +54,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,6 +85,9 @@ public final class PluginWatch implements BindableService, PluginDemand {
     /** Interval of scans without an event, because some file systems report no changes. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
+    /** Only one of so many scans looks for plugins that cannot start; the leader asks even less often. */
+    private static final int SCANS_PER_REPORT = 5;
+
     /** Copies of jars, hidden in the node's own folder. */
     private static final String KEPT = ".kept";
 
@@ -96,6 +105,9 @@ public final class PluginWatch implements BindableService, PluginDemand {
     private final PluginService service;
     private final PluginOrders orders;
     private final PluginConfiguration configuration;
+    private final LocalSettings localSettings;
+    private final ComponentFailures components;
+    private final Defects defects = new Defects();
     private final AtomicReference<@Nullable ExecutorExchange> worker = new AtomicReference<>();
     private final List<PluginFaults> callers = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable PluginPolicy> cluster = new AtomicReference<>();
@@ -132,12 +144,13 @@ public final class PluginWatch implements BindableService, PluginDemand {
         SignatureCheck trust = new SignatureCheck(List.of(
                 settings.stateDir().resolve(Signer.TRUST_FOLDER),
                 Path.of(property(context, "osmia.home")).resolve(Signer.TRUST_FOLDER)));
+        this.components = new ComponentFailures(context, configuration::withoutSecrets);
         this.plugins = new PluginInstaller(
                 new JarFolders(shipped, own),
                 new InstallGate(new SpiVersions(context)::version, this::worker,
                         jar -> policy.signed() ? trust.objection(jar) : Optional.empty(),
                         clash -> Optional.ofNullable(store).flatMap(here -> NameClashes.user(here.view(), clash))),
-                new BundleInstaller(context, TIME_LIMIT, this::worker),
+                new BundleInstaller(context, TIME_LIMIT, this::worker, components),
                 new JarOrigins(context.getDataFile("own-plugins").toPath()),
                 new RollbackCopies(own.resolve(KEPT)));
         FolderChanges changes = new FolderChanges(plugins, own, this::worker);
@@ -149,6 +162,7 @@ public final class PluginWatch implements BindableService, PluginDemand {
                 plugins, changes, this::trouble, this::origin, jars, follower::differences);
         this.orders = orders;
         this.configuration = configuration;
+        this.localSettings = new LocalSettings(plugins, configuration);
         this.watch = own.getFileSystem().newWatchService();
         own.register(
                 watch,
@@ -162,11 +176,11 @@ public final class PluginWatch implements BindableService, PluginDemand {
         }
         this.thread = Thread.ofPlatform().name("plugins").daemon(true).start(() -> run(owner));
         this.following = Thread.ofPlatform().name("plugins-of-cluster").daemon(true).start(() -> follow(follower));
-        orders.serve(service, rules -> {
+        orders.serve(service, localSettings, rules -> {
             policy.heard(rules.getSigned());
             follower.heard(rules.getDesiredList());
             if (cluster.get() == null) { // a manager reads them from its store
-                configuration.apply(rules.getSettingsList(), Map.of());
+                localSettings.store(rules.getSettingsList(), _ -> Optional.empty());
             }
         });
     }
@@ -209,8 +223,30 @@ public final class PluginWatch implements BindableService, PluginDemand {
 
     /** Why an active plugin does not work. The worker knows it for executors, the leader for other kinds. */
     private Optional<String> trouble(long bundle) {
-        return worker().flatMap(here -> here.trouble(bundle))
+        return startFailure(bundle).map("it does not start: "::concat)
+                .or(() -> worker().flatMap(here -> here.trouble(bundle)))
                 .or(() -> callers.stream().flatMap(caller -> caller.trouble(bundle).stream()).findFirst());
+    }
+
+    /** On a worker only executors count: it uses no other plugin, and lacks the secrets that they may need. */
+    private Optional<String> startFailure(long bundle) {
+        return components.last(bundle).filter(_ -> cluster.get() != null || loaded(Executor.class).containsKey(bundle));
+    }
+
+    /** Takes the lock, so that it does not report settings that are just being taken back. */
+    private void reportStartFailures() {
+        plugins.lock();
+        try {
+            List<String> failed = plugins.table().stream().filter(line -> startFailure(line.bundle()).isPresent())
+                    .map(PluginStatus::name).toList();
+            if (failed.isEmpty()) {
+                defects.clear();
+            } else {
+                defects.begin("plugins", "plugin " + String.join(", ", failed) + " does not start");
+            }
+        } finally {
+            plugins.unlock();
+        }
     }
 
     private Optional<ExecutorExchange> worker() {
@@ -247,6 +283,7 @@ public final class PluginWatch implements BindableService, PluginDemand {
         frameworkStarted.countDown();
         thread.join(Duration.ofSeconds(5));
         following.join(Duration.ofSeconds(5));
+        defects.clear();
     }
 
     private void run(@Nullable NodeOwner owner) {
@@ -255,17 +292,20 @@ public final class PluginWatch implements BindableService, PluginDemand {
             if (owner != null && owner.isStopping()) {
                 return; // loading the plugins would delay the end, and its log would hide the reason
             }
-            for (boolean first = true; !closed; first = false) {
+            for (long scan = 1; !closed; scan++) {
                 try {
                     plugins.look();
                     loadConfigured();
+                    if (scan % SCANS_PER_REPORT == 0) {
+                        reportStartFailures();
+                    }
                 } catch (Throwable e) {
                     // Catches everything, because plugins run on this thread; the next scan tries again.
                     Defects.recurs("the plugin folders cannot be scanned", POLL_INTERVAL);
                     LOG.error("plugins: cannot scan the plugin folders", e);
                 }
                 firstScan.countDown();
-                if (first && owner != null) {
+                if (scan == 1 && owner != null) {
                     owner.pluginsLoaded();
                 }
                 @Nullable WatchKey key = watch.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -303,9 +343,13 @@ public final class PluginWatch implements BindableService, PluginDemand {
                 .flatMap(line -> line.jar().stream());
     }
 
-    /** See {@link PluginConfiguration#apply}. */
-    public void configure(List<PluginValues> settings, Map<String, Secret> secrets) {
-        configuration.apply(settings, secrets);
+    public SettingsOrders trials() {
+        return localSettings;
+    }
+
+    /** See {@link LocalSettings#store}. */
+    public void configure(List<PluginValues> settings, Function<String, Optional<Secret>> secrets) {
+        localSettings.store(settings, secrets);
         loadConfigured();
     }
 

@@ -57,7 +57,7 @@ final class PluginInspect extends InspectCommand<Plugin> {
                 .optional("Description", found.getDescription())
                 .optional("Kind", found.getKind())
                 .optional("Version", found.getVersion())
-                .line("State", found.getState())
+                .line("State", PluginLs.state(found))
                 .optional("Message", found.getMessage())
                 .line("File", found.getFile())
                 .optional("Bundle", found.getSymbolicName())

@@ -40,6 +40,11 @@ final class PluginLs extends ListCommand<Plugin> {
         return plugins;
     }
 
+    /** In the API the state stays {@code active}, by which clients find the version to update or roll back. */
+    static String state(Plugin plugin) {
+        return plugin.getState().equals("active") && !plugin.getMessage().isEmpty() ? "failing" : plugin.getState();
+    }
+
     /** The name is unique on a node. */
     @Override
     protected String id(Plugin plugin) {
@@ -60,7 +65,7 @@ final class PluginLs extends ListCommand<Plugin> {
         NodeNames names = nodes.isMade() ? NodeNames.ask(session) : NodeNames.of(List.of());
         for (Plugin plugin : plugins) {
             List<String> row = new ArrayList<>(List.of(plugin.getName(), plugin.getKind(), plugin.getVersion(),
-                    plugin.getState(), plugin.getFile()));
+                    state(plugin), plugin.getFile()));
             if (nodes.isMade()) {
                 row.addFirst(names.get(plugin.getNodeId()));
             }

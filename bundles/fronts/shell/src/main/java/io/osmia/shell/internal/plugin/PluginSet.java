@@ -1,18 +1,21 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.client.OsmiaClient;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.osmia.PluginSettingsGrpc;
 import io.osmia.wire.osmia.PluginValues;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "set", description = "Change settings of a plugin on all nodes.")
+@Command(name = "set", description = "Change settings of a plugin, node by node; undo it if one fails.")
 final class PluginSet extends SessionCommand {
+
+    /** The leader has a time limit for each node. */
+    private static final Duration ALL_NODES = Duration.ofHours(1);
 
     @Parameters(index = "0", paramLabel = "PLUGIN", description = "Name of the plugin.")
     private String plugin = "";
@@ -34,7 +37,7 @@ final class PluginSet extends SessionCommand {
             }
             change.putValues(pair[0], pair[1]);
         }
-        PluginSettingsGrpc.newBlockingStub(session.client().channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+        PluginSettingsGrpc.newBlockingStub(session.client().channel()).withDeadlineAfter(ALL_NODES)
                 .setPluginSettings(change.build());
     }
 }

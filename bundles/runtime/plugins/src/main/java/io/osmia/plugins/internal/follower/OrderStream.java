@@ -15,6 +15,7 @@ import io.osmia.wire.osmia.PluginOrder.OrderCase;
 import io.osmia.wire.osmia.PluginRefusal;
 import io.osmia.wire.osmia.PluginReport;
 import io.osmia.wire.osmia.PluginRules;
+import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.osmia.ReadPluginResponse;
 import java.time.Duration;
@@ -33,19 +34,22 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
     private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     private final PluginsGrpc.PluginsImplBase plugins;
+    private final SettingsOrders settings;
     private final Consumer<PluginRules> rules;
     /** The orders that are still arriving and have not been refused, by id. */
     private final Map<Long, IncomingOrder> orders = new ConcurrentHashMap<>();
 
-    private OrderStream(PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {
+    private OrderStream(PluginsGrpc.PluginsImplBase plugins, SettingsOrders settings, Consumer<PluginRules> rules) {
         this.plugins = plugins;
+        this.settings = settings;
         this.rules = rules;
     }
 
-    static StandingCall begin(Channel manager, PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {
+    static StandingCall begin(Channel manager, PluginsGrpc.PluginsImplBase plugins, SettingsOrders settings,
+            Consumer<PluginRules> rules) {
         NodePluginsGrpc.NodePluginsStub leader = NodePluginsGrpc.newStub(manager);
         return StandingCall.begin("plugin-orders", PAUSES, () -> {
-            OrderStream call = new OrderStream(plugins, rules);
+            OrderStream call = new OrderStream(plugins, settings, rules);
             leader.attend(call);
             return call;
         });
@@ -84,6 +88,7 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
         LOG.debug("plugins: the order stream to the leader has ended: {}", why);
         orders.values().forEach(IncomingOrder::drop);
         orders.clear();
+        settings.endTrials();
     }
 
     private synchronized void report(PluginReport report) {
@@ -141,11 +146,18 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
                         said.getRemove(), this.<PluginChange>answer(PluginReport.Builder::setChange));
                 case READ -> plugins.readPlugin(
                         said.getRead(), this.<ReadPluginResponse>answer(PluginReport.Builder::setPiece));
+                case TRIAL -> trial(said.getTrial(), answer(PluginReport.Builder::setChange));
                 default -> this.<PluginChange>answer(PluginReport.Builder::setChange)
                         .onError(Status.UNIMPLEMENTED
                                 .withDescription("this node does not support the order; upgrade Osmia on it")
                                 .asException());
             }
+        }
+
+        private void trial(PluginValues values, StreamObserver<PluginChange> answer) {
+            var _ = settings.trial(values).thenAccept(refusal -> refusal.ifPresentOrElse(
+                    why -> answer.onError(Status.FAILED_PRECONDITION.withDescription(why).asException()),
+                    () -> answer.onNext(PluginChange.newBuilder().setName(values.getName()).build())));
         }
 
         void drop() {

@@ -20,7 +20,7 @@ import org.osgi.service.component.annotations.Deactivate;
 public final class PluginOrders implements ManagerLink {
 
     /** The receivers of orders and of rules. */
-    private record Receivers(PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {}
+    private record Receivers(PluginsGrpc.PluginsImplBase plugins, SettingsOrders settings, Consumer<PluginRules> rules) {}
 
     // guarded by this
     private @Nullable Channel manager;
@@ -36,8 +36,9 @@ public final class PluginOrders implements ManagerLink {
      * @param plugins carries out the orders
      * @param rules receives the cluster's plugin rules
      */
-    public synchronized void serve(PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {
-        receivers = new Receivers(plugins, rules);
+    public synchronized void serve(PluginsGrpc.PluginsImplBase plugins, SettingsOrders settings,
+            Consumer<PluginRules> rules) {
+        receivers = new Receivers(plugins, settings, rules);
         renew();
     }
 
@@ -74,7 +75,7 @@ public final class PluginOrders implements ManagerLink {
         Channel to = manager;
         Receivers by = receivers;
         if (to != null && by != null) {
-            stream = OrderStream.begin(to, by.plugins(), by.rules());
+            stream = OrderStream.begin(to, by.plugins(), by.settings(), by.rules());
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ public final class BundleInstaller {
     private final BundleContext context;
     private final TimeLimit timeLimit;
     private final PluginNames names;
+    private final ComponentFailures components;
     private final Supplier<Optional<ExecutorExchange>> worker;
 
     /**
@@ -59,8 +61,10 @@ public final class BundleInstaller {
      * @param bound how long a plugin may take to start or to stop
      * @param worker the worker of this node, while it has one
      */
-    public BundleInstaller(BundleContext context, Duration bound, Supplier<Optional<ExecutorExchange>> worker) {
+    public BundleInstaller(BundleContext context, Duration bound, Supplier<Optional<ExecutorExchange>> worker,
+            ComponentFailures components) {
         this.context = context;
+        this.components = components;
         this.worker = worker;
         this.timeLimit = new TimeLimit(bound);
         this.names = new PluginNames(context, timeLimit);
@@ -70,15 +74,21 @@ public final class BundleInstaller {
         return names;
     }
 
-    /** Plugin bundles that the framework holds, active or not. */
+    /** Plugin bundles that the framework holds, active or not, without those that cannot be removed yet. */
     public List<Bundle> installed() {
         List<Bundle> plugins = new ArrayList<>();
         for (Bundle bundle : context.getBundles()) {
-            if (bundle.getLocation().startsWith(PluginJar.PREFIX) && !stuck.contains(bundle)) {
+            if (bundle.getLocation().startsWith(PluginJar.PREFIX) && !mustStay(bundle)) {
                 plugins.add(bundle);
             }
         }
         return plugins;
+    }
+
+    /** A stopped executor keeps its classes until its last {@code task exec} has ended; a later scan removes it. */
+    private boolean mustStay(Bundle bundle) {
+        return stuck.contains(bundle) || (bundle.getState() != Bundle.ACTIVE
+                && worker.get().filter(here -> here.hasSessions(bundle.getBundleId())).isPresent());
     }
 
     /** Whether the framework is stopping. A start then fails through no fault of the plugin. */
@@ -110,11 +120,11 @@ public final class BundleInstaller {
     /**
      * Makes the jar's bundle the only active one of its name.
      *
-     * @param check whether its strategies and evaluators have to pass the checks of the test kit first
+     * @param isNew whether it has to pass the checks of its classes and of the test kit first
      * @param objection is asked after these checks, while the bundle runs unseen by others
      * @return why it was refused; the former bundle then is as it was
      */
-    public Optional<Failure> install(PluginJar jar, boolean check, Supplier<Optional<String>> objection) {
+    public Optional<Failure> install(PluginJar jar, boolean isNew, Supplier<Optional<String>> objection) {
         List<Bundle> former = sameName(jar);
         @Nullable Bundle present = context.getBundle(jar.location());
         if (present != null && stuck.contains(present)) {
@@ -137,7 +147,9 @@ public final class BundleInstaller {
                     e.getCause() instanceof IOException));
         }
         Optional<Failure> refusal = resolve(candidate)
-                .or(() -> check ? check(candidate, objection) : Optional.empty())
+                .or(() -> isNew ? MissingClasses.objection(jar.file(), candidate).flatMap(BundleInstaller::definite)
+                        : Optional.empty())
+                .or(() -> isNew && jar.hasChecks() ? check(candidate, objection) : Optional.empty())
                 .or(() -> exchange(jar, former, candidate));
         if (refusal.isPresent()) {
             uninstall(candidate);
@@ -145,6 +157,44 @@ public final class BundleInstaller {
         }
         remove(former);
         return Optional.empty();
+    }
+
+    /**
+     * Gives a loaded plugin other settings, and takes them back unless it serves with them.
+     *
+     * @param apply delivers the new settings to the components
+     * @param undo delivers the former ones
+     * @return why they were taken back
+     */
+    public Optional<Failure> reconfigure(PluginJar jar, Runnable apply, Runnable undo) {
+        Bundle bundle = context.getBundle(jar.location());
+        if (bundle == null || !isActive(bundle)) {
+            return Optional.of(busy());
+        }
+        // Tasks wait for an executor or a strategy that is away. Requests would pass a policy, so other kinds are never stopped.
+        boolean checked = !jar.shipped() && jar.hasChecks() && jar.kinds().equals(List.of(PluginKind.STRATEGY));
+        if (checked || jar.kinds().contains(PluginKind.EXECUTOR)) {
+            return stopFirst(jar, List.of(bundle), bundle, () -> {
+                apply.run();
+                Optional<Failure> flaw = checked ? check(bundle, Optional::empty) : Optional.empty();
+                return flaw.or(() -> starting(bundle)).or(() -> created(bundle));
+            }, undo);
+        }
+        apply.run();
+        Optional<Failure> refusal = created(bundle);
+        if (refusal.isPresent()) {
+            undo.run();
+            created(bundle).ifPresent(why -> LOG.error("plugin bundle {} cannot be restored: {}", bundle, why.failure()));
+        }
+        return refusal;
+    }
+
+    /** Why the plugins of a started bundle cannot be created. A timeout is final: each retry could abandon another thread. */
+    private Optional<Failure> created(Bundle bundle) {
+        AtomicReference<@Nullable String> cause = new AtomicReference<>();
+        return timeLimit.run("start", () -> components.create(bundle).ifPresent(cause::set)).map(Failure::failure)
+                .or(() -> Optional.ofNullable(cause.get()))
+                .flatMap(why -> definite("it does not start: " + why));
     }
 
     private static Optional<Failure> definite(String why) {
@@ -181,6 +231,7 @@ public final class BundleInstaller {
     private Optional<Failure> check(Bundle candidate, Supplier<Optional<String>> objection) {
         try (InstallChecks checks = new InstallChecks(context, candidate)) {
             Optional<Failure> failure = named("it does not start: ", startOnce(candidate))
+                    .or(() -> created(candidate))
                     .or(() -> named("it fails the checks of osmia-tck: ", checks.failure(timeLimit)))
                     .or(() -> objection.get().flatMap(BundleInstaller::definite));
             Optional<Failure> running = named("it does not stop: ", perform("stop", candidate, candidate::stop));
@@ -192,40 +243,43 @@ public final class BundleInstaller {
         if (jar.isLoadedOnDemand()) {
             return named("it does not start: ", startOnce(candidate)); // the next start of the node is without it
         }
-        if (!jar.kinds().contains(PluginKind.EXECUTOR)) {
-            return starting(candidate);
-        }
         List<Bundle> running = former.stream().filter(b -> b.getState() == Bundle.ACTIVE).toList();
-        Optional<ExecutorExchange> here = worker.get();
-        if (here.isEmpty()) {
-            // Without a worker there are no workloads to hand over.
-            running.forEach(this::stop);
-            Optional<Failure> refusal = starting(candidate);
-            if (refusal.isPresent()) {
-                running.forEach(this::startAgain);
-            }
-            return refusal;
-        }
-        Set<Long> leaving = running.stream().map(Bundle::getBundleId).collect(Collectors.toSet());
-        try (ExecutorExchange.Exchange exchange =
-                here.get().begin(jar.declared().executor(), leaving, candidate.getBundleId())) {
-            return exchange(exchange, running, candidate);
-        }
+        // A plugin may lack a setting that can only be given after its installation, or a secret that workers never get.
+        boolean served = !jar.shipped() && running.stream().anyMatch(bundle -> created(bundle).isEmpty());
+        Supplier<Optional<Failure>> start =
+                () -> starting(candidate).or(() -> served ? created(candidate) : Optional.empty());
+        return jar.kinds().contains(PluginKind.EXECUTOR) ? stopFirst(jar, running, candidate, start, () -> {})
+                : start.get();
     }
 
-    /** Replaces the former executors. The worker no longer calls them, so one that does not stop can be abandoned. */
-    private Optional<Failure> exchange(ExecutorExchange.Exchange exchange, List<Bundle> running, Bundle candidate) {
-        running.forEach(this::stop);
-        Optional<Failure> refusal = starting(candidate).or(() -> takenOver(exchange, candidate));
-        if (refusal.isPresent()) {
-            stop(candidate);
-            for (Bundle back : running) {
-                startAgain(back);
-                exchange.takenOver(back.getBundleId(), TAKE_OVER)
-                        .ifPresent(why -> LOG.error("plugin bundle {} cannot be restored: {}", back, why));
+    /**
+     * Stops the running bundles and starts the candidate; after a failure they return. The worker no longer calls their executors, so
+     * one that does not stop can be abandoned.
+     *
+     * @param undo runs before they return
+     */
+    private Optional<Failure> stopFirst(PluginJar jar, List<Bundle> running, Bundle candidate,
+            Supplier<Optional<Failure>> start, Runnable undo) {
+        Set<Long> leaving = running.stream().map(Bundle::getBundleId).collect(Collectors.toSet());
+        Optional<ExecutorExchange.Exchange> handOver =
+                worker.get().filter(_ -> jar.kinds().contains(PluginKind.EXECUTOR))
+                        .map(here -> here.begin(jar.declared().executor(), leaving, candidate.getBundleId()));
+        try {
+            running.forEach(this::stop);
+            Optional<Failure> refusal = start.get().or(() -> handOver.flatMap(open -> takenOver(open, candidate)));
+            if (refusal.isPresent()) {
+                stop(candidate);
+                undo.run();
+                for (Bundle back : running) {
+                    startAgain(back);
+                    handOver.flatMap(open -> open.takenOver(back.getBundleId(), TAKE_OVER))
+                            .ifPresent(why -> LOG.error("plugin bundle {} cannot be restored: {}", back, why));
+                }
             }
+            return refusal;
+        } finally {
+            handOver.ifPresent(ExecutorExchange.Exchange::close);
         }
-        return refusal;
     }
 
     /** Waits for the hand-over. A quick failure is final; a failure that took over half of the time limit is retried. */
@@ -299,6 +353,7 @@ public final class BundleInstaller {
      */
     private void refresh(List<Bundle> bundles) {
         List<Bundle> free = bundles.stream()
+                .filter(bundle -> bundle.getState() == Bundle.UNINSTALLED)
                 .filter(bundle -> Collections.disjoint(wiring().getDependencyClosure(Set.of(bundle)), stuck))
                 .toList();
         if (!free.isEmpty()) {
@@ -321,7 +376,7 @@ public final class BundleInstaller {
     }
 
     private void uninstall(Bundle bundle) {
-        if (!stuck.contains(bundle)) {
+        if (!mustStay(bundle)) {
             perform("uninstall", bundle, bundle::uninstall)
                     .ifPresent(why -> LOG.warn("plugin bundle {}: uninstall failed: {}", bundle, why.failure()));
         }

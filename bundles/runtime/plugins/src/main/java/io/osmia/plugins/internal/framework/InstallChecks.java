@@ -35,6 +35,7 @@ final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook,
 
     private static final Logger LOG = LoggerFactory.getLogger(InstallChecks.class);
 
+    static final String NOT_CREATED = "its service cannot be created; the node's log has the cause";
     private static final String LEFT_BEHIND = "; if it never returns, its thread stays until the node is restarted";
 
     private static final Set<String> CHECKED =
@@ -82,7 +83,7 @@ final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook,
         try {
             @Nullable Object plugin = context.getService(service);
             if (plugin == null) {
-                return Optional.of(new Flaw("its service cannot be created; the node's log has the cause", ""));
+                return Optional.of(new Flaw(NOT_CREATED, ""));
             }
             return Arrays.stream(PluginKind.values()).flatMap(kind -> kind.check(plugin).stream()).findFirst();
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
@@ -92,8 +93,11 @@ final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook,
     }
 
     private boolean isHidden(ServiceReference<?> service) {
-        return candidate.equals(service.getBundle())
-                && Arrays.stream((String[]) service.getProperty(Constants.OBJECTCLASS)).anyMatch(CHECKED::contains);
+        return candidate.equals(service.getBundle()) && isPlugin(service);
+    }
+
+    static boolean isPlugin(ServiceReference<?> service) {
+        return Arrays.stream((String[]) service.getProperty(Constants.OBJECTCLASS)).anyMatch(CHECKED::contains);
     }
 
     @Override

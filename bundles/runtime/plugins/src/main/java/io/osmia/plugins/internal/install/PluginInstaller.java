@@ -8,7 +8,6 @@ import io.osmia.plugins.internal.install.InstallOutcome.PassedOver;
 import io.osmia.plugins.internal.install.InstallOutcome.Refused;
 import io.osmia.plugins.internal.install.InstallOutcome.Unchanged;
 import io.osmia.plugins.internal.jar.PluginJar;
-import io.osmia.plugins.internal.jar.PluginKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +24,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
-import org.osgi.framework.Version;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,12 +37,6 @@ import org.slf4j.LoggerFactory;
 public final class PluginInstaller {
 
     private static final Logger LOG = LoggerFactory.getLogger(PluginInstaller.class);
-
-    /**
-     * The SPI version whose plugins skip the checks: it did not demand a repeatable order, and its plugins have to keep
-     * working.
-     */
-    private static final Version UNCHECKED_SPI = new Version(1, 0, 0);
 
     private final FoundJars found;
     private final BundleInstaller installer;
@@ -143,6 +135,22 @@ public final class PluginInstaller {
             if (demanded.addAll(names) && !installer.isEnding()) {
                 apply();
             }
+        } finally {
+            unlock();
+        }
+    }
+
+    /**
+     * Runs {@link BundleInstaller#reconfigure} for the plugin of this name, if the node has it.
+     *
+     * @return why the settings were taken back
+     */
+    public Optional<String> reconfigure(String name, Runnable apply, Runnable undo) {
+        lock();
+        try {
+            load(jar -> jar.name().equals(name));
+            return symbolicName(name).flatMap(this::active).flatMap(jar -> installer.reconfigure(jar, apply, undo))
+                    .map(Failure::failure);
         } finally {
             unlock();
         }
@@ -255,7 +263,7 @@ public final class PluginInstaller {
         demanded.add(jar.symbolicName());
         Optional<Failure> refusal = gate.objection(jar)
                 .map(why -> new Failure(why, false))
-                .or(() -> installer.install(jar, needsChecks(jar), () -> takesUsedName(jar, former)));
+                .or(() -> installer.install(jar, isNew(jar), () -> takesUsedName(jar, former)));
         if (refusal.isEmpty()) {
             activated(jar, former);
             return new Installed();
@@ -273,12 +281,9 @@ public final class PluginInstaller {
      * A jar that was active before skips the checks: it must come back after an upgrade or a rollback, even if they are
      * stricter now. After its removal it is checked again, because objects may have come to depend on its names.
      */
-    private boolean needsChecks(PluginJar jar) {
-        // The later kinds have packages of their own, with checks from their first version on.
-        boolean early = jar.declared().spi().includes(UNCHECKED_SPI);
+    private boolean isNew(PluginJar jar) {
         boolean removed = !active.containsKey(jar.symbolicName()) && kept.wasRemoved(jar.symbolicName());
-        return !jar.shipped() && (removed || !kept.has(jar)) && jar.kinds().stream().anyMatch(
-                kind -> kind.hasChecks() && !(early && kind.spiPackage().equals(PluginKind.STRATEGY.spiPackage())));
+        return !jar.shipped() && (removed || !kept.has(jar));
     }
 
     /** An update may keep the names that its former version has taken. */

@@ -48,6 +48,16 @@ public record PluginJar(
         return shipped && isAddOn();
     }
 
+    /**
+     * Whether the checks of the test kit apply. Version 1.0 of the scheduling SPI did not demand a repeatable order, and its plugins
+     * have to keep working. The later kinds have packages of their own, with checks from their first version on.
+     */
+    public boolean hasChecks() {
+        boolean early = declared.spi().includes(new Version(1, 0, 0));
+        return kinds.stream().anyMatch(
+                kind -> kind.hasChecks() && !(early && kind.spiPackage().equals(PluginKind.STRATEGY.spiPackage())));
+    }
+
     public boolean offers(Class<?> serviceType) {
         return kinds.stream().anyMatch(kind -> kind.serviceType() == serviceType);
     }

@@ -35,6 +35,11 @@ final class ForwardedOrder implements StreamObserver<PluginOrder>, ConnectedNode
             drop();
             return;
         }
+        if (part.hasTrial()) {
+            failed(Status.INVALID_ARGUMENT.withDescription("only the leader tries settings; call SetPluginSettings"));
+            drop();
+            return;
+        }
         ConnectedNode to = node;
         if (to == null) {
             to = begin(part.getNodeId());

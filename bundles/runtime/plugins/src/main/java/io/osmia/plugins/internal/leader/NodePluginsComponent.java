@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.leader;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.osmia.plugins.internal.settings.NodeTrials;
 import io.osmia.plugins.internal.settings.StoredSettings;
 import io.osmia.roles.DesiredPlugins;
 import io.osmia.roles.Ids;
@@ -10,15 +11,17 @@ import io.osmia.roles.PluginPolicy;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
 import io.osmia.wire.osmia.PluginRules;
+import io.osmia.wire.osmia.PluginValues;
 import java.time.Duration;
+import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** Serves {@code osmia.v1.NodePlugins}, on the leader. */
-@Component(service = BindableService.class)
-public final class NodePluginsComponent implements BindableService {
+@Component(service = {BindableService.class, NodeTrials.class})
+public final class NodePluginsComponent implements BindableService, NodeTrials {
 
     /** Interval at which changed plugin rules are sent to the nodes. */
     private static final Duration LATE = Duration.ofSeconds(1);
@@ -43,6 +46,11 @@ public final class NodePluginsComponent implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         return service.bindService();
+    }
+
+    @Override
+    public Optional<String> refusal(String nodeId, PluginValues values) {
+        return service.refusal(nodeId, values);
     }
 
     @Deactivate

@@ -4,24 +4,32 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.osmia.plugins.internal.settings.NodeTrials;
 import io.osmia.transport.NodeCallRegistry;
 import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
 import io.osmia.wire.osmia.PluginRules;
+import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.osmia.ReadPluginRequest;
 import io.osmia.wire.osmia.ReadPluginResponse;
 import io.osmia.wire.osmia.RollOutProgress;
 import io.osmia.wire.osmia.RollOutRequest;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Forwards orders to the connected nodes. Of a jar it holds only the chunk that is being forwarded. */
-final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase implements AutoCloseable {
+final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase implements NodeTrials, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodePluginsService.class);
+
+    /** Time limit for a node to try settings, and to take them back. */
+    private static final Duration TRIAL = Duration.ofMinutes(2);
 
     private final Supplier<PluginRules> rules;
     private final Duration coming;
@@ -88,6 +96,26 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
                 response.onError(ConnectedNodes.leadershipLost().asException());
             }
         });
+    }
+
+    @Override
+    public Optional<String> refusal(String nodeId, PluginValues values) {
+        ConnectedNode node;
+        try {
+            node = find(nodeId);
+        } catch (StatusException away) {
+            return Optional.empty();
+        }
+        try {
+            PluginReport report =
+                    LeaderOrder.give(node, PluginOrder.newBuilder().setTrial(values).build(), Path.of(""), TRIAL);
+            return report.hasRefusal() ? Optional.of(report.getRefusal().getReason()) : Optional.empty();
+        } catch (StatusException | IOException e) {
+            return Optional.of(String.valueOf(Status.fromThrowable(e).getDescription()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.of("the leader was interrupted");
+        }
     }
 
     /** Waits briefly for the node to connect, and sends it the current rules before any order. */

@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.settings;
 
 import static io.osmia.roles.PluginConfiguration.SECRET;
 import static io.osmia.store.RecordKind.PLUGIN_SETTINGS;
+
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -9,8 +10,11 @@ import io.osmia.plugins.internal.PluginWatch;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.plugins.internal.jar.PluginKind;
 import io.osmia.roles.Leadership;
+import io.osmia.roles.ManagerRole;
 import io.osmia.roles.PluginConfiguration;
+import io.osmia.store.By;
 import io.osmia.store.Store;
+import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.osmia.ListPluginSettingsRequest;
 import io.osmia.wire.osmia.ListPluginSettingsResponse;
@@ -20,6 +24,7 @@ import io.osmia.wire.osmia.PluginValues;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -36,16 +41,23 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
     private final PluginWatch plugins;
     private final PluginConfiguration configuration;
     private final StoredSettings stored;
+    private final String leaderId;
+    private final NodeTrials others;
+    /** By plugin: its changes take turns. */
+    private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
     @Activate
     public PluginSettingsService(@Reference Leadership leadership, @Reference Store store,
             @Reference PluginWatch plugins,
-            @Reference PluginConfiguration configuration, @Reference StoredSettings stored) {
+            @Reference PluginConfiguration configuration, @Reference StoredSettings stored,
+            @Reference ManagerRole role, @Reference NodeTrials others) {
         this.leadership = leadership;
         this.store = store;
         this.plugins = plugins;
         this.configuration = configuration;
         this.stored = stored;
+        this.leaderId = role.nodeId();
+        this.others = others;
     }
 
     @Override
@@ -86,10 +98,31 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
             throw Status.INVALID_ARGUMENT.withDescription("setting " + key + " of plugin " + plugin + " " + why)
                     .asRuntimeException();
         }));
-        PluginValues all = store.update(leadership.term(), tx -> merge(tx, request));
-        stored.apply();
-        answer.onNext(all);
+        synchronized (locks.computeIfAbsent(plugin, _ -> new Object())) {
+            answer.onNext(change(request));
+        }
         answer.onCompleted();
+    }
+
+    private PluginValues change(PluginValues request) {
+        String plugin = request.getName();
+        stored.apply();
+        PluginValues former = PLUGIN_SETTINGS.get(store.view(), plugin).toBuilder().setName(plugin).build();
+        PluginValues next = merge(former, request);
+        new SettingsRollout(this::refusal, former, next).run(
+                SettingsRollout.nodes(store.view().find(Table.NODES, By.ALL), leaderId, isExecutor(plugin)),
+                () -> store.update(leadership.term(), tx -> put(tx, next)));
+        stored.apply();
+        return next;
+    }
+
+    /** The leader needs no connection to itself, so at least one node tries each change. */
+    private Optional<String> refusal(String nodeId, PluginValues values) {
+        return nodeId.equals(leaderId) ? plugins.trials().trial(values).join() : others.refusal(nodeId, values);
+    }
+
+    private boolean isExecutor(String plugin) {
+        return jars(plugin).anyMatch(jar -> jar.kinds().contains(PluginKind.EXECUTOR));
     }
 
     private Optional<String> objection(String plugin, String key, String value, Map<String, PluginSetting> known) {
@@ -100,7 +133,7 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
         if (value.length() > LONGEST_VALUE) {
             return Optional.of("is longer than " + LONGEST_VALUE + " characters");
         }
-        if (value.startsWith(SECRET) && jars(plugin).anyMatch(jar -> jar.kinds().contains(PluginKind.EXECUTOR))) {
+        if (value.startsWith(SECRET) && isExecutor(plugin)) {
             return Optional.of("cannot name a secret: executors run on workers, and only managers get the data");
         }
         if (value.startsWith(SECRET) && StoredSettings.secret(store.view(), value).isEmpty()) {
@@ -109,15 +142,18 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
         return value.isEmpty() ? Optional.empty() : configuration.objection(plugin, key, value);
     }
 
-    private static PluginValues merge(Tx tx, PluginValues change) {
-        Map<String, String> values = new TreeMap<>(PLUGIN_SETTINGS.get(tx, change.getName()).getValuesMap());
+    private static PluginValues merge(PluginValues former, PluginValues change) {
+        Map<String, String> values = new TreeMap<>(former.getValuesMap());
         values.putAll(change.getValuesMap());
         values.values().removeIf(String::isEmpty);
-        PluginValues all = PluginValues.newBuilder().setName(change.getName()).putAllValues(values).build();
-        if (values.isEmpty()) {
-            PLUGIN_SETTINGS.remove(tx, change.getName());
+        return PluginValues.newBuilder().setName(change.getName()).putAllValues(values).build();
+    }
+
+    private static PluginValues put(Tx tx, PluginValues all) {
+        if (all.getValuesCount() == 0) {
+            PLUGIN_SETTINGS.remove(tx, all.getName());
         } else {
-            PLUGIN_SETTINGS.put(tx, change.getName(), all);
+            PLUGIN_SETTINGS.put(tx, all.getName(), all);
         }
         return all;
     }

@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.settings;
 
 import static io.osmia.roles.PluginConfiguration.SECRET;
 import static io.osmia.store.RecordKind.PLUGIN_SETTINGS;
+
 import io.osmia.plugins.internal.PluginWatch;
 import io.osmia.roles.Clock;
 import io.osmia.store.By;
@@ -14,9 +15,7 @@ import io.osmia.store.loop.StoreLoop;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.swarmkit.Secret;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -58,11 +57,7 @@ public final class StoredSettings implements Reactor {
         if (view.count(Table.CLUSTERS) == 0) {
             return; // the log has not been read yet
         }
-        List<PluginValues> settings = in(view);
-        Map<String, Secret> secrets = new HashMap<>();
-        settings.stream().flatMap(plugin -> plugin.getValuesMap().values().stream())
-                .forEach(value -> secret(view, value).ifPresent(secret -> secrets.put(value, secret)));
-        plugins.configure(settings, secrets);
+        plugins.configure(in(view), value -> secret(store.view(), value));
     }
 
     @Override

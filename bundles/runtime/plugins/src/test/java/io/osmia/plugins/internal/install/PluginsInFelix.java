@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.install;
 
 import io.osmia.plugins.internal.ScriptedWorker;
 import io.osmia.plugins.internal.framework.BundleInstaller;
+import io.osmia.plugins.internal.framework.ComponentFailures;
 import io.osmia.plugins.internal.jar.PluginJar;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,7 +79,8 @@ public abstract class PluginsInFelix {
         return new PluginInstaller(new JarFolders(shipped, own),
                 new InstallGate(kind -> Optional.of(Version.valueOf("1.2.0")), () -> Optional.ofNullable(worker),
                         jar -> Optional.empty(), _ -> Optional.empty()),
-                new BundleInstaller(framework(), bound, () -> Optional.ofNullable(worker)),
+                new BundleInstaller(framework(), bound, () -> Optional.ofNullable(worker),
+                        new ComponentFailures(framework(), text -> text)),
                 new JarOrigins(dir.resolve("own-plugins")),
                 new RollbackCopies(own.resolve(".kept")),
                 new InstallRetries(nanos::get));

@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -52,7 +53,7 @@ class NodePluginsServiceTest {
     void start() throws Exception {
         leader = new InProcessLeader(leading);
         orders.up(leader.as("worker"));
-        orders.serve(receivers, rules -> receivers.rules.add(rules.getSigned()));
+        orders.serve(receivers, _ -> new CompletableFuture<>(), rules -> receivers.rules.add(rules.getSigned()));
         assertThat(receivers.rules.poll(10, TimeUnit.SECONDS)).as("it has called").isFalse();
     }
 

@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -68,7 +69,7 @@ class RolloutsTest {
         for (String name : List.of("a", "b", "c")) {
             CompletableFuture<Boolean> connected = new CompletableFuture<>();
             PluginOrders orders = new PluginOrders();
-            orders.serve(new Receivers(name), rules -> connected.complete(true));
+            orders.serve(new Receivers(name), _ -> new CompletableFuture<>(), rules -> connected.complete(true));
             orders.up(leader.as(name));
             nodes.add(orders);
             connected.get(10, TimeUnit.SECONDS);
