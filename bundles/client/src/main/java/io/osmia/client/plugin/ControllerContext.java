@@ -3,6 +3,7 @@ package io.osmia.client.plugin;
 import io.osmia.api.notification.Problem;
 import io.osmia.client.OsmiaClient;
 import java.util.Collection;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** What one run of a {@link Controller} works with. Thread-safe. */
@@ -17,4 +18,14 @@ public interface ControllerContext {
      * in each run, also an empty list, because that ends the problems of the run before. Only the first 1,000 count.
      */
     void report(Collection<Problem> problems);
+
+    /** Reads a stack and compares it with the cluster; writes nothing. The plan's calls fail when those of {@link #client} do. */
+    default StackPlan plan(StackRequest request) {
+        throw new UnsupportedOperationException("only a controller that a node runs can deploy stacks");
+    }
+
+    /** {@return the data of the secret with this name as text; empty if it does not exist, or has a driver} */
+    default Optional<String> secret(String name) {
+        throw new UnsupportedOperationException("only a controller that a node runs can read secrets");
+    }
 }

@@ -12,6 +12,11 @@ public interface Invocation {
     /** {@return a client with the identity and the rights of the user} */
     OsmiaClient client();
 
+    /** {@return whether the user may see the objects of this team; the empty name stands for objects without a team} */
+    default boolean seesTeam(String team) {
+        return true;
+    }
+
     /** {@return all values that the user has given for the parameter} */
     List<String> values(String parameter);
 

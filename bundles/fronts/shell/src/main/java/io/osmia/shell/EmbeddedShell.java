@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -62,7 +63,8 @@ public final class EmbeddedShell {
     /** The first words of the commands that plugins add; none while the manager does not answer. */
     public List<String> addedCommands() {
         try {
-            return AddedCommands.of(manager).stream().map(Entry::name).toList();
+            Set<String> builtIn = commands().keySet();
+            return AddedCommands.of(manager).stream().map(Entry::name).filter(name -> !builtIn.contains(name)).toList();
         } catch (StatusRuntimeException e) {
             return List.of();
         }

@@ -17,6 +17,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The networks, secrets, configs and services that Compose files describe. Reading them needs no cluster. */
@@ -58,6 +59,13 @@ public final class Stack {
 
     public String name() {
         return namespace.name();
+    }
+
+    /** File and line of each service, by its name. */
+    public Map<String, String> positions() {
+        Map<String, String> positions = new TreeMap<>();
+        specs.services().forEach(service -> positions.put(service.name(), service.source().position()));
+        return positions;
     }
 
     public List<ImageBuild> builds() {

@@ -2,6 +2,7 @@ package io.osmia.addon.routes;
 
 import io.osmia.addon.routes.StoredCertificate.Attempt;
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.plugin.Records;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -53,7 +54,7 @@ final class Certificates implements AutoCloseable {
             BooleanSupplier isRehearsal) {
 
         static Storage in(OsmiaClient client) {
-            Records<StoredCertificate> records = new Records<>(client, "certificate", StoredCertificate.class, true)
+            Records<StoredCertificate> records = new Records<>(client, "routes.certificate", StoredCertificate.class, true)
                     .register("certificates with their keys");
             return new Storage(records.all(), records::put, records::remove,
                     () -> client.clusters().list().getFirst().getSpec().getAnnotations()

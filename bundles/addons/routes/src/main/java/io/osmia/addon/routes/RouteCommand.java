@@ -48,12 +48,27 @@ public final class RouteCommand implements Command {
                                 "The addresses of a CDN or load balancer in front of the nodes, with commas; '' for none.")
                         .file("--stack", "Deploy this changed copy of 'osmia route stack'.")
                         .flag("--no-proxy", "Deploy nothing: your own proxy uses the certificates."),
+                Syntax.command("upgrade", "Update the proxy to the newest images of its tags, without downtime.",
+                        RouteCommand::upgrade)
+                        .flag("--shipped-stack",
+                                "Deploy the stack of this version of Osmia. Of your changes, only --trusted-proxies stays."),
                 Syntax.command("ls", "List the routes, with their certificates and problems.", this::list).listing(),
                 Syntax.command("renew", "Order the certificate of a host now, also during a pause.", this::renew)
                         .argument("HOST", "The host of a route, or a name of a secret with the driver acme."),
                 Syntax.command("stack", "Print the stack file of the proxy.",
                         call -> stack().lines().forEach(call::println)),
                 Syntax.command("ca", "Print the root certificate for names below localhost.", this::printRoot));
+    }
+
+    private static void upgrade(Invocation call) throws IOException {
+        List<Service> services = ProxyStack.services(call);
+        if (!call.isSet("--shipped-stack")) {
+            services.forEach(service -> ProxyStack.renewImage(call, service));
+            return;
+        }
+        call.osmia(stack(), "stack", "deploy", "-c", "-", "routes");
+        ProxyStack.services(call).stream().filter(RouteTable::isProxy)
+                .forEach(proxy -> completeFlags(call, proxy, null, ProxyFlags.of(services).trustedProxies()));
     }
 
     private static void enable(Invocation call) throws IOException {

@@ -5,6 +5,7 @@ import io.osmia.client.Event;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.Controller;
 import io.osmia.client.plugin.ControllerContext;
+import io.osmia.client.plugin.Records;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Service;
 import java.io.IOException;
@@ -111,7 +112,7 @@ public final class RouteController implements Controller {
     }
 
     private static Keys keys(OsmiaClient client) throws IOException {
-        Records<Keys> records = new Records<>(client, "keys", Keys.class, true)
+        Records<Keys> records = new Records<>(client, "routes.keys", Keys.class, true)
                 .register("keys of the ACME account and of the local CA");
         if (records.all().isEmpty()) {
             records.put("", new Keys(Pem.newKey(), LocalCa.create()));

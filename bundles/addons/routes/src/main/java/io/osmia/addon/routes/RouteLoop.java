@@ -3,6 +3,7 @@ package io.osmia.addon.routes;
 import io.grpc.StatusRuntimeException;
 import io.osmia.api.notification.Problem;
 import io.osmia.client.plugin.ControllerContext;
+import io.osmia.client.plugin.Records;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ final class RouteLoop {
     private static final String CERTIFICATE_FAILING = "certificate-failing";
     /** Problem: routes are served, but a setting of theirs is invalid or their state cannot be stored. */
     private static final String ROUTES_DEGRADED = "routes-degraded";
-    /** Problem: the proxy of routes lacks a flag that this version gives it. */
+    /** Problem: the proxy of routes is older than the stack that this version ships. */
     private static final String PROXY_OUTDATED = "proxy-outdated";
 
     private final ControllerContext context;
@@ -125,6 +126,11 @@ final class RouteLoop {
         if (!table.proxy().withLongUploads().equals(table.proxy())) {
             problems.add(Problem.warning(PROXY_OUTDATED, "plugin", "", "routes", "The proxy cuts uploads after 60 s.")
                     .next("This adds the missing flag, and replaces the proxies one by one.", "osmia route enable"));
+        } else if (table.stackOutdated()) {
+            problems.add(Problem
+                    .warning(PROXY_OUTDATED, "plugin", "", "routes", "This version of Osmia ships a newer stack for the proxy.")
+                    .next("This deploys it. If you have changed the stack, repeat your changes in 'osmia route stack' instead.",
+                            "osmia route upgrade --shipped-stack"));
         }
         byService.values().forEach(failures -> problems.add(problem(failures)));
         table.secrets().forEach((secret, options) -> {

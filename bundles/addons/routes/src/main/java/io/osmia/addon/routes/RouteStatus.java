@@ -1,6 +1,7 @@
 package io.osmia.addon.routes;
 
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.plugin.Records;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +21,7 @@ record RouteStatus(int part, Map<String, Row> routes, String localRoot) {
     record Row(String certificateEnd, String problem) {}
 
     static Records<RouteStatus> in(OsmiaClient client) {
-        return new Records<>(client, "status", RouteStatus.class, false);
+        return new Records<>(client, "routes.status", RouteStatus.class, false);
     }
 
     static List<RouteStatus> split(Map<String, Row> rows, String localRoot) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param proxyPorts the published ports of a proxy by their targets
  */
 record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, Map<Secret, SecretOptions> secrets,
-        Map<Integer, Integer> proxyPorts, ProxyFlags proxy) {
+        Map<Integer, Integer> proxyPorts, ProxyFlags proxy, boolean stackOutdated) {
 
     /**
      * @param addresses in the ingress network
@@ -54,7 +54,7 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
         Map<Integer, Integer> ports = new HashMap<>();
         services.stream().filter(RouteTable::isProxy).flatMap(service -> service.getEndpoint().getPortsList().stream())
                 .forEach(port -> ports.put(port.getTargetPort(), port.getPublishedPort()));
-        return new RouteTable(routes, backends, secrets, ports, ProxyFlags.of(services));
+        return new RouteTable(routes, backends, secrets, ports, ProxyFlags.of(services), ProxyStack.isOutdated(services));
     }
 
     static List<ServiceRoute> routes(List<Service> services) {

@@ -2,6 +2,7 @@ package io.osmia.addon.routes;
 
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.plugin.Records;
 import java.security.cert.CertificateException;
 import java.util.List;
 
@@ -13,7 +14,7 @@ import java.util.List;
 record UserCertificates(List<Issued> all, String error) {
 
     static UserCertificates load(OsmiaClient client, String setting) throws CertificateException {
-        Records<String> lastValid = new Records<>(client, "user-certificates", String.class, true);
+        Records<String> lastValid = new Records<>(client, "routes.user-certificates", String.class, true);
         String stored = String.join("", lastValid.all());
         List<Issued> all = Issued.ofUser(stored);
         try {

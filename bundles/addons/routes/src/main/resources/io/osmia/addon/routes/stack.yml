@@ -27,7 +27,7 @@ services:
     deploy:
       mode: global
       update_config: {order: start-first, failure_action: rollback}
-      labels: {osmia.docker-socket: viewer, osmia.route.proxy: "true"}
+      labels: {osmia.docker-socket: viewer, osmia.route.proxy: "true", routes.revision: "1"}
 
   # Answers the CA's HTTP challenges, which Traefik cannot do for another client.
   challenge:

@@ -1,6 +1,7 @@
 package io.osmia.addon.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
@@ -161,7 +162,7 @@ class CertificatesTest {
                         .collect(Collectors.toMap(ServiceRoute::route,
                                 _ -> new RouteTable.Backend(List.of("10.0.0.2"), List.of()))),
                 Map.of(Secret.getDefaultInstance(), SecretOptions.of(Map.of("content", "traefik"))), Map.of(),
-                new ProxyFlags(List.of()));
+                new ProxyFlags(List.of()), false);
     }
 
     @Test

@@ -50,6 +50,9 @@ public final class CommandTree {
     private static final List<String> FLAGS_OF_THE_COMMAND_LINE =
             List.of("--socket", "--tls", "--host", "--certificates", "--version");
 
+    /** The built-in group to which a plugin can add commands. */
+    static final Entry OPEN_GROUP = DockerCommands.IMAGES;
+
     private final CommandLine root;
     private final Map<CommandSpec, ClientRole> roles = new IdentityHashMap<>();
     private final NodeConnection session;
@@ -107,9 +110,21 @@ public final class CommandTree {
         for (Entry more : context.more()) {
             if (entries.stream().noneMatch(entry -> entry.isIn(Set.of(more.name())))) { // a plugin replaces no command
                 entries.add(more);
+            } else if (more.name().equals(OPEN_GROUP.name())) {
+                entries.replaceAll(entry -> entry.name().equals(more.name()) ? joined(entry, more) : entry);
             }
         }
         return entries;
+    }
+
+    private static Entry joined(Entry group, Entry added) {
+        Entry all = group;
+        for (Entry child : added.children()) {
+            if (!group.hasChildIn(Set.of(child.name()))) {
+                all = all.with(child);
+            }
+        }
+        return all;
     }
 
     public CommandLine root() {

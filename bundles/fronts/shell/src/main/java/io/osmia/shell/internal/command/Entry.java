@@ -93,6 +93,10 @@ public record Entry(
         return words.contains(name) || aliases.stream().anyMatch(words::contains);
     }
 
+    boolean hasChildIn(Set<String> words) {
+        return children.stream().anyMatch(child -> child.isIn(words));
+    }
+
     Object build(NodeConnection session) {
         return builder.apply(session);
     }

@@ -25,7 +25,10 @@ public final class PluginLookup {
         }
         Set<String> command = first < words.length ? Set.of(words[first]) : Set.of();
         boolean version = words.length == 1 && Set.of("-V", "--version").contains(words[0]);
-        if (version || CommandTree.entries(context).stream().anyMatch(entry -> entry.isIn(command))) {
+        boolean builtIn = CommandTree.OPEN_GROUP.isIn(command)
+                ? CommandTree.OPEN_GROUP.hasChildIn(Set.copyOf(List.of(words)))
+                : CommandTree.entries(context).stream().anyMatch(entry -> entry.isIn(command));
+        if (version || builtIn) {
             return context;
         }
         GlobalOptions options = new GlobalOptions();

@@ -11,7 +11,7 @@ public final class DockerCommands {
             "Point the docker command at this cluster.",
             List.of(Entry.command("env", DockerEnv::new), Entry.command("context", DockerContext::new)));
 
-    public static final Entry IMAGES = Entry.group("image", "Copy images to nodes.",
+    public static final Entry IMAGES = Entry.group("image", "Copy images to nodes, and find newer ones.",
             List.of(Entry.command("push", ImagePush::new)));
 
     private DockerCommands() {}

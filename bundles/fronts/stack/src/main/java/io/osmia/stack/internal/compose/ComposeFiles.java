@@ -127,7 +127,9 @@ public final class ComposeFiles {
                 : files.getFirst().resolveSibling("");
         List<Path> envFiles = entry.has("env_file")
                 ? LongForms.asList(entry.get("env_file")).list().stream().map(forms::path).toList()
-                : Stream.of(folder.resolve(".env")).filter(Path::isAbsolute).filter(input.source()::exists).toList();
+                : Stream.of(folder.resolve(".env"))
+                        .filter(file -> file.isAbsolute() || input.source() instanceof TreeFiles)
+                        .filter(input.source()::exists).toList();
         return new ComposeFiles(input, findings, variables(input, variables(), envFiles, findings), includes)
                 .merged(files.stream().map(file -> written(file, entry.position() + ": ")).toList(), folder);
     }
@@ -136,6 +138,10 @@ public final class ComposeFiles {
         boolean piped = file.toString().equals(STANDARD_INPUT);
         Value written = InputFiles.yaml(piped ? "standard input" : file.toString(),
                 piped ? standardInput() : InputFiles.bytes(input.source(), file, origin), findings).without("version");
+        if (input.source() instanceof TreeFiles && written.map().isEmpty()) {
+            // Nobody confirms such a deployment, and it would prune the services of a file that was emptied by mistake.
+            throw new StackException(origin + file + " is empty; restore it, or remove it from the project");
+        }
         input.source().expanded(written::size);
         Value effective = input.compose() ? Keys.ofCompose(written, findings) : Keys.effective(written, findings);
         findings.throwIfAny();

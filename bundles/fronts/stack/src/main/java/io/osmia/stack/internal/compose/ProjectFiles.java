@@ -29,6 +29,18 @@ public final class ProjectFiles {
                 .withDotEnv();
     }
 
+    /** The files of {@code COMPOSE_FILE}, or else those in exactly this folder: one above it may have another project. */
+    public static List<Path> in(Path folder, StackInput input) {
+        String named = ComposeFiles.variables(input, input.environment(), input.envFiles(), new Findings(_ -> {}))
+                .values().getOrDefault("COMPOSE_FILE", "");
+        if (!named.isEmpty()) {
+            return Stream.of(named.split(":")).map(folder::resolve).toList();
+        }
+        Path file = NAMES.stream().map(folder::resolve).filter(input.source()::exists).findFirst()
+                .orElseThrow(() -> new StackException("there is no compose.yaml or docker-compose.yml in ./" + folder));
+        return Stream.concat(Stream.of(file), override(file, input.source()).stream()).toList();
+    }
+
     private static List<Path> nearest(FileSource source) {
         Path start = source.workingFolder();
         for (Path folder = start; folder != null; folder = folder.getParent()) {

@@ -25,9 +25,9 @@ record LocalFiles(PathState state, List<Entry> files, String obstacle) {
     static final LocalFiles ABSENT = new LocalFiles(new PathState(PathState.Kind.ABSENT, ""), List.of(), "");
 
     /** A secret has to be smaller. */
-    private static final int LARGEST_FILE = 512_000;
-    private static final int LARGEST_FOLDER = 2 << 20;
-    private static final int MOST_ENTRIES = 100;
+    static final int LARGEST_FILE = 512_000;
+    static final int LARGEST_FOLDER = 2 << 20;
+    static final int MOST_ENTRIES = 100;
 
     /** @param below its path in the folder, with a slash before it; empty for a single file */
     record Entry(Path path, String below, int mode, int uid, int gid, int size, boolean text) {
@@ -99,7 +99,7 @@ record LocalFiles(PathState state, List<Entry> files, String obstacle) {
                 (int) Files.getAttribute(path, "unix:gid"), content.length, isText(content));
     }
 
-    private static boolean isText(byte[] content) {
+    static boolean isText(byte[] content) {
         return IntStream.range(0, content.length).noneMatch(i -> content[i] == 0);
     }
 

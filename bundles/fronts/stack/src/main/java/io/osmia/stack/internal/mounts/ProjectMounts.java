@@ -3,6 +3,7 @@ package io.osmia.stack.internal.mounts;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.compose.LongForms;
+import io.osmia.stack.internal.compose.TreeFiles;
 import io.osmia.stack.internal.mounts.MountedPath.Use;
 import io.osmia.stack.internal.mounts.Place.Kind;
 import io.osmia.stack.internal.spec.Namespace;
@@ -103,6 +104,9 @@ public final class ProjectMounts {
     }
 
     private LocalFiles local(MountedPath path) {
+        if (path.isOfProject() && input.source() instanceof TreeFiles tree) {
+            return TreeMounts.read(tree, path);
+        }
         return path.isOfProject() ? LocalFiles.read(input.source(), Path.of(path.source())) : LocalFiles.ABSENT;
     }
 

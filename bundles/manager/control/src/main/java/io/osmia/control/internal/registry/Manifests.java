@@ -6,6 +6,8 @@ import com.google.gson.JsonObject;
 import io.osmia.model.ImageReference;
 import io.osmia.wire.osmia.ImagePlatform;
 import io.osmia.wire.osmia.ResolveImageResponse;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -25,6 +27,28 @@ final class Manifests {
     /** Docker Hub counts each GET of a manifest as a pull, but no HEAD. */
     static boolean hasDigest(RegistrySession registry, ImageReference image, String digest) throws RegistryException {
         return registry.digest(path(image), TYPES).equals(digest);
+    }
+
+    static String digest(RegistrySession registry, ImageReference image) throws RegistryException {
+        String told = registry.digest(path(image), TYPES);
+        return DIGEST.matcher(told).matches() ? told : resolve(registry, image).getDigest();
+    }
+
+    /** When the image was built, in seconds since 1970; 0 if it does not say. The first image of an index stands for all. */
+    static long created(RegistrySession registry, ImageReference image) throws RegistryException {
+        String subject = "the manifest of " + image;
+        JsonObject manifest = Json.object(registry.get(path(image), TYPES), subject);
+        if (manifest.get("manifests") instanceof JsonArray index && !index.isEmpty()
+                && index.get(0) instanceof JsonObject first && DIGEST.matcher(Json.text(first, "digest")).matches()) {
+            manifest = Json.object(registry.get(image.path() + "/manifests/" + Json.text(first, "digest"), TYPES),
+                    subject);
+        }
+        try {
+            return Math.max(0,
+                    Instant.parse(Json.text(configuration(registry, image, manifest), "created")).getEpochSecond());
+        } catch (DateTimeParseException absent) {
+            return 0;
+        }
     }
 
     private static String path(ImageReference image) {

@@ -48,7 +48,14 @@ public final class RegistryCalls {
                         .orElse("")
                 : request.getRegistryAuth();
         try {
-            return client.resolve(image, RegistryAuth.decode(auth).orElse(RegistryAuth.NONE));
+            RegistryAuth credentials = RegistryAuth.decode(auth).orElse(RegistryAuth.NONE);
+            if (request.getDigestOnly()) {
+                return ResolveImageResponse.newBuilder().setDigest(client.digest(image, credentials)).build();
+            }
+            if (request.getCreatedOnly()) {
+                return ResolveImageResponse.newBuilder().setCreated(client.created(image, credentials)).build();
+            }
+            return client.resolve(image, credentials);
         } catch (RegistryException e) {
             String advice = e.denied() ? " (see 'osmia registry login' and --with-registry-auth)" : "";
             return ResolveImageResponse.newBuilder().setProblem(e.getMessage() + advice).setMissing(e.missing())

@@ -31,8 +31,7 @@ public record RegistryClient(Set<String> plainHttp, List<Path> certificateFolder
 
     /** The digest and the platforms of an image. */
     public ResolveImageResponse resolve(ImageReference image, RegistryAuth auth) throws RegistryException {
-        try (RegistryHttp http = http(image.domain())) {
-            RegistrySession session = session(http, image.domain(), auth, "repository:" + image.path() + ":pull");
+        return ask(image, auth, session -> {
             if (resolved.get(image) instanceof ResolveImageResponse known
                     && Manifests.hasDigest(session, image, known.getDigest())) {
                 return known;
@@ -40,6 +39,26 @@ public record RegistryClient(Set<String> plainHttp, List<Path> certificateFolder
             ResolveImageResponse answer = Manifests.resolve(session, image);
             resolved.put(image, answer);
             return answer;
+        });
+    }
+
+    /** The digest alone, without a pull if the registry allows that. */
+    String digest(ImageReference image, RegistryAuth auth) throws RegistryException {
+        return ask(image, auth, session -> Manifests.digest(session, image));
+    }
+
+    /** See {@link Manifests#created}. */
+    long created(ImageReference image, RegistryAuth auth) throws RegistryException {
+        return ask(image, auth, session -> Manifests.created(session, image));
+    }
+
+    private interface Question<T> {
+        T ask(RegistrySession session) throws RegistryException;
+    }
+
+    private <T> T ask(ImageReference image, RegistryAuth auth, Question<T> question) throws RegistryException {
+        try (RegistryHttp http = http(image.domain())) {
+            return question.ask(session(http, image.domain(), auth, "repository:" + image.path() + ":pull"));
         } catch (IllegalArgumentException e) {
             throw malformed(image.domain());
         }

@@ -1,6 +1,7 @@
 package io.osmia.control.internal.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.JsonObject;
 import io.osmia.model.RegistryAuth;
 import java.net.URI;
@@ -107,6 +108,9 @@ final class RegistrySession {
     String digest(String path, String accept) throws RegistryException {
         HttpResponse<byte[]> response =
                 http.send(request(URI.create(api + path), authorization).header("Accept", accept).HEAD());
+        if (response.statusCode() == 429 || response.statusCode() > 501) { // a GET would only add to the overload
+            throw new RegistryException(api.getAuthority() + " answers with status " + response.statusCode());
+        }
         return response.statusCode() == OK ? response.headers().firstValue("Docker-Content-Digest").orElse("") : "";
     }
 

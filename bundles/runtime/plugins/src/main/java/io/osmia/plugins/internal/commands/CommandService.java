@@ -24,7 +24,6 @@ import io.osmia.text.ErrorText;
 import io.osmia.transport.Caller;
 import io.osmia.transport.Endpoints;
 import io.osmia.transport.PacedSender;
-import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.CommandOutput;
 import io.osmia.wire.osmia.CommandsGrpc;
 import io.osmia.wire.osmia.ListCommandsResponse;
@@ -125,11 +124,11 @@ public final class CommandService implements BindableService {
         FailedRuns.Key key = new FailedRuns.Key(plugin.serviceId(), request.getName(), Caller.current().nodeId());
         requireInUse(plugin, key);
         Syntax.Action action = command.action();
-        ClientRole role = ClientRole.ofCertificate(Caller.current().role()).orElse(ClientRole.OPERATOR);
+        String unit = Caller.current().role();
         PacedSender<CommandOutput> output = new PacedSender<>(answer);
         ManagedChannel channel = endpoints.openAs(user);
         FutureTask<Boolean> run = new FutureTask<>(() -> {
-            action.run(new RemoteInvocation(request, channel, role, builtIn, output));
+            action.run(new RemoteInvocation(request, channel, unit, builtIn, output));
             return true;
         });
         answer.setOnCancelHandler(() -> run.cancel(true));

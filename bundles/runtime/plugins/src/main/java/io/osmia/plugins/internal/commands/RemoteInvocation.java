@@ -1,6 +1,7 @@
 package io.osmia.plugins.internal.commands;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.osmia.client.OsmiaClient;
@@ -25,17 +26,20 @@ final class RemoteInvocation implements Invocation {
 
     private final RunCommandRequest request;
     private final Channel channel;
-    private final ClientRole role;
+    private final String unit;
     private final BuiltInCommands builtIn;
     private final PacedSender<CommandOutput> output;
     private final AtomicLong printed = new AtomicLong();
 
-    /** @param channel has the identity of the user */
-    RemoteInvocation(RunCommandRequest request, Channel channel, ClientRole role, BuiltInCommands builtIn,
+    /**
+     * @param channel has the identity of the user
+     * @param unit the user's role and teams, as a certificate has them
+     */
+    RemoteInvocation(RunCommandRequest request, Channel channel, String unit, BuiltInCommands builtIn,
             PacedSender<CommandOutput> output) {
         this.request = request;
         this.channel = channel;
-        this.role = role;
+        this.unit = unit;
         this.builtIn = builtIn;
         this.output = output;
     }
@@ -43,6 +47,11 @@ final class RemoteInvocation implements Invocation {
     @Override
     public OsmiaClient client() {
         return OsmiaClient.over(channel);
+    }
+
+    @Override
+    public boolean seesTeam(String team) {
+        return !ClientRole.isLimited(unit) || ClientRole.teams(unit).contains(team);
     }
 
     @Override
@@ -54,6 +63,7 @@ final class RemoteInvocation implements Invocation {
     public void osmia(String input, String... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
+        ClientRole role = ClientRole.ofCertificate(unit).orElse(ClientRole.OPERATOR);
         int code = builtIn.run(role, channel, new ByteArrayInputStream(input.getBytes(UTF_8)), out, err, words);
         out.toString(UTF_8).lines().forEach(this::println);
         String errors = err.toString(UTF_8).replaceAll("(?m)^osmia: (warning: )?", "").strip();

@@ -7,6 +7,8 @@ import io.osmia.api.notification.ProblemReports;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.Controller;
 import io.osmia.client.plugin.ControllerContext;
+import io.osmia.client.plugin.StackPlan;
+import io.osmia.client.plugin.StackRequest;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.text.ErrorText;
@@ -14,6 +16,7 @@ import io.osmia.transport.Backoff;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +30,7 @@ final class ControllerRun implements ControllerContext {
     private static final Duration STEADY = Duration.ofMinutes(1);
 
     private final InstalledPlugin<Controller> plugin;
+    private final ControllerAccess access;
     private final ManagedChannel channel;
     private final ProblemReports reports;
     private final PluginConfiguration configuration;
@@ -37,10 +41,11 @@ final class ControllerRun implements ControllerContext {
     private volatile String failure = "";
     private volatile long steadyAt = System.nanoTime();
 
-    ControllerRun(InstalledPlugin<Controller> plugin, ManagedChannel channel, ProblemReports reports,
+    ControllerRun(InstalledPlugin<Controller> plugin, ControllerAccess access, ProblemReports reports,
             PluginConfiguration configuration) {
         this.plugin = plugin;
-        this.channel = channel;
+        this.access = access;
+        this.channel = access.open();
         this.reports = reports;
         this.configuration = configuration;
         thread = Thread.ofPlatform().daemon().name("controller-" + plugin.name()).start(this::run);
@@ -91,6 +96,16 @@ final class ControllerRun implements ControllerContext {
     }
 
     @Override
+    public StackPlan plan(StackRequest request) {
+        return access.plan(request);
+    }
+
+    @Override
+    public Optional<String> secret(String name) {
+        return access.secret(name);
+    }
+
+    @Override
     public void report(Collection<Problem> problems) {
         if (!over) {
             reports.report(source(), List.copyOf(problems));
@@ -104,7 +119,7 @@ final class ControllerRun implements ControllerContext {
     /** From now on the controller changes nothing, even if its thread goes on. */
     void end() {
         over = true;
-        channel.shutdownNow();
+        access.close();
         thread.interrupt();
     }
 

@@ -13,6 +13,7 @@ import io.osmia.roles.loops.Defects;
 import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.transport.Endpoints;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,8 +47,10 @@ public final class Controllers {
     private static final String CONTROLLER_STUCK = "controller-stuck";
 
     private static final Logger LOG = LoggerFactory.getLogger(Controllers.class);
+    private static final String LABEL = "label:";
     private static final Duration TIME_TO_END = Duration.ofSeconds(5);
 
+    private final BundleContext context;
     private final Store store;
     private final Endpoints endpoints;
     private final PluginWatch plugins;
@@ -67,12 +70,13 @@ public final class Controllers {
             @Reference Endpoints endpoints, @Reference PluginWatch plugins,
             @Reference PluginConfiguration configuration,
             @Reference ProblemReports reports) {
+        this.context = context;
         this.store = store;
         this.endpoints = endpoints;
         this.plugins = plugins;
         this.configuration = configuration;
         this.reports = reports;
-        Thread.ofVirtual().name("controllers").start(() -> run(context));
+        Thread.ofVirtual().name("controllers").start(this::run);
     }
 
     @Reference(service = Controller.class, cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -85,7 +89,7 @@ public final class Controllers {
         changes.release();
     }
 
-    private void run(BundleContext context) {
+    private void run() {
         try (PluginHost<Controller> host = new PluginHost<>(context, Controller.class, Controller::name, TIME_TO_END)) {
             while (!closed) {
                 try {
@@ -115,7 +119,7 @@ public final class Controllers {
         }
         if (!closed) {
             wanted.forEach(plugin -> runs.computeIfAbsent(plugin.serviceId(),
-                    id -> new ControllerRun(plugin, PluginClients.open(endpoints, plugin.name()), reports,
+                    id -> new ControllerRun(plugin, new ControllerAccess(context, endpoints, store, plugin.name()), reports,
                             configuration)));
             report(host);
         }
@@ -165,7 +169,18 @@ public final class Controllers {
     private boolean isNeeded(PluginJar jar) {
         List<String> kinds = jar.declared().neededWith();
         return (kinds.isEmpty() && !jar.isAddOn()) || configuration.isSet(jar.name())
-                || kinds.stream().anyMatch(kind -> !store.view().find(Table.EXTENSIONS, By.name(kind)).isEmpty());
+                || kinds.stream().anyMatch(this::isInUse);
+    }
+
+    /** @param need a kind of resources, or {@code label:KEY} for a label of a service or of the cluster */
+    private boolean isInUse(String need) {
+        View view = store.view();
+        if (!need.startsWith(LABEL)) {
+            return !view.find(Table.EXTENSIONS, By.name(need)).isEmpty();
+        }
+        String key = need.substring(LABEL.length());
+        return !view.find(Table.SERVICES, new By.LabelPrefix(key)).isEmpty() || view.find(Table.CLUSTERS, By.ALL)
+                .stream().anyMatch(cluster -> cluster.getSpec().getAnnotations().containsLabels(key));
     }
 
     /** Does not interrupt the thread, which may be installing a bundle. */

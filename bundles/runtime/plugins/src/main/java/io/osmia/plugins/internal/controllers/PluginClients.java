@@ -6,6 +6,7 @@ import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.roles.ApiUser;
 import io.osmia.transport.Endpoints;
 import io.osmia.wire.ClientRole;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,13 +33,14 @@ public final class PluginClients implements ServiceFactory<Object> {
         registration = context.registerService(OsmiaClient.class.getName(), this, null);
     }
 
-    static ManagedChannel open(Endpoints endpoints, String name) {
-        return endpoints.openAs(new ApiUser.Named(name, ClientRole.OPERATOR, "plugin", ""));
+    static ManagedChannel open(Endpoints endpoints, String name, List<String> teams) {
+        ClientRole role = teams.isEmpty() ? ClientRole.OPERATOR : ClientRole.DEPLOYER;
+        return endpoints.openAs(new ApiUser.Named(name, role, "plugin", "", teams));
     }
 
     @Override
     public Object getService(Bundle bundle, ServiceRegistration<Object> service) {
-        return OsmiaClient.over(channels.computeIfAbsent(bundle, user -> open(endpoints, JarReader.name(user))));
+        return OsmiaClient.over(channels.computeIfAbsent(bundle, user -> open(endpoints, JarReader.name(user), List.of())));
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.osgi.framework.VersionRange;
  * @param spi versions of the plugin SPI that it was written for
  * @param executor kind of executor; empty for other plugins
  * @param handleVersions versions of handles that the executor recovers; empty for other plugins
- * @param neededWith kinds of resources; if there are any, its controllers run only once the cluster has one, or the plugin has settings
+ * @param neededWith kinds of resources, and labels; if there are any, its controllers run only once the cluster has one, or the plugin has settings
  * @param description for people; may be empty
  */
 public record PluginHeaders(VersionRange spi, String executor, Set<Integer> handleVersions, List<String> neededWith,

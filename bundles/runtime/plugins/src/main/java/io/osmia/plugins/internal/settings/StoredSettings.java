@@ -44,7 +44,7 @@ public final class StoredSettings implements Reactor {
     }
 
     /** The secret that a value names, if the cluster stores its data. */
-    static Optional<Secret> secret(View view, String value) {
+    public static Optional<Secret> secret(View view, String value) {
         return !value.startsWith(SECRET) ? Optional.empty()
                 : view.find(Table.SECRETS, By.name(value.substring(SECRET.length()))).stream()
                         .filter(secret -> !secret.getInternal() && !secret.getSpec().hasDriver())

@@ -1,0 +1,87 @@
+package io.osmia.stack.internal.compose;
+
+import io.osmia.client.plugin.FileTree;
+import io.osmia.stack.FileSource;
+import io.osmia.stack.StackException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/** The files that a controller has supplied. A path is only a key here, so none can lead to a file of the manager. */
+public final class TreeFiles implements FileSource {
+
+    /** For all files that are read, and the document with its anchors and variables expanded. */
+    private static final long MOST_BYTES = 32 << 20;
+
+    private final FileTree tree;
+    private final NavigableMap<String, FileTree.Kind> files;
+    private long bytes;
+
+    public TreeFiles(FileTree tree) {
+        this.tree = tree;
+        this.files = new TreeMap<>(tree.files());
+    }
+
+    @Override
+    public InputStream open(Path file) throws IOException {
+        requireInside(file);
+        if (!exists(file)) {
+            throw new NoSuchFileException(file.toString());
+        }
+        byte[] content = tree.read(file.normalize().toString());
+        expanded(() -> content.length);
+        return new ByteArrayInputStream(content);
+    }
+
+    /** True for any path outside, so that {@link #open} gives the reason. */
+    @Override
+    public boolean exists(Path file) {
+        return isOutside(file) || files.containsKey(file.normalize().toString());
+    }
+
+    /** The file itself, or all files below the folder. */
+    public List<Path> list(Path path) {
+        String folder = path.toString().equals(".") ? "" : path + "/";
+        return exists(path) ? List.of(path)
+                : files.tailMap(folder).keySet().stream().takeWhile(name -> name.startsWith(folder)).map(Path::of)
+                        .toList();
+    }
+
+    public boolean isExecutable(Path file) {
+        return files.get(file.toString()) == FileTree.Kind.EXECUTABLE;
+    }
+
+    private static boolean isOutside(Path path) {
+        return path.isAbsolute() || path.normalize().startsWith("..");
+    }
+
+    public void requireInside(Path path) throws IOException {
+        if (isOutside(path)) {
+            throw new IOException("it is outside of the repository");
+        }
+        for (Path part = path.normalize(); part != null; part = part.getParent()) {
+            if (files.get(part.toString()) == FileTree.Kind.LINK) {
+                throw new IOException(part + " is a link or a submodule, and these are not followed");
+            }
+        }
+    }
+
+    @Override
+    public Path workingFolder() {
+        return Path.of("");
+    }
+
+    @Override
+    public void expanded(LongSupplier size) {
+        bytes += size.getAsLong();
+        if (bytes > MOST_BYTES) {
+            throw new StackException("the files expand to more than " + (MOST_BYTES >> 20) + " MiB; split the stack");
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Deploys the stacks of controllers. */
+@NullMarked
+package io.osmia.stack.internal.plugin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package io.osmia.plugins.internal.controllers;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.osmia.client.plugin.StackPlan;
+import io.osmia.client.plugin.StackRequest;
+import io.osmia.client.trial.StackPlanner;
+import io.osmia.plugins.internal.settings.StoredSettings;
+import io.osmia.roles.PluginConfiguration;
+import io.osmia.store.Store;
+import io.osmia.transport.Endpoints;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
+
+/** The channels, stacks and secrets of one run of a controller. Thread-safe. */
+final class ControllerAccess {
+
+    private final BundleContext context;
+    private final Endpoints endpoints;
+    private final Store store;
+    private final String controller;
+
+    // guarded by this
+    private final List<ManagedChannel> channels = new ArrayList<>();
+    private boolean closed;
+
+    ControllerAccess(BundleContext context, Endpoints endpoints, Store store, String controller) {
+        this.context = context;
+        this.endpoints = endpoints;
+        this.store = store;
+        this.controller = controller;
+    }
+
+    ManagedChannel open() {
+        return open(controller, List.of());
+    }
+
+    private synchronized ManagedChannel open(String name, List<String> teams) {
+        requireOpen();
+        channels.removeIf(ManagedChannel::isShutdown);
+        channels.add(PluginClients.open(endpoints, name, teams));
+        return channels.getLast();
+    }
+
+    private synchronized void requireOpen() {
+        if (closed) {
+            throw Status.UNAVAILABLE.withDescription("this run of the controller has ended").asRuntimeException();
+        }
+    }
+
+    StackPlan plan(StackRequest request) {
+        ManagedChannel channel = open(controller + "@" + request.version(), request.teams());
+        try {
+            return planner().plan(channel, request);
+        } catch (RuntimeException e) {
+            channel.shutdownNow();
+            throw e;
+        }
+    }
+
+    /** The start is transient, so that the bundle adds nothing to the next start of the node. */
+    private StackPlanner planner() {
+        try {
+            for (Bundle bundle : context.getBundles()) {
+                if (StackPlanner.BUNDLE.equals(bundle.getSymbolicName())) {
+                    bundle.start(Bundle.START_TRANSIENT);
+                    return context.getService(context.getServiceReference(StackPlanner.class));
+                }
+            }
+        } catch (BundleException e) {
+            throw new IllegalStateException("the bundle " + StackPlanner.BUNDLE + " cannot start", e);
+        }
+        throw new IllegalStateException("the bundle " + StackPlanner.BUNDLE + " is not installed");
+    }
+
+    Optional<String> secret(String name) {
+        requireOpen();
+        return StoredSettings.secret(store.view(), PluginConfiguration.SECRET + name)
+                .map(secret -> secret.getSpec().getData().toStringUtf8());
+    }
+
+    synchronized void close() {
+        closed = true;
+        channels.forEach(ManagedChannel::shutdownNow);
+    }
+}
