@@ -76,6 +76,8 @@
     <module>bundles/addons/baseline</module>
     <module>bundles/addons/routes</module>
     <module>bundles/addons/retire</module>
+    <module>bundles/addons/git</module>
+    <module>bundles/addons/images</module>
     <module>strategies/binpack</module>
     <module>strategies/engine</module>
     <module>strategies/expression</module>

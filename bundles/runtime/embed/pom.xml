@@ -55,6 +55,8 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-alerts</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-baseline</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-retire</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-git</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-images</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-metric-load</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-binpack</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-leastloaded</artifactId></dependency>

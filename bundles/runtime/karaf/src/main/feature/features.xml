@@ -20,6 +20,8 @@
     <configfile finalname="osmia/plugins/osmia-addon-routes.jar" override="true">mvn:io.osmia/osmia-addon-routes/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-addon-baseline.jar" override="true">mvn:io.osmia/osmia-addon-baseline/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-addon-retire.jar" override="true">mvn:io.osmia/osmia-addon-retire/${project.version}</configfile>
+    <configfile finalname="osmia/plugins/osmia-addon-git.jar" override="true">mvn:io.osmia/osmia-addon-git/${project.version}</configfile>
+    <configfile finalname="osmia/plugins/osmia-addon-images.jar" override="true">mvn:io.osmia/osmia-addon-images/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-metric-load.jar" override="true">mvn:io.osmia/osmia-metric-load/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-strategy-binpack.jar" override="true">mvn:io.osmia/osmia-strategy-binpack/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-strategy-leastloaded.jar" override="true">mvn:io.osmia/osmia-strategy-leastloaded/${project.version}</configfile>

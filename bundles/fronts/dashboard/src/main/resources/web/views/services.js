@@ -2,6 +2,7 @@ import { html } from '../lib/preact.js';
 import { useServices } from '../ui/live.js';
 import { Empty, Page, Pending, Search, useFound } from '../ui/page.js';
 import { NoServices, ServiceTable } from '../ui/service-table.js';
+import { OutdatedImages } from '../ui/updates.js';
 
 export function Services() {
   const { data: services, error } = useServices();
@@ -11,5 +12,6 @@ export function Services() {
   return html`
     <${Page} title="Services" actions=${html`<${Search} label="Find a service" />`}>
       ${found.length ? html`<${ServiceTable} services=${found} />` : html`<${Empty} title="No service matches" />`}
+      <${OutdatedImages} services=${found} />
     <//>`;
 }

@@ -10,6 +10,7 @@ import { href } from '../ui/route.js';
 import { mostUrgent, ServiceState } from '../ui/service-state.js';
 import { ServiceTable } from '../ui/service-table.js';
 import { uses } from '../ui/service-uses.js';
+import { Commits, OutdatedImages } from '../ui/updates.js';
 import { Usage } from '../ui/usage.js';
 import { StackFile } from './stack-file.js';
 import { StackHistory } from './stack-history.js';
@@ -46,6 +47,8 @@ function Tab({ tab, stack, services }) {
     return html`<${Logs} selector=${{ serviceIds }} tasks=${tasks} command="osmia service logs ${services[0]?.name}" />`;
   return html`
     <${Section} title="Services"><${ServiceTable} services=${services} inStack /><//>
+    <${Commits} stack=${stack} />
+    <${OutdatedImages} services=${services} />
     <div class="columns">
       <${Section} title="Details"><${Facts} facts=${{ Size: size, ...uses(services) }} /><//>
       <${Usage} selector=${{ serviceIds }} running=${running} command="osmia service top" />

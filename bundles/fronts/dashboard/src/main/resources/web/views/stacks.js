@@ -8,6 +8,7 @@ import { Empty, Page, Pending, Search, useFound } from '../ui/page.js';
 import { mostUrgent, ServiceState } from '../ui/service-state.js';
 import { routeLink } from '../ui/service-uses.js';
 import { Table } from '../ui/table.js';
+import { Commits } from '../ui/updates.js';
 import { OwnTeams } from './teams.js';
 
 /** @type {import('../ui/table.js').Column<{id: string, services: Wire.ServiceSummary[]}>[]} */
@@ -60,6 +61,7 @@ export function Stacks() {
               A stack is the services, networks, secrets and configs of a Compose file.
             <//>`
       }
+      <${Commits} />
       ${!wholeCluster && html`<${OwnTeams} trigger=${data.map((service) => service.version).join()} />`}
     <//>`;
 }

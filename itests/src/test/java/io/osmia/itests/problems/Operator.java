@@ -11,7 +11,7 @@ import org.awaitility.Awaitility;
 public record Operator(Node manager) {
 
     /** @param more further words, which may contain spaces */
-    Distribution.Result tries(String line, String... more) {
+    public Distribution.Result tries(String line, String... more) {
         return manager.cli(Stream.concat(Stream.of(line.split(" ")), Stream.of(more)).toArray(String[]::new));
     }
 

@@ -76,6 +76,19 @@ public final class ServiceSettings {
             .refusedIf(_ -> true, "only an update that waits for promotion takes this label, with the value now")
             .describe("Makes an update request a promotion. It is never stored.", "now"));
 
+    /** The add-on images acts on this label and the next. The cluster can have them too. */
+    public static final Setting<String> AUTO_UPDATE =
+            add(label(UPDATES, "osmia.auto-update", oneOf("off", "notify", "deploy"))
+                    .flag("--auto-update").level(6, "an automatic update of images")
+                    .describe("When the image's tag has moved: do nothing, report it, or deploy the new image.",
+                            "deploy"));
+
+    public static final Setting<DueTimes> AUTO_UPDATE_SCHEDULE = add(label(UPDATES, "osmia.auto-update.schedule",
+            ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
+            .flag("--auto-update-schedule").level(6)
+            .describe("When new images are deployed, as a cron expression in UTC. Otherwise as the cluster says, or at 04:00.",
+                    "0 4 * * sun"));
+
     // Rules 3.12.1, 3.13.1, 3.14.1
 
     public static final Setting<List<String>> DEPENDS_ON =

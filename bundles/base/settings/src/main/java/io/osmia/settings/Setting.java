@@ -71,7 +71,7 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
     }
 
     /** @throws IllegalArgumentException that names the label, if its value is malformed */
-    T parse(Map<String, String> labels) {
+    public T parse(Map<String, String> labels) {
         String text = Objects.requireNonNull(labels.getOrDefault(key, defaultText), key);
         try {
             return type.parser().apply(text);

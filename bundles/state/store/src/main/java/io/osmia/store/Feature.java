@@ -39,6 +39,7 @@ public record Feature(int level, String text) {
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
     public static final Feature REHEARSAL = new Feature(5, "a rehearsal");
     public static final Feature COMBINED_STRATEGIES = new Feature(6, "a combination of strategies");
+    public static final Feature GIT = new Feature(6, "a stack that follows git");
     public static final Feature TEAMS = new Feature(4, "a team");
     public static final Feature PLUGIN_SETTINGS = new Feature(4, "a setting of a plugin");
     public static final Feature PRIVATE_RESOURCE = new Feature(4, "a private resource");
@@ -56,6 +57,9 @@ public record Feature(int level, String text) {
     public static final Feature ADDRESS_POOL = new Feature(2, "a default address pool");
     public static final Feature NAME_SERVER = new Feature(2, "a name server for a task with networks");
     public static final Feature HOST_PORT = new Feature(2, "a port in mode host for a task with networks");
+
+    /** The kind of resources that needs {@link #GIT}. */
+    public static final String GIT_KIND = "git.stack";
 
     private static final Comparator<Feature> HIGHEST_FIRST =
             Comparator.comparingInt(Feature::level).reversed().thenComparing(Feature::text);
@@ -141,6 +145,9 @@ public record Feature(int level, String text) {
         if (combinesStrategies(spec.getAnnotations())) {
             used.add(COMBINED_STRATEGIES);
         }
+        if (spec.getAnnotations().containsLabels(ServiceSettings.AUTO_UPDATE.key())) {
+            used.add(of(ServiceSettings.AUTO_UPDATE.gate()));
+        }
         if (pool) {
             used.add(ADDRESS_POOL);
         }
@@ -187,6 +194,9 @@ public record Feature(int level, String text) {
         }
         if (view.find(Table.RESOURCES, By.ALL).stream().anyMatch(one -> PrivateResources.is(one.getAnnotations()))) {
             used.add(PRIVATE_RESOURCE);
+        }
+        if (!view.find(Table.RESOURCES, new By.Kind(GIT_KIND)).isEmpty()) {
+            used.add(GIT);
         }
         if (!StoredAlerts.all(view).isEmpty()) {
             used.add(ALERTS);

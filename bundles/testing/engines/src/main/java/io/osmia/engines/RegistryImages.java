@@ -1,6 +1,7 @@
 package io.osmia.engines;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.hash.Hashing;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -49,7 +50,8 @@ public record RegistryImages(Path data) {
     private byte[] manifest(String repository, byte[] layer, String version, String os, String architecture)
             throws IOException {
         byte[] config = """
-                {"os": "%s", "architecture": "%s", "config": {"Env": ["PATH=/bin", "VERSION=%s"]},
+                {"created": "2026-01-01T00:00:00Z",
+                 "os": "%s", "architecture": "%s", "config": {"Env": ["PATH=/bin", "VERSION=%s"]},
                  "rootfs": {"type": "layers", "diff_ids": ["%s"]}}"""
                 .formatted(os, architecture, version, digest(layer)).getBytes(UTF_8);
         ByteArrayOutputStream zipped = new ByteArrayOutputStream();

@@ -17,6 +17,7 @@ final class LabelRules {
     private static final Pattern OPEN =
             Pattern.compile("osmia\\.(update\\..*|promote|depends-on|min-running|on-node-lost|volumes|schedule.*"
                     + "|volumes\\.(first-node|writers)|stack\\.compose"
+                    + "|auto-update(\\.schedule)?"
                     + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"
                     + "|docker-socket|docker-socket\\.default|docker-api\\.old-networks|on-secret-renewal|stop-delay|backup(\\.command|\\.keep)?)");
 

@@ -78,6 +78,7 @@ public final class FeatureGate {
             case SetTeamRequest team -> Stream.of(Feature.TEAMS);
             case IssueClientCertificateRequest issue when issue.getTeamsCount() > 0 -> Stream.of(Feature.TEAMS);
             case PluginValues settings -> Stream.of(Feature.PLUGIN_SETTINGS);
+            case CreateResourceRequest create when create.getKind().equals(Feature.GIT_KIND) -> Stream.of(Feature.GIT);
             case CreateResourceRequest create when PrivateResources.is(create.getAnnotations()) ->
                 Stream.of(Feature.PRIVATE_RESOURCE);
             case UpdateResourceRequest update when PrivateResources.is(update.getAnnotations()) ->

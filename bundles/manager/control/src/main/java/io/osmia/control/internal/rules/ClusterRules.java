@@ -4,13 +4,16 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.util.Durations;
 import io.osmia.control.Refusal;
 import io.osmia.settings.BackupSettings;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.store.BackupTarget;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.AcceptancePolicy.RoleAdmissionPolicy;
 import io.osmia.wire.swarmkit.CAConfig;
 import io.osmia.wire.swarmkit.ClusterSpec;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks of a cluster spec (rule 1.8.1). */
 public final class ClusterRules {
@@ -28,6 +31,7 @@ public final class ClusterRules {
                 () -> acceptance(spec),
                 () -> parses(() -> BackupSettings.of(spec)),
                 () -> VolumePolicy.problem(spec).map(Refusal::invalid),
+                () -> parses(() -> parseAutoUpdate(spec.getAnnotations().getLabelsMap())),
                 () -> AddressPools.of(spec).check(),
                 () -> heartbeat(spec.getDispatcher().getHeartbeatPeriod()),
                 () -> Refusal.when(
@@ -39,6 +43,11 @@ public final class ClusterRules {
     public static Optional<Refusal> backupTarget(View view, ClusterSpec former, ClusterSpec spec) {
         return BackupSettings.labels(former).equals(BackupSettings.labels(spec)) ? Optional.empty()
                 : parses(() -> BackupTarget.restic(view, spec));
+    }
+
+    private static void parseAutoUpdate(Map<String, String> labels) {
+        Stream.of(ServiceSettings.AUTO_UPDATE, ServiceSettings.AUTO_UPDATE_SCHEDULE)
+                .filter(setting -> labels.containsKey(setting.key())).forEach(setting -> setting.parse(labels));
     }
 
     private static Optional<Refusal> parses(Runnable parser) {

@@ -1,0 +1,165 @@
+package io.osmia.addon.git;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
+
+/** Runs {@code git} for one remote, in a private folder, without the machine's settings, and within limits. For one thread. */
+final class GitProgram implements AutoCloseable {
+
+    private static final List<String> INHERITED = List.of("PATH", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy");
+
+    /** Limits each written file to $0 blocks, and the memory to 1 GiB: a small pack can expand to any size. */
+    private static final String LIMITED = "ulimit -c 0; ulimit -f $0; ulimit -v 1048576; exec git \"$@\"";
+    private static final int BLOCKS_PER_MIB = 2048;
+    private static final int NOT_FOUND = 127;
+
+    private static final String SSH = "ssh -F /dev/null -i key -o IdentitiesOnly=yes -o BatchMode=yes"
+            + " -o StrictHostKeyChecking=yes -o HostKeyAlias=server -o UserKnownHostsFile=known_hosts"
+            + " -o GlobalKnownHostsFile=/dev/null";
+
+    private final Path folder;
+    private final Map<String, String> environment = new HashMap<>();
+    private final List<String> secrets = new ArrayList<>();
+    private int settings;
+
+    GitProgram(Path parent) throws IOException {
+        folder = Files.createTempDirectory(Files.createDirectories(parent), "").toAbsolutePath();
+        environment.putAll(Map.of("HOME", folder.toString(), "GIT_DIR", "repository", "GIT_CONFIG_NOSYSTEM", "1",
+                "GIT_TERMINAL_PROMPT", "0", "GIT_ALLOW_PROTOCOL", "https:ssh", "GIT_SSH_COMMAND", SSH));
+        set("http.followRedirects", "false"); // the token is for this server alone
+        set("fetch.unpackLimit", "1"); // one pack, so that the limit of a file holds for the whole commit
+        set("pack.threads", "1");
+        set("maintenance.auto", "false");
+    }
+
+    /** @param credentials a private key, {@code USER:PASSWORD} or a token; empty for none */
+    void logIn(Remote remote, String credentials) throws IOException {
+        if (remote.isSsh()) {
+            write("key", credentials.replace("\r", ""));
+            write("known_hosts", "server " + remote.hostKey());
+        } else if (!credentials.isEmpty()) {
+            String pair = credentials.contains(":") ? credentials : "git:" + credentials;
+            String encoded = Base64.getEncoder().encodeToString(pair.getBytes(UTF_8));
+            set("http.extraHeader", "Authorization: Basic " + encoded);
+            secrets.add(encoded);
+            secrets.addAll(List.of(credentials.split(":", 2)));
+        }
+        if (!remote.ca().isEmpty()) {
+            set("http.sslCAInfo", write("ca.pem", remote.ca()).toString());
+        }
+    }
+
+    /** By the environment, because all users of the machine can read the arguments of a process. */
+    private void set(String key, String value) {
+        environment.put("GIT_CONFIG_KEY_" + settings, key);
+        environment.put("GIT_CONFIG_VALUE_" + settings, value);
+        settings++;
+        environment.put("GIT_CONFIG_COUNT", Integer.toString(settings));
+    }
+
+    private Path write(String name, String text) throws IOException {
+        return Files.setPosixFilePermissions(Files.writeString(folder.resolve(name), text + "\n"),
+                PosixFilePermissions.fromString("rw-------"));
+    }
+
+    /**
+     * Returns the standard output.
+     *
+     * @param subject what the command reads, for messages
+     */
+    byte[] run(String subject, int mostMib, Duration time, String... words) {
+        try {
+            int code = await(start(mostMib, words), subject, time);
+            if (code != 0) {
+                throw failure(subject, mostMib, code);
+            }
+            return Files.readAllBytes(folder.resolve("out"));
+        } catch (IOException e) {
+            throw new GitException("git cannot run on the leader: " + e);
+        }
+    }
+
+    private Process start(int mostMib, String... words) throws IOException {
+        List<String> command = new ArrayList<>(List.of("sh", "-c", LIMITED, Long.toString((long) mostMib * BLOCKS_PER_MIB)));
+        command.addAll(List.of(words));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
+                .redirectInput(new File("/dev/null")).redirectOutput(folder.resolve("out").toFile())
+                .redirectError(folder.resolve("err").toFile());
+        builder.environment().keySet().retainAll(INHERITED);
+        builder.environment().putAll(environment);
+        return builder.start();
+    }
+
+    private static int await(Process process, String subject, Duration time) {
+        try {
+            if (!process.waitFor(time)) {
+                throw new GitException(subject + " was not read within " + time.toSeconds() + " s");
+            }
+            return process.exitValue();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("the controller ends");
+        } finally {
+            if (process.isAlive()) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly();
+            }
+        }
+    }
+
+    private GitException failure(String subject, int mostMib, int code) throws IOException {
+        String errors;
+        try (InputStream in = Files.newInputStream(folder.resolve("err"))) {
+            errors = Secrets.hidden(new String(in.readNBytes(1 << 16), UTF_8), secrets);
+        }
+        if (hasFileOf((long) mostMib << 20)) {
+            return new GitException(subject + " is larger than " + mostMib + " MiB", true);
+        }
+        if (code == NOT_FOUND) {
+            return new GitException("the leader lacks the program git; install it on all managers");
+        }
+        if (errors.contains("could not read Username")) {
+            return new GitException("the server denies access; check the URL, and the token in the secret of --secret");
+        }
+        if (errors.contains("Host key verification failed")) {
+            return new GitException("the server's key differs from that of --host-key");
+        }
+        return new GitException(
+                subject + " cannot be read: " + errors.replaceAll("(fatal: |[\\s\\p{Cntrl}])++", " ").strip());
+    }
+
+    /** git does not say that a file has reached its limit. */
+    private boolean hasFileOf(long bytes) throws IOException {
+        try (Stream<Path> files = Files.find(folder, Integer.MAX_VALUE, (_, file) -> file.size() == bytes)) {
+            return files.findAny().isPresent();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        delete(folder);
+    }
+
+    static void delete(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(path);
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Deploys stacks from git repositories. */
+@NullMarked
+package io.osmia.addon.git;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,52 @@
+package io.osmia.addon.images;
+
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.plugin.Controller;
+import io.osmia.client.plugin.ControllerContext;
+import java.time.Duration;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.metatype.annotations.AttributeDefinition;
+import org.osgi.service.metatype.annotations.Designate;
+import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+
+/** Runs while a service or the cluster has {@code osmia.auto-update}, or routes have a proxy. */
+@Component(configurationPid = "io.osmia.addon.images")
+@Designate(ocd = ImageController.Config.class)
+public final class ImageController implements Controller {
+
+    static final String NAME = "images";
+
+    private static final int IDLE_SECONDS = 30;
+    private static final int UPDATING_SECONDS = 2;
+
+    @ObjectClassDefinition(name = "Images", description = "Automatic updates of images")
+    @interface Config {
+
+        @AttributeDefinition(description = "Seconds between two checks of a tag at its registry", min = "1")
+        int seconds() default 3600;
+    }
+
+    private final int seconds;
+
+    @Activate
+    public ImageController(Config config) {
+        seconds = config.seconds();
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public void run(ControllerContext context) throws InterruptedException {
+        OsmiaClient client = context.client().linearizable().retryingFor(OsmiaClient.RETRY_TIME);
+        TagChecks checks = new TagChecks(Duration.ofSeconds(seconds));
+        while (true) {
+            ImagePass pass = new ImagePass(client);
+            context.report(pass.run(checks));
+            Thread.sleep(Duration.ofSeconds(Math.min(seconds, pass.isUpdating() ? UPDATING_SECONDS : IDLE_SECONDS)));
+        }
+    }
+}
