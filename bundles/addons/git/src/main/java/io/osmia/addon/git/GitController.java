@@ -42,7 +42,7 @@ public final class GitController implements Controller {
         int seconds() default 60;
 
         @AttributeDefinition(description = "Most polls in a minute, for all branches together", min = "1", max = "60")
-        int polls() default 10;
+        int polls() default 5;
 
         @AttributeDefinition(description = "Largest download of a commit, in MiB", min = "1", max = "500")
         int megabytes() default 100;

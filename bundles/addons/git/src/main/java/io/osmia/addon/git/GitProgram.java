@@ -61,6 +61,9 @@ final class GitProgram implements AutoCloseable {
         }
         if (!remote.ca().isEmpty()) {
             set("http.sslCAInfo", write("ca.pem", remote.ca()).toString());
+        } else if (Files.exists(Path.of("/etc/ssl/certs/ca-certificates.crt"))) {
+            // Debian's git would read each CA from the folder too, which nearly doubles the cost of a poll.
+            set("http.sslCAPath", Files.createDirectory(folder.resolve("no-certificates")).toString());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.osmia.addon.git;
 
 import io.osmia.client.plugin.Invocation;
-import java.net.URL;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param secret the name of the secret with the token or the private key; empty for a public repository
  * @param hostKey for SSH: the type and the data of the server's key
- * @param ca for HTTPS: the certificates to trust; empty for those of the machine
+ * @param ca for HTTPS: the certificate of a private CA; may be empty
  */
 record Remote(String url, String branch, String secret, String hostKey, String ca) {
 
