@@ -107,7 +107,7 @@ class UnattendedUpdatesIT {
         awaitImage("shop_web", push("app", "2"));
         assertThat(osmia.runs("git ls")).doesNotContain("shop_web");
         String patched = push("proxy", "2");
-        osmia.awaits("status", "(?m)osmia route upgrade$");
+        osmia.awaits("status", "'osmia route upgrade'");
         osmia.runs("route upgrade");
         awaitImage("routes_proxy", patched);
 
