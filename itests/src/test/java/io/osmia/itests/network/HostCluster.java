@@ -1,6 +1,7 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.StatusRuntimeException;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.engines.PrivateRegistry;
@@ -107,7 +108,7 @@ public final class HostCluster implements AutoCloseable {
     }
 
     /** Sets the installation from which the nodes start. */
-    HostCluster of(Path command) {
+    public HostCluster of(Path command) {
         launcher = command;
         return this;
     }

@@ -1,6 +1,7 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.gson.JsonParser;
 import io.grpc.StatusRuntimeException;
 import io.osmia.engines.PrivateDocker;
@@ -17,9 +18,11 @@ import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -56,7 +59,29 @@ public final class VolumeHosts implements AutoCloseable {
         return ownFolder;
     }
 
+    /** Before {@link #start}, for further settings. */
+    HostCluster cluster() {
+        return cluster;
+    }
+
+    /** Waits until the output of the command has the text, and returns it. */
+    String awaitOutput(String line, String text) {
+        return Awaitility.await(line + ": " + text).atMost(Node.SOON).pollInterval(Duration.ofSeconds(1))
+                .until(() -> cluster.manager().cli(line.split(" ")).out().replaceAll("\\s+", " "), out -> out.contains(text));
+    }
+
+    /** Sets backups up with a repository below the folder. */
+    void useRepository(Path dir) throws IOException, InterruptedException {
+        Wanted.command("restic", "restic");
+        useRepository(dir, "RESTIC_REPOSITORY=" + Files.createDirectory(dir.resolve("repository"))
+                + "\nRESTIC_PASSWORD=test\nRESTIC_CACHE_DIR=" + dir.resolve("cache") + "\n");
+    }
+
     public HostCluster start() throws Exception {
+        return start(JoinTokens::getWorker);
+    }
+
+    HostCluster start(Function<JoinTokens, String> role) throws Exception {
         for (int host = 1; host <= cluster.hosts().client(); host++) {
             cluster.hosts().sh(host, "mkdir -p %s-%d; mount --bind %1$s-%2$d %1$s".formatted(ownFolder, host));
         }
@@ -72,7 +97,7 @@ public final class VolumeHosts implements AutoCloseable {
                         .withoutDocker(host).with(host, "io.osmia.node.cfg", "executor = podman\n");
             }
         }
-        return cluster.start(JoinTokens::getWorker);
+        return cluster.start(role);
     }
 
     PrivateEngine engine(int host) {

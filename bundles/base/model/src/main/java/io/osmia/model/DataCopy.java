@@ -48,6 +48,9 @@ public record DataCopy(boolean exists, boolean empty, DataMark mark) {
 
     /** The mark after the leader has sent its record. An empty copy stays unmarked, since a mark would hide the loss. */
     public DataMark told(LocalData record) {
+        if (record.getState() == LocalData.State.LOST) {
+            return mark; // other files must not pass for the lost ones
+        }
         boolean newer = record.getGeneration() > mark.getGeneration();
         return (isMarked() ? newer : !empty) ? markOf(record) : mark;
     }

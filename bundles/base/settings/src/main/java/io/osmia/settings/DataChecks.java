@@ -32,21 +32,23 @@ public final class DataChecks {
         DataClaim claim = DataClaims.of(task);
         for (LocalData record : claim.getCopiesList()) {
             DataCopy copy = disk.read(record);
+            boolean missing = copy.isMissing(record)
+                    || (record.getState() == LocalData.State.LOST && !copy.mark().getId().equals(record.getId()));
             String data = NamedVolumes.text(List.of(record.getName()));
-            String slot = task.hasJobIteration() || !NamedVolumes.anyWritten(task.getSpec(), true) ? "WRITER"
-                    : TaskFacts.name(task, "");
+            String slot = !NamedVolumes.anyWritten(task.getSpec(), true) ? "WRITER"
+                    : task.hasJobIteration() ? task.getServiceAnnotations().getName() + ".0" : TaskFacts.name(task, "");
             if (copy.isOutdated(record)) {
                 return Optional
-                        .of(("%s on its node is an outdated copy; 'osmia volume restore %2$s' fetches a backup, and"
+                        .of(("%s on its node is a stale copy; 'osmia volume restore %2$s' fetches a backup, and"
                                 + " 'osmia volume release %2$s NODE' starts it on the files of that node")
                                 .formatted(data, slot));
             }
-            if ((copy.isMissing(record) || DataCopy.showsLoss(copy.mark(), record)) && claim.getStay()) {
+            if ((missing || DataCopy.showsLoss(copy.mark(), record)) && claim.getStay()) {
                 return Optional
                         .of(("its node has lost the files of %s; 'osmia volume restore %2$s' fetches a backup, and"
                                 + " 'osmia volume release %2$s' lets it start without them").formatted(data, slot));
             }
-            if (copy.isMissing(record)) {
+            if (missing) {
                 lost.add(key(record));
             }
         }

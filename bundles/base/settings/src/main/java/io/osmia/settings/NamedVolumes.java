@@ -9,6 +9,7 @@ import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -40,7 +41,7 @@ public final class NamedVolumes {
 
     /** One spelling for a path with doubled or final slashes. */
     public static String normalized(String name) {
-        return isFolder(name) ? SPARE_SLASH.matcher(name).replaceAll("") : name;
+        return isFolder(name) && (name.endsWith("/") || name.contains("//")) ? SPARE_SLASH.matcher(name).replaceAll("") : name;
     }
 
     /** Whether the task's successor on the same node gets the same files. */
@@ -69,6 +70,20 @@ public final class NamedVolumes {
         for (Mount mount : spec.getContainer().getMountsList()) {
             if (outlivesTask(mount, true)) {
                 return true;
+            }
+        }
+        return false;
+    }
+
+    /** False if no mount can have one of the names. Far cheaper than expanding templates. */
+    public static boolean mayMount(TaskSpec spec, Collection<String> names) {
+        for (Mount mount : spec.getContainer().getMountsList()) {
+            int template = mount.getSource().indexOf("{{");
+            String start = normalized(template < 0 ? mount.getSource() : mount.getSource().substring(0, template).strip());
+            for (String name : names) {
+                if (name.startsWith(start)) {
+                    return true;
+                }
             }
         }
         return false;

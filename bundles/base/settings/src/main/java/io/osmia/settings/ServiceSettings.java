@@ -129,6 +129,11 @@ public final class ServiceSettings {
             .level(5, "a first node for local data")
             .describe("The node with the service's data, as long as the cluster has no record of them.", "x3k9"));
 
+    /** Rule 4.9.8. */
+    public static final Setting<String> FORMER_WRITERS = add(label(DATA, "osmia.volumes.former-writers", text("SERVICES"))
+            .level(6, "waiting for the former writer of a volume")
+            .describe("Set by 'stack up': services that have left the Compose file, and still write this one's volumes.", "shop_db"));
+
     /** Needs no level: older nodes allow several writers anyway. */
     public static final Setting<String> VOLUME_WRITERS =
             add(label(DATA, "osmia.volumes.writers", oneOf("one", "several"))

@@ -44,11 +44,16 @@ public enum VolumePolicy {
 
     /** The line for the creator of a service that could lose its data. */
     public static Optional<String> advice(ServiceSpec service, Supplier<List<Cluster>> clusters) {
-        return service.hasReplicated() && NamedVolumes.anyWritten(service.getTask(), false)
-                && of(service, clusters) == UNSTATED
-                        ? Optional.of("a task of " + service.getAnnotations().getName()
-                                + " starts elsewhere with empty volumes when its"
-                                + " node is down or drained; choose the label osmia.volumes=stay or osmia.volumes=disposable")
-                        : Optional.empty();
+        return advice(List.of(service), clusters);
+    }
+
+    /** One line for all new services of a deployment. */
+    public static Optional<String> advice(List<ServiceSpec> services, Supplier<List<Cluster>> clusters) {
+        List<String> names = services.stream()
+                .filter(spec -> spec.hasReplicated() && NamedVolumes.anyWritten(spec.getTask(), false) && of(spec, clusters) == UNSTATED)
+                .map(spec -> spec.getAnnotations().getName()).toList();
+        return names.isEmpty() ? Optional.empty()
+                : Optional.of("a task of " + String.join(", ", names) + " starts elsewhere with empty volumes when its"
+                        + " node is down or drained; choose the label osmia.volumes=stay or osmia.volumes=disposable");
     }
 }

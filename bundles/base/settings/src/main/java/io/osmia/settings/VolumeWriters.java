@@ -1,5 +1,6 @@
 package io.osmia.settings;
 
+import io.osmia.model.Ownership;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -32,6 +33,16 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
 
     public static boolean areSeveral(ServiceSpec spec) {
         return ServiceSettings.VOLUME_WRITERS.of(spec).equals("several");
+    }
+
+    /** Whether the other service is no part of the deployment that has made this one (rule 4.9.8). */
+    public static boolean isUnknown(ServiceSpec spec, ServiceSpec other) {
+        String former = ServiceSettings.FORMER_WRITERS.find(spec).orElse("");
+        return !stack(spec).equals(stack(other)) || List.of(former.split(",")).contains(other.getAnnotations().getName());
+    }
+
+    private static String stack(ServiceSpec spec) {
+        return spec.getAnnotations().getLabelsOrDefault(Ownership.STACK_LABEL, "");
     }
 
     /** The data that the container writes, and that another one could write too. */

@@ -2,12 +2,14 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.osmia.client.engine.NodePath;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.mounts.ClusterFacts;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.wire.engine.PathState;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Node;
@@ -39,6 +41,7 @@ class MountPlacesTest {
 
     private final Map<String, Service> services = new HashMap<>();
     private final Map<String, String> places = new HashMap<>();
+    private final List<LocalData> copies = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private Function<Path, PathState> first = PathState::of;
     private Function<Path, PathState> second = _ -> NOTHING;
@@ -78,7 +81,7 @@ class MountPlacesTest {
         List<String> lines = new ArrayList<>();
         try {
             StackSpecs specs = folder.read(folder.write("a.yml", file)).placed(
-                    new ClusterFacts(services, places, Map.of("n1", "n1", "n2", "n2"), this::ask), Map.of(),
+                    new ClusterFacts(services, places, Map.of("n1", "n1", "n2", "n2"), this::ask, () -> copies), Map.of(),
                     new Findings(warnings::add), lines::add);
             specs.services().forEach(
                     service -> services.put(service.name(), Service.newBuilder().setSpec(service.spec()).build()));
@@ -131,7 +134,7 @@ class MountPlacesTest {
         mount(mount);
         ServiceSpec before = spec("web");
         services.clear();
-        first = PathState::of;
+        first = path -> path.startsWith(dir.resolve("copy")) ? NOTHING : PathState.of(path);
         enter("copy");
         folder.write("new/other", "of the developer");
 
@@ -139,6 +142,40 @@ class MountPlacesTest {
 
         assertThat(spec("web")).isEqualTo(before);
         assertThat(ServiceSettings.VOLUMES.find(before)).contains("stay");
+    }
+
+    @Test
+    void aMovedProjectDoesNotStartOnAnEmptyFolder() throws IOException {
+        mount("./db:/a");
+        services.clear();
+        Files.move(dir.resolve("shop"), dir.resolve("moved"));
+
+        enter("laptop");
+        assertThat(mount("./db:/a")).contains("was in /shop/db on n1, and that project is gone");
+        enter("moved");
+        assertThat(mount("./db:/a")).contains("has files in /moved/db on n1", "were in /shop/db", "config rm osmia.s_folder-db'");
+        places.remove("osmia.s_folder-db");
+        assertThat(mount("./db:/a")).endsWith("/moved/db, found on n1");
+    }
+
+    @Test
+    void theVolumeOfATrialDoesNotHideTheRealFolder() {
+        first = _ -> NOTHING;
+        enter("trial");
+        mount("./db:/a");
+        services.clear();
+
+        first = PathState::of;
+        enter("shop");
+        assertThat(mount("./db:/a")).contains("has files in /shop/db on n1", "were in the volume s_folder-db");
+    }
+
+    @Test
+    void theRecordTellsTheNodeAfterAMove() {
+        mount("./db:/a");
+        copies.add(LocalData.newBuilder().setName(dir + "/shop/db").setNodeId("n2").addUsers("s_web.1").build());
+
+        assertThat(mount("./db:/a")).endsWith("/shop/db, now on n2");
     }
 
     @Test
@@ -263,7 +300,7 @@ class MountPlacesTest {
                 new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8)), uploads, true), warnings::add);
         first = _ -> NOTHING;
 
-        assertThatThrownBy(() -> stack.placed(new ClusterFacts(services, places, Map.of(), this::ask), Map.of(),
+        assertThatThrownBy(() -> stack.placed(new ClusterFacts(services, places, Map.of(), this::ask, () -> copies), Map.of(),
                 new Findings(warnings::add), warnings::add))
                 .hasMessageContaining("/shop/conf was not uploaded; add it");
     }

@@ -4,6 +4,8 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.Service;
@@ -11,7 +13,9 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +32,7 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
                 || !(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service)) {
             return new DataUse(task, ServiceSpec.getDefaultInstance(), VolumePolicy.DISPOSABLE, List.of(), List.of());
         }
-        VolumePolicy policy = SlotHomes.policy(view, service.getId());
+        VolumePolicy policy = policy(view, service.getId());
         ServiceSpec spec = service.getSpec();
         List<Mount> mounts = policy == VolumePolicy.DISPOSABLE || spec.hasGlobal() || spec.hasGlobalJob() ? List.of()
                 : NamedVolumes.mounts(task, policy == VolumePolicy.STAY);
@@ -43,15 +47,17 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
                         .setServiceAnnotations(service.getSpec().getAnnotations()).build());
     }
 
-    public static VolumeWriters writers(View view, ServiceSpec spec) {
-        return VolumeWriters.of(spec, () -> view.find(Table.CLUSTERS, By.ALL));
+    /** DISPOSABLE for a service that is gone. */
+    public static VolumePolicy policy(View view, String serviceId) {
+        return view.get(Table.SERVICES, serviceId) instanceof Service service
+                ? VolumePolicy.of(service.getSpec(), () -> view.find(Table.CLUSTERS, By.ALL))
+                : VolumePolicy.DISPOSABLE;
     }
 
     /** The tasks of the node that mount one of the names under any policy, including the ended ones. */
     public static Stream<Task> tasks(View view, String nodeId, Collection<String> names) {
         return nodeId.isEmpty() ? Stream.empty()
-                : view.find(Table.TASKS, By.node(nodeId)).stream().filter(task -> NamedVolumes
-                        .anyMounted(task.getSpec())
+                : view.find(Table.TASKS, By.node(nodeId)).stream().filter(task -> NamedVolumes.mayMount(task.getSpec(), names)
                         && !Collections.disjoint(names, NamedVolumes.names(NamedVolumes.mounts(task, true).stream())));
     }
 
@@ -64,14 +70,60 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
         return policy == VolumePolicy.STAY;
     }
 
-    /** Whether {@link SlotHomes} has the task's slot. Readers and jobs look for their data each time. */
+    /** Whether the records list the task's slot. Readers and parallel jobs look for their data each time. */
+    public boolean isUser() {
+        return !written.isEmpty() && (service.hasReplicated() || !spreads());
+    }
+
+    /** All tasks of a job count as its slot 0. */
+    public long number() {
+        return service.hasReplicated() ? task.getSlot() : 0;
+    }
+
+    /** The slot's name in the records. */
+    public String user() {
+        return service.getAnnotations().getName() + "." + number();
+    }
+
+    public SlotVolumes slot(View view) {
+        return DataSlots.stored(view, task.getServiceId(), number());
+    }
+
+    /** Whether the slot has had a task with these data. Those of a removed service of the same name do not count. */
+    public boolean hasUsed(View view, String name) {
+        return slot(view).getVolumesList().contains(name);
+    }
+
+    /** The copies that the slot writes; those on working nodes first. */
+    public List<LocalData> homes(View view) {
+        return written.stream().flatMap(name -> new DataRecord(view, name).usedBy(user()).stream())
+                .sorted(Comparator.comparing(copy -> DataNodes.isDown(view, copy.getNodeId()))).toList();
+    }
+
+    /** The other copies that may have writes of its data. */
+    public List<LocalData> missed(View view) {
+        return written.stream().flatMap(name -> new DataRecord(view, name).missedBy(user()).stream()).toList();
+    }
+
+    /** The node on which a deployment has found the service's bind mounts, until the slot has had a task or a release. */
+    Optional<String> firstNode(View view) {
+        return ServiceSettings.FIRST_NODE.find(service).filter(node -> view.get(Table.NODES, node) != null
+                && slot(view).getVolumesCount() == 0 && !slot(view).getReleased());
+    }
+
+    /** Under Compose all replicas see the same files. */
+    boolean replicasShare() {
+        return stays() && ServiceSettings.COMPOSE.isSet(service) && task.getSpec().getPlacement().getMaxReplicas() == 0;
+    }
+
+    /** Whether the slot's data can be moved, saved and restored. */
     public boolean hasHome() {
         return service.hasReplicated() && !written.isEmpty();
     }
 
-    /** Whether the service has several tasks at once, and so asks for several nodes. Under Compose all replicas share their data. */
+    /** Whether the service has several tasks at once, and so asks for several nodes. */
     public boolean spreads() {
-        if (stays() && ServiceSettings.COMPOSE.isSet(service) && task.getSpec().getPlacement().getMaxReplicas() == 0) {
+        if (replicasShare()) {
             return false;
         }
         ReplicatedJob job = service.getReplicatedJob();

@@ -24,7 +24,7 @@ public final class PinnedTasks {
     }
 
     public static boolean isKept(View view, Task task) {
-        return isCandidate(view, task) && !isDrained(view, task) && !SlotHomes.isEvicted(view, task)
+        return isCandidate(view, task) && !isDrained(view, task) && !DataScheduling.isEvicted(view, task)
                 && isPinned(view, task) && !hasSuccessor(view, task);
     }
 
@@ -36,7 +36,7 @@ public final class PinnedTasks {
         Task.Builder waiting = task.toBuilder();
         waiting.getStatusBuilder().setState(TaskState.PENDING)
                 .setErr("it waits for its " + NamedVolumes.text(DataUse.of(view, task).names()) + " on "
-                        + SlotHomes.nodeName(view, task.getNodeId()) + ": the node is DOWN");
+                        + DataNodes.name(view, task.getNodeId()) + ": the node is DOWN");
         return waiting.build();
     }
 
@@ -50,7 +50,7 @@ public final class PinnedTasks {
         DataUse use = DataUse.of(view, task);
         return use.stays() && use.hasHome() && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
                 && !Collections.disjoint(use.written(), DataUse.of(view, service, task.getSlot()).written())
-                && SlotHomes.current(view, service.getId(), task.getSlot()).getNodeId().equals(task.getNodeId());
+                && use.homes(view).stream().allMatch(home -> home.getNodeId().equals(task.getNodeId()));
     }
 
     private static boolean hasSuccessor(View view, Task task) {

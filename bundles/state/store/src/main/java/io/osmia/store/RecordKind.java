@@ -115,7 +115,7 @@ public record RecordKind<T extends Message>(String kind, String description, T e
                     .setKind(kind)
                     .setPayload(payload)
                     .build());
-        } else if (!stored.getPayload().equals(payload)) {
+        } else if (!stored.getPayload().equals(payload) || !stored.getAnnotations().getIndicesList().equals(annotations.getIndicesList())) {
             tx.update(Table.RESOURCES, stored.toBuilder().setAnnotations(annotations).setPayload(payload).build());
         }
     }
@@ -126,10 +126,6 @@ public record RecordKind<T extends Message>(String kind, String description, T e
         view.find(Table.RESOURCES, new By.Custom(kind, term))
                 .forEach(resource -> key(resource).ifPresent(key -> found.put(key, read(resource.getPayload()))));
         return found;
-    }
-
-    boolean hasTerm(View view, String term) {
-        return !view.find(Table.RESOURCES, new By.Custom(kind, term)).isEmpty();
     }
 
     private void register(Tx tx) {

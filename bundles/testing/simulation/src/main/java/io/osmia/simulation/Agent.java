@@ -7,7 +7,6 @@ import io.osmia.localdata.internal.DataUpkeep;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
 import io.osmia.model.ExecutorClaims;
-import io.osmia.store.DataRecords;
 import io.osmia.transport.Caller;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.DataClaim;
@@ -151,12 +150,12 @@ final class Agent {
         cluster.after(cluster.chance().millis(0, 5_000), () -> {
             volumesDue = false;
             if (isReachable() && cluster.leader() != null) {
-                disk.checks.told(DataRecords.onNode(cluster.view(), id), disk);
+                disk.checks.told(DataUpkeep.toTell(cluster.view(), id), disk);
                 cluster.store().update(cluster.term(), tx -> {
                     new DataUpkeep(tx).report(id, disk.list());
                     return true;
                 });
-                cluster.rules().data.reported(cluster, id);
+                cluster.rules().data.oracle.reported(cluster, this);
             } else if (running) {
                 reportVolumes();
             }

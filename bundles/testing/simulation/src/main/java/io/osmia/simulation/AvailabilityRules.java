@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskRole;
@@ -13,8 +14,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataUse;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
@@ -48,7 +48,7 @@ final class AvailabilityRules {
                     singleTask(view, service, former, task);
                 }
                 if (former != null && Rules.wanted(former) && task.getDesiredState() == TaskState.SHUTDOWN
-                        && !SlotHomes.isEvicted(view, task)) {
+                        && !DataScheduling.isEvicted(view, task)) {
                     require(!single || !isKept(view, service, task) || task.getStatus().getState() != TaskState.RUNNING,
                             "a kept task is not stopped", Rules.slot(task));
                     stopped(view, service, task, StagingRules.isLive(commit, task));
@@ -119,7 +119,7 @@ final class AvailabilityRules {
             ServiceSpec spec =
                     Staging.isUnpromoted(STAGED_UPDATE.get(view, service.getId())) ? service.getPreviousSpec()
                             : service.getSpec();
-            require(running >= DataUse.writers(view, spec).minRunning().orElse(0),
+            require(running >= DataScheduling.writers(view, spec).minRunning().orElse(0),
                     "a drain or a rebalance keeps the minimum",
                     Rules.slot(task));
         }

@@ -1,246 +1,163 @@
 package io.osmia.simulation;
 
-import static io.osmia.simulation.Rules.require;
-import io.osmia.localdata.internal.DataGroup;
-import io.osmia.localdata.internal.SlotEdits;
-import io.osmia.localdata.internal.SlotRelease;
-import io.osmia.localdata.internal.VolumeSlot;
-import io.osmia.model.DataClaims;
+import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
-import io.osmia.store.DataRecords;
-import io.osmia.store.DataUse;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataSlots;
 import io.osmia.store.Table;
-import io.osmia.store.Tx;
-import io.osmia.wire.osmia.LocalData.Evidence;
-import io.osmia.wire.osmia.SlotVolumes;
-import io.osmia.wire.osmia.VolumeOperation;
-import io.osmia.wire.osmia.VolumeOperation.Kind;
-import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A user who moves, restores, releases and loses local volumes. Moves and restores break off at any step. */
+/** A user who moves, saves, restores, releases and loses local data, and deploys their services again, in any state and order. */
 final class DataOperator {
 
-    private static final String SHARED = "uploads";
+    private static final Pattern ADVICE = Pattern.compile("osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+)");
 
     private final SimulatedCluster cluster;
     private final Users users;
     private final Chance chance;
-    private List<String> sharing = List.of();
-    private String policy = "";
+    private final DataCommands commands;
+
+    /** The ids of the services of {@link #deploy}, by name. */
+    private final SortedMap<String, String> ids = new TreeMap<>();
     private int serial;
 
     DataOperator(SimulatedCluster cluster, Users users) {
         this.cluster = cluster;
         this.users = users;
         this.chance = cluster.chance();
+        this.commands = new DataCommands(cluster, users);
     }
 
-    /** Creates two writers and a reader of one volume, in any order, in place of the former ones. */
+    void deploy(String name, String settings) {
+        ids.put(name, name + "-" + ++serial);
+        users.create(id(name), (settings + " name=" + name).split(" "));
+    }
+
+    String id(String name) {
+        return Objects.requireNonNull(ids.get(name));
+    }
+
+    /** Creates two writers and a reader of one volume, or of the bind mount of a Compose project, in any order. */
     void deploySharing() {
-        sharing.forEach(users::removeService);
-        if (sharing.isEmpty()) {
-            policy = chance.in(4) ? "label=loose" : "volume-policy=stay";
-        }
-        serial++;
-        sharing = new ArrayList<>(List.of("app-" + serial, "cron-" + serial, "reader-" + serial));
-        Collections.rotate(sharing, chance.below(3));
-        for (String service : sharing) {
-            users.create(service, policy, "order=start-first",
-                    "local-volume=" + SHARED + (service.startsWith("reader") ? ":ro" : ""));
+        String shared = chance.of(List.of("label=loose local-volume=uploads", "volume-policy=stay local-volume=uploads",
+                "volume-policy=stay compose=shop local-volume=/shop/uploads"));
+        List<String> names = new ArrayList<>(List.of("app", "cron", "reader"));
+        Collections.rotate(names, chance.below(3));
+        for (String name : names) {
+            deploy(name, "order=start-first " + shared + (name.equals("reader") ? ":ro" : name.equals("app") && chance.in(3) ? ",queue" : ""));
             cluster.run(chance.millis(0, 20));
         }
     }
 
     void step() {
-        List<SlotVolumes> slots = SlotHomes.all(cluster.view());
-        if (slots.isEmpty()) {
+        List<Task> writers = cluster.view().find(Table.TASKS, By.ALL).stream()
+                .filter(task -> TaskFacts.isWanted(task) && task.getSlot() != 0 && users.hasService(task.getServiceId()) && !Disk.written(task).isEmpty()).toList();
+        if (writers.isEmpty()) {
             return;
         }
-        SlotVolumes record = chance.of(slots);
-        VolumeSlot slot = VolumeSlot.of(record);
-        String node = chance.of(List.copyOf(cluster.agents())).id();
+        Task task = chance.of(writers);
+        String slot = TaskFacts.name(task, "");
+        Agent any = anyMachine();
+        Agent own = commands.machine(task.getNodeId()).orElse(any);
         users.attempt(() -> {
-            switch (chance.below(12)) {
-                case 0, 1, 2 -> begin(slot, Kind.MOVE, node);
-                case 3, 4 -> begin(slot, Kind.RESTORE, node);
-                case 5 -> release(slot);
-                case 6 -> goBack(slot);
-                case 7 -> tidyUp(record);
-                case 8, 9 -> machine(record.getNodeId()).ifPresent(this::replaceMachine);
-                default -> changeSharing(record);
+            switch (chance.below(16)) {
+                case 0, 1, 2 -> commands.run("move " + slot + " " + any.id());
+                case 3, 4 -> commands.run("restore " + slot + " " + any.id());
+                case 5 -> commands.run("backup " + slot);
+                case 6 -> commands.run("release " + slot);
+                case 7 -> commands.run("release " + slot + " " + any.id());
+                case 8 -> commands.run("return " + slot);
+                case 9 -> delete(own, chance.of(Disk.written(task)));
+                case 10, 11 -> replaceMachine(own);
+                case 12 -> someServices().forEach(name -> users.set(id(name), "image=steady-" + ++serial));
+                default -> deployAgain();
             }
         });
+        cluster.rules().data.oracle.requireProblems(cluster);
     }
 
-    /** To remove the services of data that are lost or left behind gives those data up, so that is left out. */
-    private void changeSharing(SlotVolumes record) {
-        if (record.getVolumesList().contains(SHARED) && chance.in(2)
-                && SlotHomes.withVolume(cluster.view(), SHARED).stream().allMatch(
-                        slot -> machine(slot.getNodeId())
-                                .filter(home -> cluster.rules().data.isWhole(home.disk, SHARED)).isPresent())) {
-            deploySharing();
-        } else if (!sharing.isEmpty()) {
-            users.set(chance.of(sharing), "image=steady-" + ++serial);
+    private Agent anyMachine() {
+        return chance.of(List.copyOf(cluster.agents()));
+    }
+
+    private List<String> someServices() {
+        return ids.keySet().stream().filter(_ -> !chance.in(3)).toList();
+    }
+
+    private void deployAgain() {
+        List<ServiceSpec> specs = someServices().stream()
+                .map(name -> Objects.requireNonNull(cluster.view().get(Table.SERVICES, id(name))).getSpec()).toList();
+        specs.forEach(spec -> users.removeService(id(spec.getAnnotations().getName())));
+        cluster.run(chance.millis(0, 10_000));
+        if (chance.in(4)) {
+            replaceMachine(anyMachine());
+        }
+        for (ServiceSpec spec : specs) {
+            String name = spec.getAnnotations().getName();
+            ids.put(name, name + "-" + ++serial);
+            cluster.history().add("%s is deployed again", id(name));
+            users.create(id(name), false, _ -> spec.toBuilder());
         }
     }
 
-    private Optional<Agent> machine(String id) {
-        return cluster.agents().stream().filter(agent -> agent.id().equals(id)).findFirst();
-    }
-
-    /** A loss before the leader has heard of the volume, or before the first start of a new service, cannot be told from a new beginning. */
-    private void tidyUp(SlotVolumes slot) {
-        if (DataUse.tasks(cluster.view(), slot.getNodeId(), slot.getVolumesList())
-                .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task))
-                .flatMap(task -> DataClaims.of(task).getCopiesList().stream())
-                .anyMatch(copy -> copy.getEvidence() == Evidence.NOTHING)) {
-            return;
-        }
-        for (String name : slot.getVolumesList()) {
-            if (machine(slot.getNodeId()).orElse(null) instanceof Agent home
-                    && DataRecords.current(cluster.view(), home.id(), name)
-                            .filter(data -> data.getEvidence() == Evidence.MARKED).isPresent()) {
-                cluster.history().add("%s starts anew without its volume %s", home.id(), name);
-                home.killMachine();
-                home.disk.delete(name);
-                home.start();
-            }
-        }
+    private void delete(Agent machine, String volume) {
+        List<Task> tasks = cluster.view().find(Table.TASKS, By.node(machine.id())).stream()
+                .filter(task -> WriteOracle.isWanted(cluster, task) && Disk.written(task).contains(volume)).toList();
+        boolean established = !tasks.isEmpty() && tasks.stream().allMatch(TaskFacts::isRunning) && machine.disk.reported.contains(volume);
+        cluster.history().add("%s starts anew without its volume %s", machine.id(), volume);
+        machine.killMachine();
+        machine.disk.delete(volume);
+        cluster.rules().data.oracle.deleted(machine, volume, established);
+        machine.start();
+        machine.reportVolumes();
     }
 
     /** The new node is the old machine, or has an empty disk. */
     private void replaceMachine(Agent old) {
         Agent next = cluster.agent("n" + ++serial);
+        users.removeNode(old.id());
         if (chance.in(2)) {
             old.disk.files.keySet().forEach(name -> next.disk.copy(old.disk, name));
         }
-        cluster.history().add("node %s is removed, and %s joins with %s", old.id(), next.id(),
-                next.disk.files.toString());
-        users.removeNode(old.id());
+        cluster.history().add("node %s is removed, and %s joins with %s", old.id(), next.id(), next.disk.files.toString());
         next.describe(machine -> machine.setResources(old.resources()));
         users.join(next.id());
+        next.reportVolumes();
     }
 
-    void release(VolumeSlot slot) {
-        cluster.history().add("release %s", slot);
-        SlotVolumes released = write(tx -> new SlotRelease(tx, slot).release(""));
-        for (String name : released.getVolumesList()) {
-            cluster.rules().data.replaced(Stream.concat(Stream.of(released), writers(released.getNodeId(), name)), name,
-                    Set.of());
-            cluster.rules().data.released(name);
-        }
-    }
-
-    /** Without the slots that only run there for lack of their own data. */
-    private Stream<SlotVolumes> writers(String node, String name) {
-        return SlotHomes.onNode(cluster.view(), node).stream().filter(
-                slot -> slot.getVolumesList().contains(name) && List.of("", node).contains(slot.getLeftOnNodeId()));
-    }
-
-    private void goBack(VolumeSlot slot) {
-        machine(slot.read(cluster.view()).getLeftOnNodeId()).ifPresent(left -> {
-            cluster.history().add("return %s", slot);
-            SlotVolumes back = write(tx -> new SlotRelease(tx, slot).goBack(left.id()));
-            back.getVolumesList()
-                    .forEach(name -> cluster.rules().data.replaced(writers(left.id(), name), name, Set.of()));
-        });
-    }
-
-    void begin(VolumeSlot slot, Kind kind, String target) {
-        if (kind == Kind.RESTORE || !List.of("", target).contains(slot.read(cluster.view()).getNodeId())) {
-            cluster.history().add("%s %s to %s", kind, slot, target);
-            later(slot, edit(slot, edits -> edits.begin(VolumeOperation.newBuilder().setId(cluster.ids().next())
-                    .setKind(kind).setNodeId(target).setLeadership(cluster.term()))));
-        }
-    }
-
-    /** The next step, unless the operation has lost its leader. */
-    private void later(VolumeSlot slot, SlotVolumes begun) {
-        cluster.after(chance.millis(0, 2_000), () -> {
-            if (cluster.leader() != null && cluster.term() == begun.getOperation().getLeadership()) {
-                users.attempt(() -> advance(slot, begun))
-                        .ifPresent(refusal -> edit(slot, edits -> edits.end(begun, refusal)));
-            }
-        });
-    }
-
-    private void advance(VolumeSlot slot, SlotVolumes begun) {
-        VolumeOperation operation = begun.getOperation();
-        SlotEdits.during(cluster.view(), begun);
-        if (cluster.messageIsLost() || !canCopy(begun)) {
-            edit(slot, edits -> edits.end(begun, "the copy has failed"));
-        } else if (operation.getStep() == Step.COPYING) {
-            later(slot, edit(slot, edits -> edits.stop(begun)));
-        } else if (DataGroup.of(cluster.view(), begun).tasksAgainst(operation.getKind()).isEmpty()) {
-            // A move onto the data that slots have left is the user's choice of their present files.
-            List<SlotVolumes> returning = SlotHomes.onNode(cluster.view(), begun.getNodeId()).stream()
-                    .filter(user -> user.getLeftOnNodeId().equals(operation.getNodeId())).toList();
-            edit(slot, edits -> edits.arrive(begun, copied(begun)));
-            returning.forEach(user -> copied(begun)
-                    .forEach(name -> cluster.rules().data.replaced(Stream.of(user), name, Set.of())));
-            copied(begun).forEach(name -> copy(begun, name));
-        } else {
-            later(slot, begun);
-        }
-    }
-
-    /** A backup has only the volumes of its slot. */
-    private static List<String> copied(SlotVolumes begun) {
-        return begun.getOperation().getKind() == Kind.RESTORE ? begun.getVolumesList()
-                : begun.getOperation().getVolumesList();
-    }
-
-    /** As the nodes check it; a restore in place has --overwrite. */
-    private boolean canCopy(SlotVolumes begun) {
-        VolumeOperation operation = begun.getOperation();
-        return copied(begun).stream()
-                .allMatch(name -> machine(operation.getNodeId()).filter(Agent::isReachable)
-                        .filter(target -> target.id().equals(begun.getNodeId())
-                                || HeldVolumes.isOutdated(cluster.view(), target.id(), name)
-                                || !target.disk.files.containsKey(name))
-                        .isPresent()
-                        && (operation.getKind() == Kind.RESTORE || machine(begun.getNodeId()).filter(Agent::isReachable)
-                                .filter(source -> source.disk.files.containsKey(name)).isPresent()));
-    }
-
-    private void copy(SlotVolumes begun, String name) {
-        Agent target = cluster.agent(begun.getOperation().getNodeId());
-        if (begun.getOperation().getKind() == Kind.MOVE) {
-            target.disk.copy(cluster.agent(begun.getNodeId()).disk, name);
-        } else {
-            target.disk.delete(name);
-            target.disk.volume(name).add("backup " + ++serial);
-            cluster.rules().data.replaced(writers(target.id(), name), name, target.disk.volume(name));
-        }
-    }
-
-    /** After the faults, follows the advice of the tasks that wait for lost data, or for a home that their spec rules out. */
+    /** After the faults, runs the commands that waiting tasks and problems advise. They have to end those conditions. */
     void resolve() {
-        for (int quiet = 0, rounds = 0; cluster.hasLocalVolumes() && quiet < 2 && rounds < 40; rounds++) {
-            sharing.stream().filter(this::isPaused)
-                    .forEach(service -> users.set(service, "image=steady-last", "on-failure=continue"));
-            cluster.run(Duration.ofSeconds(30));
-            List<Task> waiting = cluster.view().find(Table.TASKS, By.ALL).stream()
-                    .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task)).toList();
-            waiting.forEach(this::followAdvice);
-            quiet = waiting.isEmpty() ? quiet + 1 : 0;
+        if (!cluster.hasLocalVolumes()) {
+            return;
         }
-        require(SlotHomes.all(cluster.view()).stream().allMatch(slot -> slot.getOperation().getStep() == Step.ENDED),
-                "each move ends", "");
+        for (int quiet = 0, rounds = 0; quiet < 2 && rounds < 40; rounds++) {
+            ids.values().stream().filter(this::isPaused).forEach(service -> users.set(service, "image=steady-last", "on-failure=continue"));
+            cluster.run(Duration.ofSeconds(30));
+            cluster.rules().data.oracle.requireProblems(cluster);
+            List<String> messages = Stream.concat(cluster.view().find(Table.TASKS, By.ALL).stream()
+                    .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task)).map(task -> task.getStatus().getErr()),
+                    problems().stream()).toList();
+            followAdvice(messages);
+            quiet = messages.isEmpty() ? quiet + 1 : 0;
+        }
+        Rules.require(problems().isEmpty(), "the advised commands end each problem", problems().toString());
+        Rules.require(DataSlots.busy(cluster.view()).isEmpty(), "each move ends", "");
+    }
+
+    private List<String> problems() {
+        return new DataProblems(cluster.view()).all().stream().map(Object::toString).toList();
     }
 
     /** A workload that dies during an update pauses it until the user acts. */
@@ -249,26 +166,17 @@ final class DataOperator {
                 && found.getUpdateStatus().getState() == UpdateState.PAUSED;
     }
 
-    private void followAdvice(Task task) {
-        String reason = task.getStatus().getErr();
-        if (reason.contains("osmia volume release") && DataUse.of(cluster.view(), task).stays()) {
-            users.attempt(() -> release(new VolumeSlot(task.getServiceId(), task.getSlot())));
-        } else if (reason.contains("osmia volume discard")) {
-            for (String name : Disk.names(task)) {
-                DataRecords.outdatedNodes(cluster.view(), name).forEach(node -> cluster.agent(node).disk.delete(name));
+    /** Runs one command for each set of data, since it changes the advice for their other users. */
+    private void followAdvice(List<String> messages) {
+        SortedMap<String, List<String>> advised = new TreeMap<>();
+        for (String message : messages) {
+            for (String command : ADVICE.matcher(message).results().map(match -> match.group(1)).toList()) {
+                advised.computeIfAbsent(command.split(" ", 3)[1].replace("cron", "app"), _ -> new ArrayList<>()).add(command);
             }
-            cluster.agents().forEach(Agent::reportVolumes);
+            if (message.contains("osmia service restart reader")) {
+                users.set(id("reader"), "image=steady-" + ++serial);
+            }
         }
-    }
-
-    private SlotVolumes edit(VolumeSlot slot, Function<SlotEdits, SlotVolumes> change) {
-        return write(tx -> change.apply(new SlotEdits(tx, slot)));
-    }
-
-    private SlotVolumes write(Function<Tx, SlotVolumes> change) {
-        SlotVolumes slot = cluster.store().update(cluster.term(), change::apply);
-        cluster.history().add("  %s.%d at %s: %s", slot.getServiceId(), slot.getSlot(), slot.getNodeId(),
-                slot.getOperation().getStep());
-        return slot;
+        advised.values().forEach(lines -> users.attempt(() -> commands.run(chance.of(lines).replace("NODE", anyMachine().id()))));
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
@@ -8,7 +9,7 @@ import io.osmia.orchestrator.JobIteration;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Interruptions;
@@ -73,7 +74,7 @@ final class DeploymentRules {
         if (TaskFacts.isRunning(former) && task.getDesiredState() == TaskState.SHUTDOWN
                 && StagingRules.isLive(commit, task)
                 && Rules.isWell(view.get(Table.NODES, task.getNodeId())) && task.getVolumesCount() == 0
-                && !task.hasJobIteration() && !SlotHomes.isEvicted(view, task)) {
+                && !task.hasJobIteration() && !DataScheduling.isEvicted(view, task)) {
             List<Task> next = view.find(Table.TASKS, By.service(task.getServiceId())).stream()
                     .filter(other -> Rules.wanted(other) && Rules.sameSlot(other, task)
                             && StagingRules.isLive(commit, other))

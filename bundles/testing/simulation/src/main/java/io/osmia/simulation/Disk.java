@@ -9,6 +9,7 @@ import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.swarmkit.Task;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,19 +18,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The local volumes of a simulated machine. Each start of a writer adds one file, named by the task's id. */
+/** The volumes and bound folders of a simulated machine. Each start of a writer adds one file, named by the task's id. */
 final class Disk implements DataChecks.Disk {
 
     final SortedMap<String, Set<String>> files = new TreeMap<>();
     final Map<String, DataMark> marks = new HashMap<>();
     final DataChecks checks = new DataChecks();
 
+    /** The volumes that the node has reported since their last start or command. */
+    final Set<String> reported = new HashSet<>();
+    private final Map<String, Set<String>> deleted = new HashMap<>();
+
+    static String file(Task task, String volume) {
+        return volume + "/" + Rules.id(task);
+    }
+
     static List<String> names(Task task) {
-        return NamedVolumes.names(NamedVolumes.mounts(task, false).stream());
+        return NamedVolumes.names(NamedVolumes.mounts(task, true).stream());
     }
 
     static List<String> written(Task task) {
-        return NamedVolumes.names(NamedVolumes.mounts(task, false).stream().filter(mount -> !mount.getReadonly()));
+        return NamedVolumes.names(NamedVolumes.mounts(task, true).stream().filter(mount -> !mount.getReadonly()));
     }
 
     /** The engine creates a volume that is missing. */
@@ -38,21 +47,35 @@ final class Disk implements DataChecks.Disk {
     }
 
     void delete(String name) {
+        deleted.computeIfAbsent(name, _ -> new HashSet<>()).addAll(volume(name));
         files.remove(name);
         marks.remove(name);
     }
 
+    /** The files that the volume has had, and has no more. */
+    Set<String> deleted(String name) {
+        Set<String> gone = new HashSet<>(deleted.getOrDefault(name, Set.of()));
+        gone.removeAll(files.getOrDefault(name, Set.of()));
+        return gone;
+    }
+
+    void replace(String name, Set<String> others) {
+        delete(name);
+        volume(name).addAll(others);
+    }
+
     /** Replaces the volume by that of the other disk, with its mark. */
     void copy(Disk from, String name) {
-        delete(name);
-        volume(name).addAll(from.volume(name));
+        replace(name, from.volume(name));
+        deleted.put(name, from.deleted(name));
         marks.compute(name, (_, _) -> from.marks.get(name));
     }
 
     NodeVolumeList list() {
         NodeVolumeList.Builder list = NodeVolumeList.newBuilder();
         for (String name : files.keySet()) {
-            NodeVolume.Builder volume = list.addVolumesBuilder().setName(name);
+            NodeVolume.Builder volume = list.addVolumesBuilder().setName(name).setEmpty(!marks.containsKey(name) && volume(name).isEmpty());
+            reported.add(name);
             Optional.ofNullable(marks.get(name)).ifPresent(mark -> volume.setMark(mark.toBuilder().clearFilled()));
         }
         return list.build();

@@ -11,7 +11,7 @@ import io.osmia.dispatcher.internal.Pace;
 import io.osmia.dispatcher.internal.SessionMessages;
 import io.osmia.dispatcher.internal.StatusWriter;
 import io.osmia.dispatcher.internal.Timing;
-import io.osmia.localdata.internal.HomeTracker;
+import io.osmia.localdata.internal.DataTracker;
 import io.osmia.metric.load.ProcessorMetric;
 import io.osmia.orchestrator.internal.enforcer.ConstraintEnforcer;
 import io.osmia.orchestrator.internal.reaper.TaskReaper;
@@ -100,15 +100,15 @@ final class Leader implements AutoCloseable {
             runVolumes();
         }
         if (cluster.hasLocalVolumes()) {
-            runHomeTracker();
+            runDataTracker();
         }
         if (cluster.hasContainers()) {
             runContainers();
         }
     }
 
-    void runHomeTracker() {
-        add("volume-homes", mortal, new HomeTracker(term, (_, _) -> {},
+    void runDataTracker() {
+        add("volume-homes", mortal, new DataTracker(term, (_, _) -> {},
                 node -> cluster.agents().stream().filter(agent -> agent.id().equals(node))
                         .forEach(Agent::reportVolumes)));
     }

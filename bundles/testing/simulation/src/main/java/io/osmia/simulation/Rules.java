@@ -9,7 +9,7 @@ import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -381,7 +381,7 @@ final class Rules {
                 && !wanted(task)
                 && former.getStatus().getState() == TaskState.RUNNING
                 && task.getStatus().getState() == TaskState.RUNNING
-                && isWell(view.get(Table.NODES, task.getNodeId())) && !SlotHomes.isEvicted(view, task)
+                && isWell(view.get(Table.NODES, task.getNodeId())) && !DataScheduling.isEvicted(view, task)
                 && tasks.stream().anyMatch(other -> wanted(other)
                         && sameSlot(other, task)
                         && !other.getSpec().getContainer().equals(task.getSpec().getContainer()));

@@ -3,15 +3,14 @@ package io.osmia.simulation;
 import static io.osmia.store.RecordKind.JOB_RUNS;
 
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
-import io.osmia.localdata.internal.VolumeSlot;
+import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.store.By;
-import io.osmia.store.DataRecords;
+import io.osmia.store.DataRecord;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.wire.Times;
-import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;
 import io.osmia.wire.swarmkit.Service;
@@ -70,7 +69,8 @@ public final class Script {
      * rebalance web max-moves=2        without a name, all services
      * update web image=broken ...      change; also: rollback web, promote web, remove web
      * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
-     * move db.1 b                      also: restore db.1 b, release db.1, delete VOLUME NODE; show data: the files
+     * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1
+     * write|delete VOLUME NODE         by hand; show data: the files; also: show data problems
      * leader dies                      another one takes over some seconds later
      * clock +2h                        the time of day is set, here forward
      * after 30s                        time passes
@@ -134,9 +134,11 @@ public final class Script {
             case "update" -> users.update(name, spec -> Settings.set(spec, more));
             case "load" -> cluster.load().set(name, Long.parseLong(more.getFirst()));
             case "statistics" -> cluster.load().silence(name, more.equals(List.of("fails")));
-            case "move", "restore" -> new DataOperator(cluster, users).begin(volumeSlot(name),
-                    VolumeOperation.Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)), more.getFirst());
-            case "release" -> new DataOperator(cluster, users).release(volumeSlot(name));
+            case "move", "restore", "release", "return" -> new DataCommands(cluster, users).run(String.join(" ", words));
+            case "write" -> {
+                cluster.agent(more.getFirst()).disk.volume(name).add("by hand");
+                cluster.agent(more.getFirst()).reportVolumes();
+            }
             case "delete" -> cluster.agent(more.getFirst()).disk.delete(name);
             case "run" -> users.run(name);
             case "rebalance" -> users.rebalance(name.isEmpty() ? List.of() : List.of(name),
@@ -153,11 +155,6 @@ public final class Script {
             default -> throw new IllegalArgumentException("nobody knows '" + words.getFirst() + "'");
         }
         cluster.run(Duration.ZERO);
-    }
-
-    private static VolumeSlot volumeSlot(String name) {
-        String[] parts = name.split("\\.", 2);
-        return new VolumeSlot(parts[0], Long.parseLong(parts[1]));
     }
 
     private static void fate(List<String> more, Runnable fails, Runnable otherwise) {
@@ -197,10 +194,12 @@ public final class Script {
         List<String> lines = switch (line) {
             case "show data" -> cluster.agents().stream().flatMap(agent -> agent.disk.files.entrySet().stream()
                     .map(volume -> volume.getKey() + " on " + agent.id() + ", files: " + volume.getValue().size()
-                            + (DataRecords.outdatedNodes(cluster.view(), volume.getKey()).contains(agent.id())
-                                    ? ", former"
+                            + (new DataRecord(cluster.view(), volume.getKey()).staleNodes().contains(agent.id())
+                                    ? ", stale"
                                     : "")))
                     .toList();
+            case "show data problems" -> new DataProblems(cluster.view()).all().stream()
+                    .map(problem -> problem.code() + ": " + problem.cause()).toList();
             case "show traffic" -> cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> NetworkFacts.serves(cluster.view(), task)).map(this::line).sorted().toList();
             case "show nodes" -> nodes();

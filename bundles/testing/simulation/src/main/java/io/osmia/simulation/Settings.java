@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.model.Ownership;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.Times;
@@ -74,10 +75,13 @@ final class Settings {
             case "replicas" -> spec.getReplicatedBuilder().setReplicas(Long.parseLong(value));
             case "local-volume" -> {
                 ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder().clearMounts();
-                Stream.of(value.split(",")).forEach(volume -> container.addMountsBuilder().setType(Mount.Type.VOLUME)
+                Stream.of(value.split(",")).forEach(volume -> container.addMountsBuilder().setType(volume.startsWith("/") ? Mount.Type.BIND : Mount.Type.VOLUME)
                         .setSource(volume.replace(":ro", "")).setReadonly(volume.endsWith(":ro"))
                         .setTarget("/data" + container.getMountsCount()));
             }
+            case "name" -> spec.getAnnotationsBuilder().setName(value);
+            case "compose" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.COMPOSE.key(), "true").putLabels(Ownership.STACK_LABEL, value);
+            case "former-writers" -> ServiceSettings.FORMER_WRITERS.set(spec, value);
             case "writers" -> ServiceSettings.VOLUME_WRITERS.set(spec, value);
             case "volume-policy" -> ServiceSettings.VOLUMES.set(spec, value);
             case "label" -> spec.getAnnotationsBuilder().putLabels(value, "yes");

@@ -247,7 +247,7 @@ final class SimulatedCluster {
 
     void haveLocalVolumes() {
         if (!localVolumes && leader != null) {
-            leader.runHomeTracker();
+            leader.runDataTracker();
         }
         localVolumes = true;
     }

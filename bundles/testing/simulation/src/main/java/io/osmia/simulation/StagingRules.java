@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
@@ -9,7 +10,7 @@ import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.StagedUpdate;
@@ -96,7 +97,7 @@ final class StagingRules {
                 && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN) {
             Predicate<Task> live = other -> role(view, other) == TaskRole.LIVE;
             boolean succeeded = slots(view, service, live.and(other -> Rules.sameSlot(other, task)
-                    && (TaskFacts.isRunning(other) || SlotHomes.isEvicted(view, task)))) == 1;
+                    && (TaskFacts.isRunning(other) || DataScheduling.isEvicted(view, task)))) == 1;
             require(succeeded || (service.getSpec().hasReplicated()
                     ? slots(view, service, live) >= service.getPreviousSpec().getReplicated().getReplicas()
                     : !task.getSpec().getPlacement().equals(service.getPreviousSpec().getTask().getPlacement())),

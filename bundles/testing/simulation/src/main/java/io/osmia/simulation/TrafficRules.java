@@ -5,8 +5,8 @@ import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Commit;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.DataUse;
-import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
@@ -55,7 +55,7 @@ final class TrafficRules {
         Task task = use.task();
         return commit.before().get(Table.TASKS, task.getId()) instanceof Task former
                 && NetworkFacts.serves(commit.before(), former)
-                && task.getDesiredState() != TaskState.REMOVE && !SlotHomes.isEvicted(commit.after(), task)
+                && task.getDesiredState() != TaskState.REMOVE && !DataScheduling.isEvicted(commit.after(), task)
                 && StagingRules.isLive(commit, task) && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN
                 && task.getSpec().getContainer().getMountsList()
                         .equals(use.service().getTask().getContainer().getMountsList());

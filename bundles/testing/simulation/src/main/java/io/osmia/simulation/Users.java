@@ -143,7 +143,7 @@ final class Users {
     }
 
     private void enableLoops(ServiceSpec wanted) {
-        if (NamedVolumes.anyWritten(wanted.getTask(), false)) {
+        if (NamedVolumes.anyWritten(wanted.getTask(), ServiceSettings.VOLUMES.isSet(wanted))) {
             cluster.haveLocalVolumes();
         }
         if (ServiceSettings.AUTOSCALE.isSet(wanted)) {

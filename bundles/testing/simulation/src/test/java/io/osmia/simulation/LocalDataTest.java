@@ -2,26 +2,31 @@ package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+
 import io.osmia.api.notification.Problem;
 import io.osmia.localdata.internal.DataProblems;
-import io.osmia.localdata.internal.SlotRelease;
 import io.osmia.localdata.internal.VolumeSlot;
+import io.osmia.model.FeatureLevel;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
-import io.osmia.store.DataRecords;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataMigration;
+import io.osmia.store.DataRecord;
+import io.osmia.store.DataSlots;
+import io.osmia.store.RecordKind;
+import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
-import io.osmia.wire.osmia.VolumeOperation.Kind;
+import io.osmia.wire.osmia.LocalData.State;
+import io.osmia.wire.osmia.NodeVolume;
+import io.osmia.wire.osmia.NodeVolumeList;
+import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,16 +46,22 @@ class LocalDataTest {
     }
 
     @Test
-    void theHomesOfTheLastReleaseGetRecordsAndNoTaskRestarts() {
+    void theHomesOfAnEarlyReleaseGetRecordsAndNoTaskRestarts() {
         moveToB();
         String before = cluster.workloads("b").getFirst().getId();
         cluster.leaderFails();
         cluster.agents().forEach(agent -> agent.disk.marks.clear());
-        write(tx -> DataRecords.all(tx).forEach(data -> DataRecords.remove(tx, data)));
+        write(tx -> {
+            removeAll(tx, DataRecord.COPIES);
+            removeAll(tx, DataSlots.RECORDS);
+            DataMigration.SLOTS.put(tx, "db.1", oldSlot().setNodeId("b").setSourceNodeId("a").build());
+            ReportedVolumes.put(tx, "a", NodeVolumeList.newBuilder().addVolumes(NodeVolume.newBuilder().setName("data").setOutdated(true)).build());
+        });
         settle();
 
         assertThat(cluster.workloads("b")).extracting(Task::getId).containsExactly(before);
-        assertThat(DataRecords.all(cluster.view()))
+        assertThat(DataMigration.SLOTS.keys(cluster.view())).isEmpty();
+        assertThat(DataRecord.allCopies(cluster.view()))
                 .extracting(LocalData::getNodeId, LocalData::getFormer, LocalData::getEvidence)
                 .containsExactly(tuple("a", true, Evidence.MARKED), tuple("b", false, Evidence.MARKED));
     }
@@ -63,15 +74,14 @@ class LocalDataTest {
         settle();
         cluster.agent("b").killMachine();
         write(tx -> {
-            DataRecords.all(tx).forEach(data -> DataRecords.remove(tx, data));
-            DataRecords.all(backup).forEach(data -> DataRecords.put(tx, data.toBuilder()));
-            SlotHomes.all(backup).forEach(slot -> SlotHomes.put(tx, slot));
-            HeldVolumes.RECORDS.keys(tx).forEach(node -> HeldVolumes.RECORDS.remove(tx, node));
+            removeAll(tx, DataRecord.COPIES);
+            removeAll(tx, ReportedVolumes.REPORTS);
+            DataRecord.allCopies(backup).forEach(copy -> DataRecord.change(tx, "data", record -> record.put(copy.toBuilder())));
         });
         users.set("db", "replicas=1");
         settle();
         assertThat(cluster.view().find(Table.TASKS, By.node("a"))).filteredOn(TaskFacts::isAlive).singleElement()
-                .extracting(task -> task.getStatus().getErr()).asString().contains("is an outdated copy");
+                .extracting(task -> task.getStatus().getErr()).asString().contains("is a stale copy");
 
         cluster.agent("b").start();
         settle();
@@ -80,19 +90,17 @@ class LocalDataTest {
 
     @Test
     void anExistingSplitIsAProblemUntilOneUserTakesTheOtherCopy() {
-        cluster.rules().data.released("data");
         users.create("app", "local-volume=data", "constraint=node.id==b");
         settle();
         users.set("app", "constraint=");
         settle();
         assertThat(new DataProblems(cluster.view()).all()).extracting(Problem::code).containsExactly("volume-split");
 
-        write(tx -> cluster.rules().data.replaced(Stream.of(new SlotRelease(tx, new VolumeSlot("app", 1)).release("a")),
-                "data", Set.of()));
+        new DataCommands(cluster, users).run("release app.1 a");
         settle();
         assertThat(cluster.workloads("a")).hasSize(2);
         assertThat(new DataProblems(cluster.view()).all()).isEmpty();
-        assertThat(DataRecords.outdatedNodes(cluster.view(), "data")).containsExactly("b");
+        assertThat(new DataRecord(cluster.view(), "data").staleNodes()).containsExactly("b");
     }
 
     @Test
@@ -111,13 +119,39 @@ class LocalDataTest {
         cluster.agent("a").killMachine();
         settle();
         cluster.agent("b").disk.volume("queue");
-        new DataOperator(cluster, users).begin(new VolumeSlot("db", 1), Kind.RESTORE, "b");
+        new DataCommands(cluster, users).run("restore db.1 b");
         settle();
         assertThat(cluster.workloads("b")).extracting(Task::getServiceId).containsExactly("db");
     }
 
+    @Test
+    void anOldManagerHasAMirrorWhoseChangesAreConverted() {
+        users.role("b", NodeRole.MANAGER);
+        cluster.agent("b").describe(node -> node.setEngine(node.getEngine().toBuilder().setEngineVersion("1.0.0").putLabels(FeatureLevel.LABEL, "5")));
+        settle();
+        assertThat(DataMigration.SLOTS.get(cluster.view(), "db.1").getNodeId()).isEqualTo("a");
+
+        cluster.leaderFails();
+        write(tx -> DataMigration.SLOTS.put(tx, "db.1", oldSlot().setNodeId("a").setLeftOnNodeId("b").build()));
+        settle();
+        assertThat(DataRecord.allCopies(cluster.view())).extracting(LocalData::getState).containsExactly(State.CURRENT, State.UNRESOLVED);
+
+        users.role("b", NodeRole.WORKER);
+        settle();
+        assertThat(DataMigration.SLOTS.keys(cluster.view())).isEmpty();
+        assertThat(DataMigration.COPIES.keys(cluster.view())).isEmpty();
+    }
+
+    private static SlotVolumes.Builder oldSlot() {
+        return SlotVolumes.newBuilder().setServiceId("db").setSlot(1).addVolumes("data");
+    }
+
+    private static void removeAll(Tx tx, RecordKind<?> kind) {
+        kind.keys(tx).forEach(key -> kind.remove(tx, key));
+    }
+
     private void moveToB() {
-        new DataOperator(cluster, users).begin(new VolumeSlot("db", 1), Kind.MOVE, "b");
+        new DataCommands(cluster, users).run("move db.1 b");
         settle();
     }
 

@@ -16,7 +16,7 @@ final class LabelRules {
     /** The settings that concern only their own service, or that other rules check. Any other is closed to deployers. */
     private static final Pattern OPEN =
             Pattern.compile("osmia\\.(update\\..*|promote|depends-on|min-running|on-node-lost|volumes|schedule.*"
-                    + "|volumes\\.(first-node|writers)|stack\\.compose"
+                    + "|volumes\\.(first-node|former-writers|writers)|stack\\.compose"
                     + "|auto-update(\\.schedule)?"
                     + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"
                     + "|docker-socket|docker-socket\\.default|docker-api\\.old-networks|on-secret-renewal|stop-delay|backup(\\.command|\\.keep)?)");

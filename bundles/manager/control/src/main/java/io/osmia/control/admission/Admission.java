@@ -8,7 +8,7 @@ import io.osmia.control.Refusal;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.PolicyTexts;
 import io.osmia.settings.VolumeWriters;
-import io.osmia.store.DataUse;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.ForkedStore;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -91,7 +91,7 @@ public record Admission(Policies policies, boolean recorded, Consumer<PolicyFind
 
     /** Warns of a second writer of local data, and of an order start-first that does not apply (rule 4.9.6). */
     public void noteWriters(View view, ServiceSpec before, ServiceSpec after) {
-        VolumeWriters writers = DataUse.writers(view, after);
+        VolumeWriters writers = DataScheduling.writers(view, after);
         PolicyFinding.Builder finding = PolicyFinding.newBuilder().setPolicy("local-volumes").setKind("service")
                 .setName(after.getAnnotations().getName());
         writers.secondWriter(before)

@@ -6,6 +6,7 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.store.BackupOrigin;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.VolumeBackup;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -60,6 +61,37 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
             requireUndisputed(found.getLast());
         }
         return found.getLast();
+    }
+
+    /** For each slot its backup of one run: the run whose id begins so, or else the newest that has all slots. */
+    List<VolumeBackup> runToRestore(List<String> slots, String id) {
+        List<List<VolumeBackup>> runs = new ArrayList<>();
+        for (VolumeBackup first : id.isEmpty() ? inherited(slots.getFirst()) : complete()) {
+            if (first.getSlot().equals(slots.getFirst()) && runOf(first.getId()).startsWith(runOf(id))) {
+                runs.add(slots.stream().flatMap(slot -> partOf(runOf(first.getId()), slot).stream()).toList());
+            }
+        }
+        runs.removeIf(run -> run.size() < slots.size());
+        if (runs.isEmpty() || (!id.isEmpty() && runs.size() > 1)) {
+            throw Refusal.precondition("no single run" + (id.isEmpty() ? "" : " '" + id + "'") + " has saved " + String.join(", ", slots)
+                    + "; restore each slot by itself, or choose a run of 'osmia volume backups' with --from").exception();
+        }
+        for (VolumeBackup part : id.isEmpty() ? runs.getLast() : List.<VolumeBackup>of()) {
+            if (!part.equals(inherited(part.getSlot()).getLast())) {
+                throw refusal(part.getSlot() + " has a newer backup than the last run of its stack, " + runOf(part.getId()));
+            }
+            requireUndisputed(part);
+        }
+        return runs.getLast();
+    }
+
+    private Optional<VolumeBackup> partOf(String run, String slot) {
+        return complete().stream().filter(backup -> backup.getSlot().equals(slot) && runOf(backup.getId()).equals(run)).findFirst();
+    }
+
+    /** The backups of a run have its id, a dot and a number. */
+    private static String runOf(String id) {
+        return id.split("\\.", 2)[0];
     }
 
     private void requireUndisputed(VolumeBackup newest) {

@@ -91,7 +91,7 @@ final class BackupTimer {
     }
 
     private static Instant last(View view, VolumeSlot slot) {
-        SlotVolumes record = slot.read(view);
+        SlotVolumes record = slot.stored(view);
         return Times
                 .of(!record.hasBackupTried() && view.get(Table.SERVICES, slot.serviceId()) instanceof Service service
                         ? service.getMeta().getCreatedAt()
@@ -99,8 +99,8 @@ final class BackupTimer {
     }
 
     static Optional<Instant> next(View view, VolumeSlot slot) {
-        SlotVolumes record = slot.read(view);
-        if (!(view.get(Table.SERVICES, slot.serviceId()) instanceof Service service) || record.getNodeId().isEmpty()
+        SlotVolumes record = slot.stored(view);
+        if (!(view.get(Table.SERVICES, slot.serviceId()) instanceof Service service) || record.getReleased() || record.getVolumesCount() == 0
                 || record.getOperation().getStep() != Step.ENDED || slot.tasks(view, TaskFacts::isWanted).isEmpty()
                 || BackupOrigin.isRehearsal(view)) {
             return Optional.empty();

@@ -3,60 +3,90 @@ package io.osmia.localdata.internal;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.store.DataRecords;
+import io.osmia.store.DataNodes;
+import io.osmia.store.DataRecord;
 import io.osmia.store.DataUse;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataUsers;
 import io.osmia.store.View;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SequencedSet;
 import java.util.stream.Stream;
 
-/** Local data on one node, and their users. */
-public record DataGroup(View view, String nodeId, List<String> names) {
+/** Some copies of local data, and their users. */
+public record DataGroup(View view, List<LocalData> copies) {
 
-    /** The slot's data, and all that have to be on one node with them because some slot or task uses both. */
-    static DataGroup around(View view, SlotVolumes slot) {
-        SortedSet<String> names = new TreeSet<>(slot.getVolumesList());
+    /** The slot's copies on the node, and all that have to be on one node with them because some slot or task uses both. */
+    static DataGroup around(View view, VolumeSlot slot, String nodeId) {
+        SequencedSet<LocalData> copies = new LinkedHashSet<>(slot.homes(view, slot.read(view).getVolumesList()));
+        copies.removeIf(copy -> !copy.getNodeId().equals(nodeId));
         while (true) {
-            DataGroup group = new DataGroup(view, slot.getNodeId(), List.copyOf(names));
-            Stream<String> mounted = group.samples().flatMap(task -> DataUse.of(view, task).names().stream());
-            if (!names.addAll(Stream.concat(mounted, group.slots().flatMap(user -> user.getVolumesList().stream()))
-                    .filter(name -> DataRecords.current(view, slot.getNodeId(), name).isPresent()).toList())) {
+            DataGroup group = new DataGroup(view, List.copyOf(copies));
+            for (Task task : group.samples()) {
+                DataUse use = DataUse.of(view, task);
+                for (String name : use.names()) {
+                    DataRecord record = new DataRecord(view, name);
+                    record.usedBy(use.user()).or(() -> record.on(nodeId))
+                            .filter(copy -> copy.getNodeId().equals(nodeId) && isCurrent(copy)).ifPresent(copies::add);
+                }
+            }
+            if (copies.size() == group.copies.size()) {
                 return group;
             }
         }
     }
 
-    /** The data that the slot's operation concerns. */
+    private static boolean isCurrent(LocalData copy) {
+        return copy.getState() == State.CURRENT || copy.getUsersCount() > 0;
+    }
+
+    /** The copies that the slot's operation reads or replaces. */
     public static DataGroup of(View view, SlotVolumes begun) {
-        return new DataGroup(view, begun.getNodeId(), begun.getOperation().getVolumesList());
+        VolumeOperation operation = begun.getOperation();
+        VolumeSlot slot = VolumeSlot.of(begun);
+        if (operation.getKind() != Kind.MOVE) {
+            return new DataGroup(view, slot.homes(view, begun.getVolumesList()));
+        }
+        return new DataGroup(view, around(view, slot, operation.getSourceNodeId()).copies.stream()
+                .filter(copy -> !isAt(view, copy, operation.getNodeId())).toList());
     }
 
-    Stream<SlotVolumes> slots() {
-        return SlotHomes.onNode(view, nodeId).stream()
-                .filter(slot -> slot.getNodeId().equals(nodeId) && !Collections.disjoint(names, slot.getVolumesList()));
+    /** Whether a new task on the node would mount the copy. */
+    static boolean isAt(View view, LocalData copy, String nodeId) {
+        return copy.getNodeId().equals(nodeId) && DataNodes.isInEngine(view, copy);
     }
 
-    /** The tasks that may be using the data now. */
+    List<String> names() {
+        return copies.stream().map(LocalData::getName).distinct().sorted().toList();
+    }
+
+    List<VolumeSlot> slots() {
+        return copies.stream().flatMap(copy -> new DataUsers(view, copy).present().stream())
+                .map(use -> new VolumeSlot(use.task().getServiceId(), use.number())).distinct().toList();
+    }
+
+    /** The tasks that may be using the copies now. */
     Stream<Task> tasks() {
-        return DataUse.tasks(view, nodeId, names).filter(Rejections::isOnNode);
+        return copies.stream().flatMap(copy -> DataUse.tasks(view, copy.getNodeId(), List.of(copy.getName())))
+                .filter(Rejections::isOnNode).distinct();
     }
 
     /** The tasks that an operation has to stop. Readers run on during a backup. */
     public List<Task> tasksAgainst(Kind kind) {
-        return tasks().filter(task -> kind != Kind.BACKUP || !Collections.disjoint(names,
-                NamedVolumes.names(NamedVolumes.mounts(task, true).stream().filter(mount -> !mount.getReadonly()))))
-                .toList();
+        return tasks().filter(task -> kind != Kind.BACKUP || !Collections.disjoint(names(),
+                NamedVolumes.names(NamedVolumes.mounts(task, true).stream().filter(mount -> !mount.getReadonly())))).toList();
     }
 
-    /** One task for each slot that uses the data, also for a stopped one. */
-    Stream<Task> samples() {
-        return Stream.concat(slots().map(VolumeSlot::of), tasks().filter(TaskFacts::isWanted).map(VolumeSlot::of))
-                .distinct().map(slot -> slot.sample(view));
+    /** One task for each slot that uses the copies, also for a stopped one. */
+    List<Task> samples() {
+        return Stream.concat(slots().stream(), tasks().filter(TaskFacts::isWanted).map(VolumeSlot::of))
+                .distinct().map(slot -> slot.sample(view)).toList();
     }
 }

@@ -2,21 +2,20 @@ package io.osmia.localdata.internal;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.model.DataClaims;
-import io.osmia.model.DataCopy;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
-import io.osmia.store.DataRecords;
+import io.osmia.store.DataNodes;
+import io.osmia.store.DataRecord;
 import io.osmia.store.DataUse;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.NodeVolume;
-import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.UnnamedVolume;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -25,12 +24,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Finds the tasks that do not run on the data that their users expect. */
 public record DataProblems(View view) {
 
-    /** Problem: a task runs on another node than its local volumes, or has started after their files were lost. */
+    /** Problem: the local volumes of a task have copies with different writes, or their files are lost. */
     private static final String TASK_WITHOUT_DATA = "task-without-data";
     /** Problem: services that share a local volume run on different copies of it. */
     private static final String VOLUME_SPLIT = "volume-split";
@@ -47,71 +46,71 @@ public record DataProblems(View view) {
         uses.stream().filter(use -> Rejections.isOnNode(use.task()))
                 .forEach(use -> use.names()
                         .forEach(name -> byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(use)));
-        return Stream.of(uses.stream().flatMap(use -> elsewhere(use).or(() -> lost(use)).stream()),
-                byName.entrySet().stream().flatMap(users -> split(users.getKey(), users.getValue()).stream()),
-                HeldVolumes.RECORDS.keys(view).stream()
-                        .flatMap(node -> HeldVolumes.RECORDS.get(view, node).getUnnamedList().stream())
-                        .flatMap(volume -> unnamed(volume).stream()))
-                .flatMap(problems -> problems).distinct().toList();
-    }
-
-    private Optional<Problem> elsewhere(DataUse use) {
-        Task task = use.task();
-        String name = TaskFacts.name(task, "");
-        if (!use.hasHome()) {
-            String missed = DataClaims.of(task).getMissedNodeId();
-            boolean alone = use.names().stream().flatMap(volume -> SlotHomes.withVolume(view, volume).stream())
-                    .noneMatch(slot -> slot.getNodeId().equals(task.getNodeId()));
-            return Optional.of(missed)
-                    .filter(node -> !node.isEmpty() && alone && use.binds() && Rejections.isOnNode(task))
-                    .map(node -> without(use, task.getNodeId(), node).next("Restart it when that node can take it.",
-                            restart(use)));
+        List<Problem> problems = new ArrayList<>();
+        for (DataUse use : uses) {
+            (use.isUser() ? unresolved(use).or(() -> lost(use)) : readsElsewhere(use)).ifPresent(problems::add);
         }
-        SlotVolumes stored = VolumeSlot.of(task).read(view);
-        SlotVolumes slot =
-                Rejections.isOnNode(task) && !SlotHomes.isEvicted(view, task) ? SlotHomes.following(view, stored, task)
-                        : stored;
-        return Optional.of(slot.getLeftOnNodeId()).filter(node -> !node.isEmpty()).map(node -> without(use,
-                slot.getNodeId(), node)
-                .next("Bring the task back when that node can take it, or give the data up with 'osmia volume release "
-                        + name + "'.",
-                        "osmia volume return " + name));
+        byName.forEach((name, users) -> split(name, users).ifPresent(problems::add));
+        for (String node : ReportedVolumes.REPORTS.keys(view)) {
+            ReportedVolumes.REPORTS.get(view, node).getUnnamedList().forEach(volume -> unnamed(volume).ifPresent(problems::add));
+        }
+        return problems.stream().distinct().toList();
     }
 
-    private Problem without(DataUse use, String nodeId, String dataNodeId) {
-        return critical(TASK_WITHOUT_DATA, use,
-                " runs on " + SlotHomes.nodeName(view, nodeId) + " without its data, which are in "
-                        + NamedVolumes.text(use.hasHome() ? use.written() : use.names()) + " on "
-                        + SlotHomes.nodeName(view, dataNodeId) + ".");
+    private Optional<Problem> readsElsewhere(DataUse use) {
+        String nodeId = use.task().getNodeId();
+        String missed = DataClaims.of(use.task()).getMissedNodeId();
+        if (missed.isEmpty() || !use.binds() || !Rejections.isOnNode(use.task())
+                || use.names().stream().anyMatch(name -> new DataRecord(view, name).onOrNew(nodeId).getUsersCount() > 0)) {
+            return Optional.empty();
+        }
+        return Optional.of(critical(TASK_WITHOUT_DATA, use, " runs on " + DataNodes.name(view, nodeId)
+                + " without its data, which are in " + NamedVolumes.text(use.names()) + " on " + DataNodes.name(view, missed) + ".")
+                .next("Restart it when that node can take it.", restart(use)));
+    }
+
+    private Optional<Problem> unresolved(DataUse use) {
+        List<LocalData> missed = use.missed(view);
+        if (missed.isEmpty()) {
+            return Optional.empty();
+        }
+        String home = use.homes(view).stream().filter(copy -> copy.getName().equals(missed.getFirst().getName()))
+                .map(copy -> DataNodes.describe(view, copy)).findFirst().orElse("no node");
+        String others = missed.stream().map(copy -> NamedVolumes.text(List.of(copy.getName())) + " on " + DataNodes.describe(view, copy))
+                .collect(Collectors.joining(" and "));
+        boolean runs = !VolumeSlot.of(use.task()).tasks(view, Rejections::isOnNode).isEmpty();
+        Problem problem = critical(TASK_WITHOUT_DATA, use,
+                (runs ? " runs on " : " would start on ") + home + " without its data, which are in " + others + ".");
+        String choice = "Choose the copy to keep with 'osmia volume release " + use.user() + " NODE'";
+        boolean oneWayBack = missed.stream().allMatch(copy -> copy.getState() != State.LOST
+                && DataGroup.isAt(view, copy, missed.getFirst().getNodeId()));
+        return Optional.of(oneWayBack
+                ? problem.next(choice + ", or bring the task back when that node can take it.", "osmia volume return " + use.user())
+                : problem.next(choice + "; no file is deleted.", "osmia volume local"));
     }
 
     private Optional<Problem> lost(DataUse use) {
-        String name = TaskFacts.name(use.task(), "");
-        String nodeId = use.task().getNodeId();
-        return Optional.of(lostNames(view, nodeId, use.written())).filter(names -> use.hasHome() && !names.isEmpty())
-                .map(names -> critical(TASK_WITHOUT_DATA, use,
-                        " runs without its data: " + SlotHomes.nodeName(view, nodeId)
-                                + " had lost the files of " + NamedVolumes.text(names) + ".")
-                        .next("Restore a backup, or accept that.", "osmia volume release " + name));
-    }
-
-    /** The volumes that the node found missing at a start, and that nobody has released or restored since. */
-    static List<String> lostNames(View view, String nodeId, List<String> names) {
-        SortedMap<String, NodeVolume> held = HeldVolumes.of(view, nodeId);
-        return names.stream().filter(name -> held.get(name) instanceof NodeVolume copy
-                && DataRecords.current(view, nodeId, name).filter(data -> DataCopy.showsLoss(copy.getMark(), data))
-                        .isPresent())
-                .toList();
+        List<LocalData> lost = use.homes(view).stream().filter(copy -> copy.getState() == State.LOST).toList();
+        if (lost.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(critical(TASK_WITHOUT_DATA, use, " is without its data: " + DataNodes.name(view, lost.getFirst().getNodeId())
+                + " had lost the files of " + NamedVolumes.text(lost.stream().map(LocalData::getName).toList()) + ".")
+                .next("Restore a backup, or accept that.", "osmia volume release " + use.user()));
     }
 
     /** Replicas without stay ask for several nodes, and so do two services with different constraints. */
     private Optional<Problem> split(String name, List<DataUse> all) {
         List<DataUse> users = all.stream().filter(use -> use.stays() || !use.spreads()).toList();
-        return users.stream().filter(writer -> writer.written().contains(name)).flatMap(writer -> users.stream()
-                .filter(other -> !other.task().getServiceId().equals(writer.task().getServiceId())
-                        && !other.task().getNodeId().equals(writer.task().getNodeId())
-                        && !arePinnedApart(writer, other))
-                .map(other -> split(name, writer.task(), other))).findFirst();
+        for (DataUse writer : users.stream().filter(use -> use.written().contains(name)).toList()) {
+            for (DataUse other : users) {
+                if (!other.task().getServiceId().equals(writer.task().getServiceId())
+                        && !other.task().getNodeId().equals(writer.task().getNodeId()) && !arePinnedApart(writer, other)) {
+                    return Optional.of(split(name, writer.task(), other));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private static boolean arePinnedApart(DataUse one, DataUse other) {
@@ -122,8 +121,8 @@ public record DataProblems(View view) {
 
     private Problem split(String name, Task writer, DataUse other) {
         Problem problem = critical(VOLUME_SPLIT, other,
-                " on " + SlotHomes.nodeName(view, other.task().getNodeId()) + " and "
-                        + TaskFacts.name(writer, "") + " on " + SlotHomes.nodeName(view, writer.getNodeId())
+                " on " + DataNodes.name(view, other.task().getNodeId()) + " and "
+                        + TaskFacts.name(writer, "") + " on " + DataNodes.name(view, writer.getNodeId())
                         + " use different copies of "
                         + NamedVolumes.text(List.of(name)) + ".");
         return other.hasHome() ? problem.next("Merge the files on one node, and let the other task take that copy.",
@@ -134,7 +133,7 @@ public record DataProblems(View view) {
     /** A mount without a name in the spec declares the files as scratch. */
     private Optional<Problem> unnamed(UnnamedVolume volume) {
         return Optional.ofNullable(view.get(Table.SERVICES, volume.getServiceId())).map(Service::getSpec)
-                .filter(spec -> SlotHomes.policy(view, volume.getServiceId()) == VolumePolicy.STAY
+                .filter(spec -> DataUse.policy(view, volume.getServiceId()) == VolumePolicy.STAY
                         && (ServiceSettings.VOLUMES.isSet(spec) || NamedVolumes.anyWritten(spec.getTask(), true))
                         && spec.getTask().getContainer().getMountsList().stream()
                                 .noneMatch(

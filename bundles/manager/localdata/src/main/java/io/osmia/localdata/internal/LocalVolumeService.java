@@ -1,6 +1,5 @@
 package io.osmia.localdata.internal;
 
-import static io.osmia.localdata.internal.VolumeNodes.order;
 import io.grpc.BindableService;
 import io.grpc.Context;
 import io.osmia.api.notification.Problem;
@@ -9,15 +8,18 @@ import io.osmia.backups.ClusterRepository;
 import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
-import io.osmia.model.TaskFacts;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.VolumePolicy;
 import io.osmia.store.BackupOrigin;
 import io.osmia.store.By;
-import io.osmia.store.DataRecords;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataMigration;
+import io.osmia.store.DataNodes;
+import io.osmia.store.DataRecord;
+import io.osmia.store.DataSlots;
+import io.osmia.store.DataUse;
+import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.TeamScope;
 import io.osmia.store.View;
@@ -27,6 +29,7 @@ import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.ListVolumeBackupsResponse;
 import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.SlotVolumesRequest;
@@ -34,26 +37,29 @@ import io.osmia.wire.osmia.VolumeBackup;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOperation.Step;
-import io.osmia.wire.osmia.VolumeOrder.Action;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code osmia.v1.LocalVolumes} and the {@link HomeTracker}, on the leader. */
+/** {@code osmia.v1.LocalVolumes} and the {@link DataTracker}, on the leader. */
 @Component(service = BindableService.class, immediate = true)
 public final class LocalVolumeService extends UnaryService {
 
@@ -82,16 +88,13 @@ public final class LocalVolumeService extends UnaryService {
         serve(LocalVolumesGrpc.getReleaseVolumesMethod(),
                 request -> release(slot(request), request.getNodeId()));
         serve(LocalVolumesGrpc.getReturnToVolumesMethod(), request -> goBack(slot(request)));
-        serve(LocalVolumesGrpc.getDiscardVolumesMethod(), request -> discard(slot(request)));
+        serve(LocalVolumesGrpc.getDiscardVolumesMethod(), request -> new StaleCopies(orders, slot(request)).discard());
         serve(LocalVolumesGrpc.getBackUpVolumesMethod(), this::backUp);
         serve(LocalVolumesGrpc.getRestoreVolumesMethod(), this::restore);
         serve(LocalVolumesGrpc.getListVolumeBackupsMethod(), _ -> listBackups());
         VolumeProblems problems = new VolumeProblems();
         BackupTimer timer = new BackupTimer(access.clock(), threads, access.store()::view,
-                (slot, duringCommand) -> {
-                    SlotVolumes begun = beginBackup(slot);
-                    new OperationRun(orders, begun).run(new BackupRun(orders, begun, false, duringCommand)::run);
-                });
+                (slot, duringCommand) -> JointRun.of(orders, beginBackup(List.of(slot), "")).backUp(false, duringCommand));
         overdue = new Ticker("overdue-backups", Duration.ofMinutes(1),
                 () -> reports.report("overdue-backups",
                         SlotBackupProblems.overdue(access.store().view(), timer.overdue())));
@@ -104,7 +107,7 @@ public final class LocalVolumeService extends UnaryService {
                 reports.report("local-volumes", all);
             }
         });
-        HomeTracker tracker = new HomeTracker(leadership, (view, slots) -> {
+        DataTracker tracker = new DataTracker(leadership, (view, slots) -> {
             problems.review(view, slots);
             timer.review(view, slots);
             changed.set(true);
@@ -122,53 +125,84 @@ public final class LocalVolumeService extends UnaryService {
         TeamScope scope = access.scope();
         boolean all = request.getServiceId().isEmpty();
         ListSlotVolumesResponse.Builder answer = ListSlotVolumesResponse.newBuilder();
-        (all ? SlotHomes.all(view) : SlotHomes.ofService(view, request.getServiceId())).stream()
+        (all ? DataSlots.all(view) : DataSlots.ofService(view, request.getServiceId())).stream()
+                .filter(slot -> slot.getSlot() != 0 && view.get(Table.SERVICES, slot.getServiceId()) != null)
                 .filter(slot -> !scope.limited() || scope.owns(view, Table.SERVICES, slot.getServiceId()))
-                .forEach(slot -> answer.addSlots(slot.toBuilder().addAllFormerNodeIds(
-                        formerCopies(view, slot).stream().map(LocalData::getNodeId).distinct().toList())));
+                .forEach(slot -> answer.addSlots(VolumeSlot.of(slot).read(view)));
         if (all && !scope.limited()) {
-            view.find(Table.NODES, By.ALL).stream().map(Node::getId).filter(node -> HeldVolumes.holdsData(view, node))
+            view.find(Table.NODES, By.ALL).stream().map(Node::getId).filter(node -> holdsData(view, node))
                     .forEach(answer::addNodeIdsWithData);
-            answer.addAllData(DataRecords.all(view));
+            answer.addAllData(DataRecord.allCopies(view));
         }
         return answer.build();
+    }
+
+    /** Whether the node has a copy that is not stale, or a further volume that is not known to be disposable. */
+    private static boolean holdsData(View view, String nodeId) {
+        Set<String> others = new HashSet<>();
+        ReportedVolumes.REPORTS.get(view, nodeId).getVolumesList().forEach(volume -> others.add(volume.getName()));
+        for (LocalData copy : DataRecord.copiesOn(view, nodeId)) {
+            if (copy.getUsersCount() > 0 || copy.getMissedByCount() > 0) {
+                return true;
+            }
+            if (copy.getState() == State.STALE && copy.getGivenUpBy().isEmpty()) {
+                others.remove(copy.getName());
+            }
+        }
+        for (Task task : view.find(Table.TASKS, By.node(nodeId))) {
+            if (DataUse.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE) {
+                NamedVolumes.mounts(task, false).stream().filter(mount -> !mount.getReadonly())
+                        .forEach(mount -> others.remove(mount.getSource()));
+            }
+        }
+        return !others.isEmpty() || DataMigration.isPending(view);
     }
 
     private SlotVolumes move(SlotVolumesRequest request) {
         View view = access.view();
         VolumeSlot slot = slot(request);
-        SlotVolumes record = slot.require(view);
-        String home = record.getNodeId();
+        String home = slot.require(view).getNodeId();
         slot.refuseIf(view, home.isEmpty(), "has no volumes on any node yet");
-        slot.refuseIf(view, home.equals(request.getNodeId()), "is on that node already");
         orders.requireUp(home);
-        String target = new Targets(view, slot, objections).choose(request.getNodeId(), node -> !node.equals(home));
-        return start(begin(slot, Kind.MOVE, target), run -> run.move(request.getOverwrite()));
+        String target = home.equals(request.getNodeId()) ? home
+                : new Targets(view, slot, objections).choose(request.getNodeId(), node -> !node.equals(home));
+        return start(begin(Map.of(slot, target), Kind.MOVE, ""), run -> run.move(request.getOverwrite()));
+    }
+
+    private List<VolumeSlot> slots(SlotVolumesRequest request) {
+        return request.getStack().isEmpty() ? List.of(slot(request)) : JointRun.slots(access, request.getStack());
     }
 
     private SlotVolumes restore(SlotVolumesRequest request) {
         View view = access.view();
-        VolumeSlot slot = slot(request);
-        SlotVolumes record = slot.require(view);
-        boolean atHome = request.getNodeId().isEmpty() && view.get(Table.NODES, record.getNodeId()) instanceof Node home
-                && !SlotHomes.isAway(home) && home.getStatus().getState() == NodeStatus.State.READY;
-        String target = new Targets(view, slot, objections).choose(atHome ? record.getNodeId() : request.getNodeId(),
-                _ -> true);
+        List<VolumeSlot> slots = slots(request);
+        Map<VolumeSlot, String> targets = new LinkedHashMap<>();
+        Map<String, String> targetByHome = new HashMap<>(); // slots that share volumes have to stay together
+        for (VolumeSlot slot : slots) {
+            String home = slot.require(view).getNodeId();
+            boolean atHome = request.getNodeId().isEmpty() && !DataNodes.isAway(view, home)
+                    && view.get(Table.NODES, home) instanceof Node node && node.getStatus().getState() == NodeStatus.State.READY;
+            String target = new Targets(view, slot, objections)
+                    .choose(atHome ? home : targetByHome.getOrDefault(home, request.getNodeId()), _ -> true);
+            targetByHome.put(home, target);
+            targets.put(slot, target);
+        }
         BackupRepository repository = BackupRepository.of(access);
-        VolumeBackup backup =
-                repository.history().toRestore(slot.name(view), record.getVolumesList(), request.getBackupId());
-        return start(begin(slot, Kind.RESTORE, target),
-                run -> run.restore(backup, repository, request.getOverwrite()));
+        List<String> names = slots.stream().map(slot -> slot.name(view)).toList();
+        List<VolumeBackup> backups = request.getStack().isEmpty()
+                ? List.of(repository.history().toRestore(names.getFirst(), slots.getFirst().read(view).getVolumesList(), request.getBackupId()))
+                : repository.history().runToRestore(names, request.getBackupId());
+        return start(begin(targets, Kind.RESTORE, request.getStack()), run -> run.restore(backups, repository, request.getOverwrite()));
     }
 
     private SlotVolumes backUp(SlotVolumesRequest request) {
-        if (!access.scope().owns(access.store().view(), Table.SERVICES, request.getServiceId())) {
-            throw Refusal.notFound("service", request.getServiceId()).exception();
+        List<VolumeSlot> slots = slots(request);
+        for (VolumeSlot slot : slots) {
+            if (!access.scope().owns(access.store().view(), Table.SERVICES, slot.serviceId())) {
+                throw Refusal.notFound("service", slot.serviceId()).exception();
+            }
         }
-        return asCluster(() -> {
-            SlotVolumes begun = beginBackup(slot(request));
-            return start(begun, new BackupRun(orders, begun, request.getAccept(), () -> {})::run);
-        });
+        return asCluster(() -> start(beginBackup(slots, request.getStack()), run -> run.backUp(request.getAccept(), () -> {})));
     }
 
     /** A team gets the backups of its present services. */
@@ -194,105 +228,54 @@ public final class LocalVolumeService extends UnaryService {
         }
     }
 
-    private SlotVolumes beginBackup(VolumeSlot slot) {
-        slot.refuseIf(access.view(), BackupOrigin.isRehearsal(access.view()),
-                "is not saved: " + ClusterRepository.REHEARSAL);
-        String home = slot.require(access.view()).getNodeId();
-        slot.refuseIf(access.view(), home.isEmpty(), "has no volumes on any node yet");
-        return begin(slot, Kind.BACKUP, home);
+    private List<SlotVolumes> beginBackup(List<VolumeSlot> slots, String stack) {
+        View view = access.view();
+        Map<VolumeSlot, String> homes = new LinkedHashMap<>();
+        for (VolumeSlot slot : slots) {
+            slot.refuseIf(view, BackupOrigin.isRehearsal(view), "is not saved: " + ClusterRepository.REHEARSAL);
+            homes.put(slot, slot.require(view).getNodeId());
+        }
+        return begin(homes, Kind.BACKUP, stack);
     }
 
-    private SlotVolumes begin(VolumeSlot slot, Kind kind, String nodeId) {
-        return edit(slot, edits -> edits.begin(
-                VolumeOperation.newBuilder().setId(access.ids().next()).setKind(kind).setNodeId(nodeId)
-                        .setLeadership(leadership)));
+    /** Begins all operations or none. The numbers of a run have one length, since a restore takes the start of an id. */
+    private List<SlotVolumes> begin(Map<VolumeSlot, String> targets, Kind kind, String stack) {
+        String id = access.ids().next();
+        return access.write(tx -> {
+            List<SlotVolumes> begun = new ArrayList<>();
+            targets.forEach((slot, target) -> {
+                VolumeOperation.Builder operation =
+                        VolumeOperation.newBuilder().setId(id).setKind(kind).setNodeId(target).setLeadership(leadership);
+                if (!stack.isEmpty()) {
+                    operation.setRunId(id).setId(String.format(Locale.ROOT, "%s.%03d", id, begun.size() + 1));
+                }
+                begun.add(new SlotEdits(tx, slot).begin(operation));
+            });
+            return begun;
+        });
     }
 
-    private SlotVolumes start(SlotVolumes begun, Consumer<OperationRun> steps) {
-        threads.execute(() -> new OperationRun(orders, begun).run(steps));
-        return begun;
+    private SlotVolumes start(List<SlotVolumes> begun, Consumer<JointRun> steps) {
+        threads.execute(() -> steps.accept(JointRun.of(orders, begun)));
+        return begun.getFirst();
     }
 
     private SlotVolumes goBack(VolumeSlot slot) {
         View view = access.view();
         SlotVolumes record = slot.require(view);
         if (record.getOperation().getStep() != Step.ENDED) {
-            return edit(slot, edits -> edits.end(record, "it was cancelled"));
+            return access.write(tx -> new SlotEdits(tx, slot).end(record, "it was cancelled"));
         }
-        // A cancellation that comes too late must not drop what the task has written since its move.
-        String former = record.getLeftOnNodeId().isEmpty() && record.getOperation().getKind() == Kind.MOVE
-                && !record.getOperation().getTaskId().isEmpty() && !record.getOperation().getError().isEmpty()
-                && slot.tasks(view, TaskFacts::isRunning).isEmpty() ? record.getSourceNodeId()
-                        : record.getLeftOnNodeId();
-        slot.refuseIf(view, former.isEmpty(), "is with its data already");
-        String node = new Targets(view, slot, objections).choose(former, _ -> true);
-        return access.write(tx -> new SlotRelease(tx, slot).goBack(node));
+        new Targets(view, slot, objections).choose(SlotRelease.wayBack(view, slot), _ -> true);
+        return access.write(tx -> new SlotRelease(tx, slot).goBack());
     }
 
     private SlotVolumes release(VolumeSlot slot, String nodeId) {
-        String node = nodeId.isEmpty() ? "" : new Targets(access.view(), slot, objections).choose(nodeId, _ -> true);
-        return access.write(tx -> new SlotRelease(tx, slot).release(node));
-    }
-
-    /** Replicas with one name for their volumes have different data, and each its own former copies. */
-    private static List<LocalData> formerCopies(View view, SlotVolumes slot) {
-        String slotName = SlotHomes.name(view, slot);
-        return Stream.concat(slot.getVolumesList().stream(), slot.getOperation().getVolumesList().stream()).distinct()
-                .flatMap(name -> DataRecords.named(view, name).stream()).filter(LocalData::getFormer)
-                .filter(former -> former.getGivenUpBy().equals(slotName)
-                        || DataRecords.current(view, slot.getNodeId(), former.getName())
-                                .filter(data -> data.getId().equals(former.getId())).isPresent())
-                .toList();
-    }
-
-    /** The source is forgotten first, so that no task falls back on a volume that is being deleted. */
-    private SlotVolumes discard(VolumeSlot slot) {
-        View view = access.view();
-        SlotVolumes record = slot.require(view);
-        slot.refuseIf(view,
-                slot.tasks(view, TaskFacts::isRunning).isEmpty() || record.getOperation().getStep() != Step.ENDED
-                        || SlotHomes.isAway(view.get(Table.NODES, record.getNodeId())),
-                "has to run on an active node before its former copies are deleted");
-        record.getReplacedOnNodeIdsList().stream().filter(node -> view.get(Table.NODES, node) != null).forEach(
-                node -> record.getVolumesList()
-                        .forEach(volume -> orders.run(node, order(Action.PURGE, volume), () -> {})));
-        SlotVolumes changed =
-                access.write(tx -> SlotHomes.put(tx,
-                        slot.require(tx).toBuilder().clearSourceNodeId().clearReplacedOnNodeIds().build()));
-        List<LocalData> copies = new ArrayList<>(formerCopies(view, record));
-        for (String name : record.getVolumesList()) { // and the copies without a record, such as the target of a failed move
-            DataRecords.outdatedNodes(view, name).stream()
-                    .filter(node -> DataRecords.named(view, name).stream()
-                            .noneMatch(data -> data.getNodeId().equals(node)))
-                    .forEach(node -> copies.add(LocalData.newBuilder().setName(name).setNodeId(node).build()));
+        if (nodeId.isEmpty()) {
+            return access.write(tx -> new SlotRelease(tx, slot).release());
         }
-        copies.stream().filter(copy -> HeldVolumes.of(view, record.getNodeId()).containsKey(copy.getName()))
-                .forEach(this::delete);
-        return changed.toBuilder()
-                .addAllFormerNodeIds(
-                        formerCopies(access.view(), record).stream().map(LocalData::getNodeId).distinct().toList())
-                .build();
-    }
-
-    /** A folder may be shared storage, so its user has to delete it; the record goes once that is done. */
-    private void delete(LocalData copy) {
-        String node = copy.getNodeId();
-        Predicate<View> unused = view -> DataRecords.current(view, node, copy.getName()).isEmpty()
-                && SlotHomes.operations(view, node, List.of(copy.getName())).findAny().isEmpty();
-        if (unused.test(access.view())
-                && orders.run(node, NamedVolumes.isFolder(copy.getName()) ? order(Action.PROBE, copy.getName())
-                        : order(Action.REMOVE, copy.getName()).setUnused(true), () -> {}).isEmpty()) {
-            access.write(tx -> {
-                if (unused.test(tx)) {
-                    DataRecords.remove(tx, copy);
-                }
-                return true;
-            });
-        }
-    }
-
-    private SlotVolumes edit(VolumeSlot slot, Function<SlotEdits, SlotVolumes> change) {
-        return access.write(tx -> change.apply(new SlotEdits(tx, slot)));
+        new Targets(access.view(), slot, objections).requireFit(nodeId);
+        return access.write(tx -> new SlotRelease(tx, slot).release(nodeId));
     }
 
     @Deactivate

@@ -1,16 +1,21 @@
 package io.osmia.localdata.internal;
 
 import static io.osmia.localdata.internal.VolumeNodes.order;
+
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.store.DataRecords;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataNodes;
+import io.osmia.store.DataRecord;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeBackup;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
@@ -20,19 +25,20 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out one move, backup or restore, on a thread of its own. A failure at any step ends it with {@link SlotEdits#end}. */
+/** The work of the nodes for one slot's move, backup or restore. A {@link JointRun} calls the steps, on a thread of its own. */
 final class OperationRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperationRun.class);
@@ -49,37 +55,41 @@ final class OperationRun {
     private final StoreAccess access;
     private final SlotVolumes begun;
     private final VolumeSlot slot;
+    private final String source;
     private final String target;
+    private final List<LocalData> copies;
 
     /** The volumes with incoming files on the target, and whether their present files may be replaced. */
     private final Map<String, Boolean> prepared = new TreeMap<>();
 
     private final List<String> unsaved = new ArrayList<>();
-    private boolean keepsReplaced;
+    private final Set<String> singleFiles = new HashSet<>();
+    private final Set<String> arriving = new TreeSet<>();
+
+    /** The volumes whose present files the target keeps. */
+    private final Set<String> kept = new TreeSet<>();
 
     OperationRun(VolumeNodes orders, SlotVolumes begun) {
         this.orders = orders;
         this.access = orders.access();
         this.begun = begun;
         this.slot = VolumeSlot.of(begun);
+        this.source = begun.getOperation().getSourceNodeId();
         this.target = begun.getOperation().getNodeId();
-
+        this.copies = DataGroup.of(access.view(), begun).copies();
     }
 
-    void run(Consumer<OperationRun> steps) {
-        try {
-            steps.accept(this);
-        } catch (RuntimeException e) {
-            String error = Objects.requireNonNullElse(e.getMessage(), e.toString());
-            LOG.warn("{} of the volumes of {} has failed: {}", begun.getOperation().getKind(), slot.name(access.view()),
-                    error);
-            fail(error);
-        }
+    SlotVolumes begun() {
+        return begun;
+    }
+
+    void clean() {
         prepared.keySet().forEach(volume -> attempt(incoming(Action.CLEAN, volume)));
     }
 
     /** The task may be stopped, so this is repeated until it is stored or the leadership ends. */
-    private void fail(String error) {
+    void fail(String error) {
+        LOG.warn("{} of the volumes of {} has failed: {}", begun.getOperation().getKind(), slot.name(access.view()), error);
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 edit(edits -> edits.end(begun, error));
@@ -90,8 +100,7 @@ final class OperationRun {
         }
     }
 
-    void move(boolean overwrite) {
-        String source = begun.getNodeId();
+    void copyLive(boolean overwrite) {
         List<String> volumes = copyable();
         for (String name : begun.getOperation().getVolumesList()) {
             slot.refuseIf(access.view(),
@@ -100,45 +109,54 @@ final class OperationRun {
                             && !volumes.contains(name),
                     "binds " + name + ", which is not copied; put it on the target first");
         }
-        prepare(volumes, overwrite, sizeOn(source, volumes));
+        prepare(volumes, overwrite, size(volumes));
         for (int pass = 0; pass < LIVE_PASSES; pass++) {
             for (String volume : volumes) {
-                String since = orders.run(source, order(Action.FLUSH, volume), this::check);
-                orders.copy(source, order(Action.SEND, volume), target,
-                        incoming(Action.RECEIVE, volume).addArguments(since), this::check);
+                copy(incoming(Action.RECEIVE, volume).addArguments(onSource(order(Action.FLUSH, volume))), false);
             }
         }
-        stopTask();
-        volumes.forEach(volume -> orders.copy(source, order(Action.SEND, volume).setUnused(true), target,
-                incoming(Action.RECEIVE, volume), this::check));
-        commit();
     }
 
-    /** The operation's data without single files, and without folders inside others. Backups on older nodes go on without folders. */
+    void copyRest() {
+        prepared.keySet().forEach(volume -> copy(incoming(Action.RECEIVE, volume), true));
+    }
+
+    private void copy(VolumeOrder.Builder receive, boolean last) {
+        String volume = receive.getVolume();
+        if (source.equals(target)) {
+            onSource(order(Action.PROBE, volume).setUnused(last));
+            onTarget(receive.setSourceEngine(engineOf(volume)));
+        } else {
+            orders.copy(source, order(Action.SEND, volume).setUnused(last).setEngine(engineOf(volume)), target,
+                    receive.setFile(singleFiles.contains(volume)), this::check);
+        }
+    }
+
+    /** The operation's data without sockets, and without paths inside others. Backups on older nodes go on without bind mounts. */
     List<String> copyable() {
         List<String> names = begun.getOperation().getVolumesList();
-        if (!isOld(begun.getNodeId()) && DataGroup.of(access.view(), begun).tasks().noneMatch(TaskFacts::isRunning)) {
-            // A move or a backup would pass lost or outdated files off as the current ones.
-            orders.run(begun.getNodeId(), order(Action.PROBE, "").addAllCopies(
-                    names.stream().flatMap(name -> DataRecords.current(access.view(), begun.getNodeId(), name).stream())
-                            .toList()),
-                    this::check);
+        if (!isOld(source) && DataGroup.of(access.view(), begun).tasks().noneMatch(TaskFacts::isRunning)) {
+            // A move or a backup would pass lost or stale files off as the current ones.
+            copies.forEach(copy -> onSource(order(Action.PROBE, copy.getName()).addCopies(copy)));
         }
-        boolean folders = begun.getOperation().getKind() != Kind.BACKUP || !isOld(target);
-        return names.stream().filter(name -> !NamedVolumes.isFolder(name) || (folders && !isInside(name, names)
-                && isCopyableFolder(name))).toList();
+        boolean binds = begun.getOperation().getKind() != Kind.BACKUP || !isOld(target);
+        return names.stream().filter(name -> !NamedVolumes.isFolder(name) || (binds && !isInside(name, names) && isCopyablePath(name))).toList();
     }
 
-    private boolean isCopyableFolder(String name) {
-        String kind = orders.run(begun.getNodeId(), order(Action.PROBE, name), this::check);
-        if (kind.equals("fixed") && begun.getOperation().getKind() == Kind.BACKUP) {
+    private boolean isCopyablePath(String name) {
+        boolean files = orders.knowsEnginesAndFiles(target);
+        String kind = onSource(order(Action.PROBE, name).setFile(files));
+        if (kind.equals("regular")) {
+            singleFiles.add(name);
+        }
+        if (begun.getOperation().getKind() == Kind.BACKUP && (kind.equals("fixed") || (kind.equals("file") && !files))) {
             unsaved.add(name);
             return false;
         }
         return !kind.equals("file");
     }
 
-    /** The folders that {@link #copyable} has left out of a backup, since a restore could not replace them. */
+    /** The paths that {@link #copyable} has left out of a backup, since a restore could not replace them. */
     List<String> unsaved() {
         return List.copyOf(unsaved);
     }
@@ -153,34 +171,34 @@ final class OperationRun {
     }
 
     /** 0 for a node that is too old to tell. */
-    private long sizeOn(String nodeId, List<String> volumes) {
-        return isOld(nodeId) ? 0
-                : volumes.stream()
-                        .mapToLong(volume -> Long
-                                .parseLong(orders.run(nodeId, order(Action.MEASURE, volume), this::check)))
-                        .sum();
+    private long size(List<String> volumes) {
+        return isOld(source) ? 0 : volumes.stream().mapToLong(volume -> Long.parseLong(onSource(order(Action.MEASURE, volume)))).sum();
     }
 
-    /** A volume that was added after the backup keeps the files that it has on the target. */
-    void restore(VolumeBackup backup, BackupRepository repository, boolean overwrite) {
+    /**
+     * A volume that was added after the backup keeps the files that it has on the target.
+     *
+     * @param earlier the runs that may have fetched a shared volume already
+     */
+    void fetch(VolumeBackup backup, BackupRepository repository, boolean overwrite, List<OperationRun> earlier) {
         List<String> saved = begun.getVolumesList().stream().filter(backup::containsSnapshots).toList();
         begun.getOperation().getVolumesList().forEach(name -> slot.refuseIf(access.view(),
                 !saved.contains(name) && !NamedVolumes.isFolder(name)
-                        && DataRecords.outdatedNodes(access.view(), name).contains(target),
-                "would find an outdated copy of volume " + name
+                        && new DataRecord(access.view(), name).staleNodes().contains(target),
+                "would find a stale copy of volume " + name
                         + " there, which the backup lacks; remove it, or choose another node"));
         requireNothingLeftBehind(saved);
-        prepare(saved, overwrite, saved.stream().mapToLong(repository.withSizes(backup)::getBytesOrThrow).sum());
-        saved.forEach(
+        arriving.addAll(saved);
+        List<String> own = saved.stream()
+                .filter(name -> earlier.stream().noneMatch(run -> run.target.equals(target) && run.arriving.contains(name))).toList();
+        prepare(own, overwrite, own.stream().mapToLong(repository.withSizes(backup)::getBytesOrThrow).sum());
+        own.forEach(
                 volume -> onTarget(repository.withRestic(incoming(Action.RESTORE, volume))
                         .addArguments(backup.getSnapshotsOrThrow(volume))));
-        stopTask();
-        commit();
-        note(record -> record.setBeganAnew(backup.getSuspect()));
     }
 
     private void requireNothingLeftBehind(List<String> saved) {
-        if (target.equals(begun.getNodeId()) || SlotEdits.isDown(access.view(), begun.getNodeId())) {
+        if (target.equals(source) || DataNodes.isDown(access.view(), source)) {
             return;
         }
         for (String name : begun.getVolumesList()) {
@@ -195,22 +213,37 @@ final class OperationRun {
     private void prepare(List<String> names, boolean overwrite, long bytes) {
         Task task = slot.sample(access.view());
         for (String volume : names) {
-            boolean replace = overwrite
-                    || (!NamedVolumes.isFolder(volume) && HeldVolumes.isOutdated(access.view(), target, volume));
+            boolean replace = overwrite || isExpendable(access.view(), target, volume);
             VolumeOrder.Builder order = incoming(Action.PREPARE, volume).setOverwrite(replace).setBytes(bytes);
             NamedVolumes.mounts(task, false).stream().filter(mount -> mount.getSource().equals(volume))
                     .forEach(mount -> order.putAllLabels(mount.getVolumeOptions().getLabelsMap()));
             boolean empty = Boolean.parseBoolean(onTarget(order));
             prepared.put(volume, replace);
-            // Even an outdated copy can be newer than a backup.
-            keepsReplaced |= (overwrite || begun.getOperation().getKind() == Kind.RESTORE) && !empty && !isOld(target);
-            if (empty) {
-                access.write(tx -> {
-                    HeldVolumes.mark(tx, target, List.of(volume), true);
-                    return true;
-                });
+            // Even a stale copy can be newer than a backup.
+            if ((overwrite || begun.getOperation().getKind() == Kind.RESTORE) && !empty && !isOld(target)) {
+                kept.add(volume);
+            }
+            if (empty && !NamedVolumes.isFolder(volume)) {
+                access.write(tx -> reserve(tx, volume));
             }
         }
+    }
+
+    /** Whether the node has the source of an earlier move, or the target of a failed one. Other stale copies have writes of their own. */
+    static boolean isExpendable(View view, String nodeId, String name) {
+        return !NamedVolumes.isFolder(name) && new DataRecord(view, name).on(nodeId)
+                .filter(copy -> copy.getState() == State.STALE && copy.getGivenUpBy().isEmpty()).isPresent();
+    }
+
+    /** Records the new volume as stale, so that no task takes it for data if the operation fails. */
+    private boolean reserve(Tx tx, String volume) {
+        DataRecord.change(tx, volume, record -> {
+            if (record.on(target).isEmpty()) {
+                String id = record.usedBy(slot.name(tx)).map(LocalData::getId).orElse("");
+                record.replace(record.onOrNew(target).toBuilder().setId(id).build(), record.nextGeneration(tx.now()));
+            }
+        });
+        return true;
     }
 
     private VolumeOrder.Builder incoming(Action action, String volume) {
@@ -218,12 +251,10 @@ final class OperationRun {
     }
 
     /** The wait ends with the task's grace period, or when its node is down. */
-    void stopTask() {
-        edit(edits -> edits.stop(begun));
+    void awaitStop() {
         while (!users().isEmpty()) {
             check();
-            List<String> givenUp = slot.read(access.view()).getLostTaskIdsList();
-            users().stream().filter(task -> !givenUp.contains(task.getId()))
+            users().stream().filter(task -> !DataScheduling.isGivenUp(access.view(), task))
                     .forEach(task -> orders.requireUp(task.getNodeId()));
             LockSupport.parkNanos(POLL.toNanos());
         }
@@ -233,17 +264,28 @@ final class OperationRun {
         return DataGroup.of(access.view(), begun).tasksAgainst(begun.getOperation().getKind());
     }
 
-    private void commit() {
-        if (keepsReplaced && !begun.getReplacedOnNodeIdsList().contains(target)) {
-            note(record -> record.addReplacedOnNodeIds(target));
-        }
-        prepared.forEach(
-                (volume, replace) -> onTarget(
-                        incoming(Action.COMMIT, volume).setOverwrite(replace).setUnused(true).setKeep(keepsReplaced)));
-        edit(edits -> edits.arrive(begun, prepared.keySet()));
+    void commit() {
+        prepared.forEach((volume, replace) -> onTarget(
+                incoming(Action.COMMIT, volume).setOverwrite(replace).setUnused(true).setKeep(kept.contains(volume))));
     }
 
-    String onTarget(VolumeOrder.Builder order) {
+    void arrive(Tx tx) {
+        new SlotEdits(tx, slot).arrive(begun, arriving);
+        for (String name : kept) {
+            DataRecord.change(tx, name, record -> record.put(record.onOrNew(target).toBuilder().setKeepsReplaced(true)));
+        }
+    }
+
+    String engineOf(String volume) {
+        return copies.stream().filter(copy -> copy.getName().equals(volume)).map(LocalData::getEngine).findFirst().orElse("");
+    }
+
+    String onSource(VolumeOrder.Builder order) {
+        check();
+        return orders.run(source, order.setEngine(engineOf(order.getVolume())), this::check);
+    }
+
+    private String onTarget(VolumeOrder.Builder order) {
         check();
         return orders.run(target, order, this::check);
     }
@@ -260,11 +302,11 @@ final class OperationRun {
 
     void check() {
         slot.refuseIf(access.view(), Thread.currentThread().isInterrupted(), "has lost the leader of its operation");
-        SlotEdits.during(access.view(), begun);
+        SlotEdits.requireUnderWay(access.view(), begun);
     }
 
-    void note(UnaryOperator<SlotVolumes.Builder> change) {
-        access.write(tx -> SlotHomes.put(tx, change.apply(slot.require(tx).toBuilder()).build()));
+    void note(Consumer<SlotVolumes.Builder> change) {
+        access.write(tx -> slot.change(tx, change));
     }
 
     void edit(Function<SlotEdits, SlotVolumes> change) {

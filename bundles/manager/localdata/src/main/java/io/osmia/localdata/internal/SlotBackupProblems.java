@@ -20,7 +20,7 @@ final class SlotBackupProblems {
     private SlotBackupProblems() {}
 
     static @Nullable Problem of(View view, VolumeSlot slot) {
-        SlotVolumes record = slot.read(view);
+        SlotVolumes record = slot.stored(view);
         String name = slot.name(view);
         if (!record.getBackupError().isEmpty() && ServiceSettings.BACKUP.isSet(slot.spec(view))) {
             return warning(VOLUME_BACKUP_FAILED, view, slot,

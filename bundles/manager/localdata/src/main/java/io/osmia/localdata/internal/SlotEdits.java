@@ -3,85 +3,116 @@ package io.osmia.localdata.internal;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.store.DataRecords;
+import io.osmia.store.DataNodes;
+import io.osmia.store.DataRecord;
+import io.osmia.store.DataSlots;
 import io.osmia.store.DataUse;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataUsers;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
+import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOperation.Step;
-import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The changes of a slot's record, each within one transaction (rule 4.9.5). An operation goes from COPYING over STOPPED and
- * STARTING to ENDED. Only {@link #arrive} changes the home, so ending an operation before that leaves the slot on its data.
+ * The steps of a slot's operation in the store, each within one transaction (rule 4.9.5). An operation goes from COPYING over STOPPED
+ * and STARTING to ENDED. Only {@link #arrive} changes the current copies, so ending an operation before that leaves the slot on them.
  */
 public record SlotEdits(Tx tx, VolumeSlot slot) {
 
-    private static final String BUSY =
-            "is being moved, saved or restored; wait, or cancel that with 'osmia volume return'";
+    private static final String BUSY = "is being moved, saved or restored; wait, or cancel that with 'osmia volume return %s'";
 
+    /** @param operation with its id, kind, target and leadership */
     public SlotVolumes begin(VolumeOperation.Builder operation) {
-        SlotVolumes record = put(idle().toBuilder());
-        boolean inPlace = operation.getNodeId().equals(record.getNodeId());
-        List<String> names = inPlace ? record.getVolumesList() : DataGroup.around(tx, record).names();
-        Stream.of(record.getNodeId(), operation.getNodeId()).forEach(node -> requireIdle(node, names));
-        if (!inPlace) {
-            slot.requireNone(tx, new DataGroup(tx, operation.getNodeId(), names).tasks());
-            requireNoOtherOwner(record.getNodeId(), operation.getNodeId(), names);
-            slot.refuseIf(tx,
-                    operation.getKind() == Kind.RESTORE && !record.getVolumesList().containsAll(names)
-                            && !isDown(tx, record.getNodeId()),
+        SlotVolumes record = slot.require(tx);
+        slot.refuseIf(tx, !slot.spec(tx).hasReplicated(), "is no slot of a replicated service");
+        String target = operation.getNodeId();
+        List<LocalData> homes = slot.homes(tx, record.getVolumesList());
+        Optional<LocalData> apart = homes.stream().filter(home -> !DataGroup.isAt(tx, home, target)).findFirst();
+        slot.refuseIf(tx, operation.getKind() != Kind.RESTORE && homes.isEmpty(), "has no volumes on any node yet");
+        slot.refuseIf(tx, operation.getKind() == Kind.MOVE && apart.isEmpty(), "is on that node already");
+        operation.setSourceNodeId(apart.map(LocalData::getNodeId).orElse(target)).addAllHomeNodeIds(nodeIds(homes));
+        operation.addAllVolumes(operation.getKind() == Kind.MOVE
+                ? DataGroup.of(tx, record.toBuilder().setOperation(operation).build()).names() : record.getVolumesList());
+        requireIdle(target, operation.getVolumesList(), operation.getRunId());
+        requirePossible(record.toBuilder().setOperation(operation).build());
+        return slot.change(tx, stored -> stored.setOperation(operation.setStep(Step.COPYING).setBegan(tx.now())));
+    }
+
+    private static List<String> nodeIds(List<LocalData> copies) {
+        return copies.stream().map(LocalData::getNodeId).toList();
+    }
+
+    /** @param runId the operations of this run may share data; empty for none */
+    void requireIdle(String target, List<String> names, String runId) {
+        slot.refuseIf(tx, slot.stored(tx).getOperation().getStep() != Step.ENDED, BUSY.formatted(slot.name(tx)));
+        List<String> nodes = new ArrayList<>(nodeIds(slot.homes(tx, names)));
+        nodes.add(target);
+        for (SlotVolumes other : DataSlots.operations(tx, nodes, names)) {
+            String name = VolumeSlot.of(other).name(tx);
+            slot.refuseIf(tx, runId.isEmpty() || !runId.equals(other.getOperation().getRunId()),
+                    "shares a volume with " + name + ", which " + BUSY.formatted(name));
+        }
+    }
+
+    private void requirePossible(SlotVolumes begun) {
+        VolumeOperation operation = begun.getOperation();
+        String source = operation.getSourceNodeId();
+        DataGroup group = DataGroup.of(tx, begun);
+        if (operation.getKind() == Kind.MOVE) {
+            slot.refuseIf(tx, !group.names().equals(operation.getVolumesList()), "has got other volumes meanwhile");
+            slot.refuseIf(tx, group.copies().stream().anyMatch(copy -> copy.getState() == State.LOST),
+                    "has lost files; restore or release them first");
+        } else if (operation.getKind() == Kind.RESTORE && !source.equals(operation.getNodeId()) && !DataNodes.isDown(tx, source)) {
+            List<String> names = DataGroup.around(tx, slot, source).names();
+            slot.refuseIf(tx, !begun.getVolumesList().containsAll(names),
                     "has to be on one node with " + NamedVolumes.text(names) + "; restore it there, or move it first");
         }
-        return put(record.toBuilder()
-                .setOperation(operation.addAllVolumes(names).setStep(Step.COPYING).setBegan(tx.now())));
+        if (operation.getKind() != Kind.BACKUP) {
+            operation.getVolumesList().forEach(name -> requireFree(new DataRecord(tx, name).onOrNew(operation.getNodeId()), group));
+        }
     }
 
     /** A stopped slot would take the arriving files for its own. */
-    private void requireNoOtherOwner(String source, String target, List<String> names) {
-        SlotHomes.onNode(tx, target).stream()
-                .filter(other -> !other.getNodeId().equals(source)
-                        && List.of("", target).contains(other.getLeftOnNodeId())
-                        && !Collections.disjoint(names, other.getVolumesList()))
-                .findFirst()
-                .ifPresent(other -> slot.refuseIf(tx, true, "would replace the data of " + SlotHomes.name(tx, other)
-                        + " there; choose another node, or give those up with 'osmia volume release'"));
+    private void requireFree(LocalData target, DataGroup group) {
+        if (group.copies().contains(target)) {
+            return;
+        }
+        Set<String> arriving = new HashSet<>(Set.of(slot.name(tx)));
+        group.copies().stream().filter(copy -> copy.getName().equals(target.getName()))
+                .forEach(copy -> arriving.addAll(copy.getUsersList()));
+        List<Task> stopping = group.tasks().toList();
+        slot.requireNone(tx, new DataGroup(tx, List.of(target)).tasks().filter(task -> !stopping.contains(task)));
+        for (String other : Stream.concat(target.getUsersList().stream(), target.getMissedByList().stream()).toList()) {
+            slot.refuseIf(tx, !arriving.contains(other) && new DataUsers(tx, target).find(other).isPresent(),
+                    "would replace the data of " + other + " there; choose another node, or give those up with 'osmia volume release "
+                            + other + "'");
+        }
     }
 
-    SlotVolumes idle() {
-        SlotVolumes record = slot.require(tx);
-        slot.refuseIf(tx, record.getOperation().getStep() != Step.ENDED, BUSY);
-        requireIdle(record.getNodeId(), record.getVolumesList());
-        return record;
-    }
-
-    private void requireIdle(String nodeId, List<String> names) {
-        SlotHomes.operations(tx, nodeId, names).findFirst().ifPresent(
-                other -> slot.refuseIf(tx, true,
-                        "shares a volume with " + SlotHomes.name(tx, other) + ", which " + BUSY));
-    }
-
-    /** The present record, unless the operation has ended or its data are no longer those of the slot. */
-    public static SlotVolumes during(View view, SlotVolumes begun) {
+    /** Refuses if the operation has ended, or if its data are no longer those of the slot. */
+    public static void requireUnderWay(View view, SlotVolumes begun) {
         VolumeSlot slot = VolumeSlot.of(begun);
-        SlotVolumes record = slot.read(view);
-        slot.refuseIf(view, !isUnderWay(record, begun), "no longer has this operation");
-        slot.refuseIf(view, !record.getNodeId().equals(begun.getNodeId())
-                || !record.getVolumesList().equals(begun.getVolumesList()),
+        slot.refuseIf(view, !isUnderWay(slot.stored(view), begun), "no longer has this operation");
+        slot.refuseIf(view, !slot.read(view).getVolumesList().containsAll(begun.getVolumesList())
+                || !nodeIds(slot.homes(view, begun.getVolumesList())).equals(begun.getOperation().getHomeNodeIdsList()),
                 "has got another node or other volumes meanwhile");
-        return record;
     }
 
     private static boolean isUnderWay(SlotVolumes record, SlotVolumes begun) {
@@ -91,63 +122,69 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
 
     /** Has the orchestrator stop the users of the data. Their successors get no node meanwhile. */
     public SlotVolumes stop(SlotVolumes begun) {
-        SlotVolumes.Builder record = during(tx, begun).toBuilder();
-        Kind kind = record.getOperation().getKind();
+        requireUnderWay(tx, begun);
+        Kind kind = begun.getOperation().getKind();
         List<Task> users = DataGroup.of(tx, begun).tasksAgainst(kind);
-        slot.refuseIf(tx, kind != Kind.RESTORE && users.stream().anyMatch(this::isLost),
-                "has a task on a node that is down");
-        slot.requireNone(tx, users.stream().filter(task -> TaskFacts.isWanted(task) && !isLost(task)
-                && (task.hasJobIteration()
-                        || Collections.disjoint(DataUse.of(tx, task).names(), begun.getOperation().getVolumesList()))));
-        // The new task of an update may never get its image. Only a move may give it the node that it waits for.
-        users.stream().map(VolumeSlot::of).filter(_ -> kind != Kind.RESTORE).forEach(user -> user.refuseIf(tx,
-                user.tasks(tx, task -> TaskFacts.isAlive(task) && (kind == Kind.BACKUP || Rejections.isOnNode(task)))
-                        .size() > 1,
-                "has two tasks; try again when its update has ended"));
-        record.getOperationBuilder().setStep(Step.STOPPED);
-        put(record);
+        slot.requireNone(tx, users.stream().filter(task -> TaskFacts.isWanted(task) && !isLost(task) && (task.hasJobIteration()
+                || Collections.disjoint(DataUse.of(tx, task).names(), begun.getOperation().getVolumesList()))));
+        for (Task task : kind == Kind.RESTORE ? List.<Task>of() : users) {
+            slot.refuseIf(tx, isLost(task), "has a task on a node that is down");
+            // The new task of an update may never get its image. Only a move may give it the node that it waits for.
+            VolumeSlot user = VolumeSlot.of(task);
+            List<Task> alive = user.tasks(tx, one -> TaskFacts.isAlive(one) && (kind == Kind.BACKUP || Rejections.isOnNode(one)));
+            user.refuseIf(tx, alive.size() > 1, "has two tasks; try again when its update has ended");
+        }
         evict(Stream.concat(users.stream(), slot.tasks(tx, TaskFacts::isAlive).stream()));
-        return slot.read(tx);
+        return goTo(Step.STOPPED);
     }
 
     /** Lets the task start again, while the operation goes on. */
     SlotVolumes resume(SlotVolumes begun) {
-        return put(during(tx, begun).toBuilder().setOperation(begun.getOperation()));
+        requireUnderWay(tx, begun);
+        return goTo(Step.COPYING);
+    }
+
+    private SlotVolumes goTo(Step step) {
+        return slot.change(tx, stored -> stored.getOperationBuilder().setStep(step));
+    }
+
+    /** Has to precede {@link #arrive} in its transaction. */
+    public void requireStopped(SlotVolumes begun) {
+        requireUnderWay(tx, begun);
+        requirePossible(begun);
+        slot.requireNone(tx, DataGroup.of(tx, begun).tasks());
     }
 
     /**
-     * The target becomes the home of all users.
+     * The target's copies become the current ones, for all their users.
      *
-     * @param arrived the data whose files it has got
+     * @param arrived for a restore, the data that the backup has
      */
     public SlotVolumes arrive(SlotVolumes begun, Collection<String> arrived) {
-        SlotVolumes before = during(tx, begun);
-        String source = before.getNodeId();
-        String target = before.getOperation().getNodeId();
-        List<String> names = before.getOperation().getVolumesList();
-        boolean moves = before.getOperation().getKind() == Kind.MOVE;
-        Stream.of(source, target).forEach(node -> slot.requireNone(tx, new DataGroup(tx, node, names).tasks()));
-        slot.refuseIf(tx, moves && !names.containsAll(DataGroup.around(tx, before).names()),
-                "has got further volumes meanwhile");
-        DataRecords.transfer(tx, names, source, target);
-        HeldVolumes.mark(tx, target, List.copyOf(arrived), false);
-
-        SlotVolumes.Builder record = SlotHomes.at(before, target);
-        record.getOperationBuilder().setStep(Step.STARTING);
-        if (moves) {
-            HeldVolumes.mark(tx, source, List.copyOf(arrived), true);
-            return put(record.setSourceNodeId(source));
+        String target = begun.getOperation().getNodeId();
+        DataGroup group = DataGroup.of(tx, begun);
+        evict(group.slots().stream().flatMap(user -> user.tasks(tx, TaskFacts::isAlive).stream()));
+        if (begun.getOperation().getKind() == Kind.MOVE) {
+            for (LocalData source : group.copies()) {
+                DataRecord.change(tx, source.getName(),
+                        record -> record.transfer(source, record.onOrNew(target), record.nextGeneration(tx.now())));
+            }
+        } else {
+            begun.getVolumesList().forEach(name -> DataRecord.change(tx, name, record -> restored(record, target, arrived)));
         }
-        // A volume that the slot has got after its backup begins empty.
-        before.getVolumesList().forEach(name -> DataRecords.settle(tx, target, name,
-                arrived.contains(name) ? Evidence.EXISTS : Evidence.NOTHING));
-        // Those of other slots wait for their own restore, also beside the empty volume that a refused one leaves.
-        names.stream().filter(name -> !before.getVolumesList().contains(name)).forEach(
-                name -> DataRecords.put(tx,
-                        DataRecords.ensure(tx, target, name).toBuilder().setEvidence(Evidence.MARKED)));
-        put(record.clearSourceNodeId().clearLeftOnNodeId());
-        new DataUpkeep(tx).giveUp(slot, before.getLeftOnNodeId(), List.copyOf(arrived));
-        return slot.read(tx);
+        return goTo(Step.STARTING);
+    }
+
+    /** A volume that the slot has got after its backup keeps the files that it has there, or begins empty. */
+    private void restored(DataRecord record, String target, Collection<String> arrived) {
+        SequencedSet<String> users = new LinkedHashSet<>(List.of(slot.name(tx)));
+        Optional<LocalData> home = record.usedBy(slot.name(tx));
+        home.ifPresent(copy -> users.addAll(new DataUsers(tx, copy).sharingWith(slot.use(tx))));
+        if (arrived.contains(record.name())) {
+            record.choose(List.copyOf(users), record.onOrNew(target), Evidence.EXISTS, tx.now());
+        } else if (home.filter(copy -> DataGroup.isAt(tx, copy, target)).isEmpty()) {
+            record.choose(List.of(slot.name(tx)), record.onOrNew(target), Evidence.NOTHING, tx.now());
+        }
     }
 
     /**
@@ -161,56 +198,63 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
             return present;
         }
         VolumeOperation operation = present.getOperation();
-        SlotVolumes.Builder record =
-                present.toBuilder().setOperation(operation.toBuilder().setStep(Step.ENDED).setError(error));
-        if (operation.getKind() == Kind.BACKUP) {
-            record.setBackupTried(tx.now()).setBackupError(error);
-            return put(error.isEmpty() ? record.setBackedUp(operation.getBegan()) : record);
+        if (operation.getKind() == Kind.MOVE && operation.getStep() == Step.STARTING && !error.isEmpty() && isUntouched(present)) {
+            undoMove(operation);
         }
-        if (operation.getStep() == Step.STARTING && !error.isEmpty()
-                && tx.get(Table.NODES, present.getSourceNodeId()) != null && isUntouched(present)) {
-            DataRecords.transfer(tx, operation.getVolumesList(), present.getNodeId(), present.getSourceNodeId());
-            put(SlotHomes.at(record.build(), present.getSourceNodeId()));
-            HeldVolumes.mark(tx, present.getNodeId(), operation.getVolumesList(), true);
-            evict(DataGroup.of(tx, present).tasks());
-            return slot.read(tx);
-        }
-        return put(record);
+        return slot.change(tx, stored -> {
+            stored.getOperationBuilder().setStep(Step.ENDED).setError(error);
+            if (operation.getKind() == Kind.BACKUP) {
+                stored.setBackupTried(tx.now()).setBackupError(error);
+                if (error.isEmpty()) {
+                    stored.setBackedUp(operation.getBegan());
+                }
+            }
+        });
     }
 
     private boolean isUntouched(SlotVolumes moved) {
-        boolean rejected =
-                tx.get(Table.TASKS, moved.getOperation().getTaskId()) instanceof Task task && Rejections.byNode(task);
-        return moved.getOperation().getVolumesCount() > 0 && moved.getOperation().getVolumesList().stream()
-                .allMatch(name -> DataRecords.current(tx, moved.getSourceNodeId(), name).isEmpty() && DataRecords
-                        .current(tx, moved.getNodeId(), name)
-                        .filter(data -> data
-                                .getAssignments() <= (rejected && moved.getVolumesList().contains(name) ? 1 : 0))
-                        .isPresent());
+        VolumeOperation move = moved.getOperation();
+        boolean rejected = tx.get(Table.TASKS, move.getTaskId()) instanceof Task task && Rejections.byNode(task);
+        for (String name : move.getVolumesList()) {
+            int harmless = rejected && moved.getVolumesList().contains(name) ? 1 : 0;
+            if (new DataRecord(tx, name).onOrNew(move.getNodeId()).getAssignments() > harmless) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Makes the sources of the move the current copies again. False if one of them is gone or has been used since. */
+    boolean undoMove(VolumeOperation move) {
+        List<DataRecord> records = move.getVolumesList().stream().map(name -> new DataRecord(tx, name)).toList();
+        for (DataRecord record : records) {
+            LocalData target = record.onOrNew(move.getNodeId());
+            Optional<LocalData> source = record.copies().stream().filter(copy -> copy.getState() == State.STALE
+                    && copy.getNodeId().equals(move.getSourceNodeId()) && copy.getId().equals(target.getId())).findFirst();
+            if (source.isEmpty() || target.getState() == State.STALE || tx.get(Table.NODES, move.getSourceNodeId()) == null) {
+                return false;
+            }
+            record.transfer(target, source.get(), record.nextGeneration(tx.now()));
+        }
+        records.forEach(record -> record.save(tx));
+        evict(DataUse.tasks(tx, move.getNodeId(), move.getVolumesList()));
+        return true;
     }
 
     /** Asks the orchestrator to replace those of the tasks that have a node, and to give up those whose node is lost. */
     void evict(Stream<Task> tasks) {
-        SlotVolumes.Builder record = SlotHomes.stored(tx, slot.serviceId(), slot.number()).toBuilder();
-        tasks.filter(Rejections::isOnNode).distinct().forEach(task -> {
-            record.addEvictedTaskIds(task.getId());
-            if (isLost(task)) {
-                record.addLostTaskIds(task.getId());
+        List<Task> placed = tasks.filter(Rejections::isOnNode).distinct().toList();
+        DataSlots.change(tx, slot.serviceId(), slot.number(), stored -> {
+            for (Task task : placed) {
+                stored.addEvictedTaskIds(task.getId());
+                if (isLost(task)) {
+                    stored.addLostTaskIds(task.getId());
+                }
             }
         });
-        put(record);
     }
 
     boolean isLost(Task task) {
-        return Rejections.isOnNode(task) && isDown(tx, task.getNodeId());
-    }
-
-    static boolean isDown(View view, String nodeId) {
-        return !(view.get(Table.NODES, nodeId) instanceof Node node)
-                || node.getStatus().getState() == NodeStatus.State.DOWN;
-    }
-
-    private SlotVolumes put(SlotVolumes.Builder record) {
-        return SlotHomes.put(tx, record.build());
+        return Rejections.isOnNode(task) && DataNodes.isDown(tx, task.getNodeId());
     }
 }

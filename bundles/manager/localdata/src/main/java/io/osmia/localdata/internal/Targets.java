@@ -7,9 +7,9 @@ import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
+import io.osmia.store.DataNodes;
 import io.osmia.store.Feature;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Mount;
@@ -29,13 +29,13 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
 
     /** The wanted node; if that is empty, the one among the allowed that has no such volumes and the fewest tasks. */
     String choose(String wanted, Predicate<String> allowed) {
-        DataGroup group = DataGroup.around(view, slot.require(view));
+        DataGroup group = DataGroup.around(view, slot, slot.require(view).getNodeId());
         Map<String, String> obstacles = obstacles(group);
         if (!wanted.isEmpty()) {
             String obstacle =
                     view.get(Table.NODES, wanted) == null ? "it is not in the cluster" : obstacles.get(wanted);
             slot.refuseIf(view, obstacle != null,
-                    "cannot run on " + SlotHomes.nodeName(view, wanted) + ": " + obstacle);
+                    "cannot run on " + DataNodes.name(view, wanted) + ": " + obstacle);
             return wanted;
         }
         List<Node> fitting = view.find(Table.NODES, By.ALL).stream()
@@ -47,16 +47,25 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
                 .getId();
     }
 
+    /** For a release, which leaves the other users of the data where they are. A slot may always accept its present copy. */
+    void requireFit(String nodeId) {
+        slot.refuseIf(view, view.get(Table.NODES, nodeId) == null, "cannot run on " + DataNodes.name(view, nodeId));
+        if (!slot.require(view).getNodeId().equals(nodeId)) {
+            String obstacle = obstacles(new DataGroup(view, List.of())).get(nodeId);
+            slot.refuseIf(view, obstacle != null, "cannot run on " + DataNodes.name(view, nodeId) + ": " + obstacle);
+        }
+    }
+
     private boolean wouldRefuse(DataGroup group, Node node) {
         return FeatureLevel.isBelow(node, Feature.LOCAL_VOLUMES.level()) || group.names().stream()
-                .anyMatch(name -> HeldVolumes.of(view, node.getId()).containsKey(name)
-                        && !HeldVolumes.isOutdated(view, node.getId(), name));
+                .anyMatch(name -> ReportedVolumes.find(view, node.getId(), name).isPresent()
+                        && !OperationRun.isExpendable(view, node.getId(), name));
     }
 
     /** By node, the first reason against the slot or another user of its data. */
     private Map<String, String> obstacles(DataGroup group) {
         Map<String, String> obstacles = new HashMap<>();
-        Stream.concat(Stream.of(slot.sample(view)), group.samples().filter(task -> !task.getId().isEmpty())).distinct()
+        Stream.concat(Stream.of(slot.sample(view)), group.samples().stream().filter(task -> !task.getId().isEmpty())).distinct()
                 .forEach(task -> objections.byNode(view, task)
                         .forEach((node, found) -> obstacle(group, task, node, found)
                                 .ifPresent(text -> obstacles.putIfAbsent(node, slot.equals(VolumeSlot.of(task)) ? text
@@ -70,7 +79,7 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
                         .map(Objection::text),
                 NamedVolumes.mounts(task, false).stream().filter(Mount::getReadonly).map(Mount::getSource)
                         .filter(name -> !group.names().contains(name)
-                                && !HeldVolumes.of(view, nodeId).containsKey(name))
+                                && ReportedVolumes.find(view, nodeId, name).isEmpty())
                         .map(name -> "it lacks the volume " + name
                                 + ", which the task only reads; create that there first"))
                 .findFirst();

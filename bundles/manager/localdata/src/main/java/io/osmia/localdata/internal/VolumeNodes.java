@@ -11,10 +11,9 @@ import io.osmia.model.FeatureLevel;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
-import io.osmia.store.DataRecords;
+import io.osmia.store.DataNodes;
 import io.osmia.store.Feature;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
@@ -58,6 +57,9 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     private static final Duration LONGEST_ORDER = Duration.ofHours(12);
     private static final Duration CHECK = Duration.ofMillis(200);
 
+    /** From this feature level on, nodes reach the volumes of both their engines, and copy single files. */
+    private static final int ENGINES_LEVEL = 6;
+
     private final StoreAccess access;
     private final NodeCallRegistry<ConnectedNode> nodes = new NodeCallRegistry<>();
     private final Map<String, Pipe> pipes = new ConcurrentHashMap<>();
@@ -94,7 +96,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
      * @param check called often; cancels the order by throwing
      */
     String run(String nodeId, VolumeOrder.Builder order, Runnable check) {
-        ConnectedNode node = connected(nodeId);
+        ConnectedNode node = connected(nodeId, order);
         String id = order.getId().isEmpty() ? access.ids().next() : order.getId();
         try {
             return await(nodeId, node.begin(order.setId(id).build()), check);
@@ -106,7 +108,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     /** Sends the node its records, without waiting. Each of its reports repeats that. */
     void tell(String nodeId) {
         View view = access.store().view();
-        Collection<LocalData> records = DataRecords.onNode(view, nodeId);
+        Collection<LocalData> records = DataUpkeep.toTell(view, nodeId);
         if (!records.isEmpty()) {
             nodes.await(nodeId, Duration.ZERO).ifPresent(
                     node -> node.send(order(Action.MARK, "").setId(access.ids().next()).addAllCopies(records).build()));
@@ -115,7 +117,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
 
     /** One pass of a copy. Only the receiver knows whether it has all files. */
     void copy(String source, VolumeOrder.Builder send, String target, VolumeOrder.Builder receive, Runnable check) {
-        ConnectedNode sender = connected(source);
+        ConnectedNode sender = connected(source, send);
         String id = access.ids().next();
         Pipe pipe = new Pipe(source, target);
         pipes.put(id, pipe);
@@ -133,8 +135,15 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         }
     }
 
-    private ConnectedNode connected(String nodeId) {
+    boolean knowsEnginesAndFiles(String nodeId) {
+        return access.view().get(Table.NODES, nodeId) instanceof Node node && !FeatureLevel.isBelow(node, ENGINES_LEVEL);
+    }
+
+    private ConnectedNode connected(String nodeId, VolumeOrder.Builder order) {
         requireUp(nodeId);
+        if (!knowsEnginesAndFiles(nodeId) && !List.of("", DataNodes.engine(access.view(), nodeId)).contains(order.getEngine())) {
+            throw failure(nodeId, "it does not use " + order.getEngine() + " now, and is too old to reach its volumes; upgrade it");
+        }
         return nodes.await(nodeId, CONNECTING).orElseThrow(() -> failure(nodeId, "it does not answer"));
     }
 
@@ -171,7 +180,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     }
 
     private RefusedException failure(String nodeId, String why) {
-        return Refusal.precondition(SlotHomes.nodeName(access.view(), nodeId) + ": " + why).exception();
+        return Refusal.precondition(DataNodes.name(access.view(), nodeId) + ": " + why).exception();
     }
 
     @Deactivate
@@ -214,8 +223,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
 
         private void store(NodeVolumeList list) {
             try {
-                if (!list.equals(NodeVolumeList.getDefaultInstance())
-                        || !HeldVolumes.RECORDS.get(access.store().view(), nodeId()).equals(list)) {
+                if (!ReportedVolumes.isBlank(list) || !ReportedVolumes.isBlank(ReportedVolumes.REPORTS.get(access.store().view(), nodeId()))) {
                     access.store().update(access.term(), tx -> {
                         new DataUpkeep(tx).report(nodeId(), list);
                         return true;

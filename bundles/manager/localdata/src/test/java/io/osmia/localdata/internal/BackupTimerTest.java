@@ -2,8 +2,8 @@ package io.osmia.localdata.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
 import io.osmia.store.LocalStore;
-import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
@@ -84,8 +84,7 @@ class BackupTimerTest {
     @Test
     void aLastBackupInTheFutureDelaysNothing() {
         VolumeSlot slot = createService("db").getFirst();
-        store.update(1, tx -> SlotHomes.put(tx,
-                slot.read(tx).toBuilder().setBackupTried(Times.of(CREATED.plus(Duration.ofDays(365)))).build()));
+        store.update(1, tx -> slot.change(tx, stored -> stored.setBackupTried(Times.of(CREATED.plus(Duration.ofDays(365))))));
 
         assertTimeoutPreemptively(Duration.ofMinutes(1),
                 () -> new BackupTimer(() -> CREATED, Runnable::run, store::view, (_, _) -> {
@@ -121,7 +120,7 @@ class BackupTimerTest {
 
     private void createTask(VolumeSlot slot) {
         store.update(1, tx -> {
-            SlotHomes.put(tx, slot.read(tx).toBuilder().setNodeId("n").build());
+            slot.change(tx, stored -> stored.addVolumes("data"));
             return tx.create(Table.TASKS,
                     Task.newBuilder().setId(slot.serviceId() + slot.number()).setServiceId(slot.serviceId())
                             .setSlot(slot.number())

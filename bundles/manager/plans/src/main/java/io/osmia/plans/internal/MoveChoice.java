@@ -2,7 +2,7 @@ package io.osmia.plans.internal;
 
 import io.osmia.scheduler.DryRunPlacement;
 import io.osmia.store.By;
-import io.osmia.store.DataUse;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.ForkedStore;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -74,7 +74,7 @@ final class MoveChoice implements AutoCloseable {
     private boolean isMovable(Task task) {
         return task.getDesiredState() == TaskState.RUNNING
                 && task.getStatus().getState() == TaskState.RUNNING
-                && !DataUse.of(store.view(), task).binds()
+                && !DataScheduling.binds(store.view(), task)
                 && store.view().get(Table.NODES, task.getNodeId()) instanceof Node node
                 && node.getStatus().getState() == NodeStatus.State.READY
                 && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;

@@ -1,16 +1,14 @@
 package io.osmia.plans.internal;
 
 import static io.osmia.model.TaskFacts.isAlive;
-import io.osmia.model.DataClaims;
+
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
-import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
-import io.osmia.store.DataUse;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.PinnedTasks;
-import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.NodeTasks;
@@ -222,12 +220,8 @@ final class ServiceTrace {
     }
 
     private Optional<String> withoutData(Task task, View end) {
-        DataUse use = DataUse.of(end, task);
-        List<String> volumes = use.written().isEmpty() ? use.names() : use.written();
-        return Optional.of(DataClaims.of(task).getMissedNodeId()).filter(home -> !home.isEmpty())
-                .map(home -> name + "." + task.getSlot() + " will run on " + nodeName(task, end)
-                        + " without its data, which are in " + NamedVolumes.text(volumes) + " on "
-                        + SlotHomes.nodeName(origin, home));
+        return DataScheduling.missedData(origin, end, task).map(data -> name + "." + task.getSlot() + " will run on "
+                + nodeName(task, end) + " without its data, which are in " + data);
     }
 
     private long wanted(View end, List<Task> live) {

@@ -2,9 +2,8 @@ package io.osmia.scheduler.internal;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.model.VolumeWait;
-import io.osmia.model.DataClaims;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
-import io.osmia.settings.NamedVolumes;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.swarmkit.Node;
@@ -38,7 +37,7 @@ sealed interface Decision {
             return;
         }
         // Only the scheduler's own fields are set: other components may have changed theirs meanwhile.
-        tx.update(Table.TASKS, complete(tx, task.toBuilder()
+        tx.update(Table.TASKS, DataScheduling.record(tx, decided, task.toBuilder()
                 .setNodeId(decided.getNodeId())
                 .clearAssignedGenericResources()
                 .addAllAssignedGenericResources(decided.getAssignedGenericResourcesList())
@@ -46,11 +45,6 @@ sealed interface Decision {
                 .addAllVolumes(decided.getVolumesList())
                 .setStatus(decided.getStatus().toBuilder().setTimestamp(time))
                 .build()));
-    }
-
-    /** Writes the records that belong to the decision, and returns the task to store. */
-    default Task complete(Tx tx, Task changed) {
-        return changed;
     }
 
     private static boolean waits(Task task, Task decided) {
@@ -78,15 +72,9 @@ sealed interface Decision {
             @Nullable Node node = tx.get(Table.NODES, task.getNodeId());
             return node != null
                     && node.getMeta().getVersion().getIndex() == nodeVersion
-                    && (!NamedVolumes.anyMounted(task.getSpec()) || new DataAssignment(tx, task).holds())
+                    && DataScheduling.holds(tx, task)
                     && task.getVolumesList().stream()
                             .allMatch(volume -> isUsable(tx.get(Table.VOLUMES, volume.getId())));
-        }
-
-        @Override
-        public Task complete(Tx tx, Task changed) {
-            return NamedVolumes.anyMounted(task.getSpec()) ? new DataAssignment(tx, changed).write(DataClaims.of(task))
-                    : changed;
         }
 
         private static boolean isUsable(@Nullable Volume volume) {
@@ -106,6 +94,11 @@ sealed interface Decision {
 
     /** The task stays pending, and its error says why (rules 4.4.7, 4.5.3). */
     record Refuse(Task task) implements Decision {
+
+        @Override
+        public boolean holds(Tx tx) {
+            return DataScheduling.holds(tx, task);
+        }
         @Override
         public boolean written(Task stored) {
             return stored.getStatus().getErr().equals(task.getStatus().getErr())

@@ -14,8 +14,12 @@ import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.filter.VolumeUse;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.store.By;
-import io.osmia.store.DataUse;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataNodes;
+import io.osmia.store.DataPlacement;
+import io.osmia.store.DataPlacement.Anywhere;
+import io.osmia.store.DataPlacement.OnNode;
+import io.osmia.store.DataPlacement.Wait;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
@@ -26,6 +30,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -56,31 +62,33 @@ final class Explainer {
             states.put(node.getId(), state);
             objections.put(node.getId(), pipeline.at(view, task, state).objections(state, others));
         }
-        DataUse use = DataUse.of(view, task);
-        if (task.getNodeId().isEmpty() && use.binds()) {
-            HomeChoice homes =
-                    new HomeChoice(view, new DataPartners(view), (_, node) -> objections.getOrDefault(node, List.of()),
-                            (user, node) -> HomeChoice.allows(plugins, tracker, user, states.get(node)));
-            HomeChoice.Home home = homes.of(use);
-            DataFilter filter = home.isFree() ? homes.filters(use, home).getLast() : DataFilter.NONE;
+        if (task.getNodeId().isEmpty() && DataScheduling.binds(view, task)) {
+            DataFit fit = new DataFit(plugins, tracker, id -> Optional.ofNullable(states.get(id)),
+                    (_, node) -> objections.getOrDefault(node.id(), List.of()));
+            DataPlacement placement = new DataScheduling(view).place(task, fit).placement();
             objections.replaceAll((node, found) -> Stream.concat(found.stream(),
-                    dataReasons(view, home, filter, Objects.requireNonNull(states.get(node)), found).stream()
+                    dataReasons(view, placement, Objects.requireNonNull(states.get(node)), found).stream()
                             .map(text -> new Objection(Objection.LOCAL_VOLUMES, text)))
                     .toList());
         }
         return objections;
     }
 
-    private static List<String> dataReasons(View view, HomeChoice.Home home, DataFilter filter, NodeState node,
-            List<Objection> found) {
-        if (home.isFree()) {
-            return filter.passes(node) ? List.of() : filter.reasons(node, List.of());
-        }
-        if (node.id().equals(home.nodeId())) {
-            return found.isEmpty() && !home.obstacle().isEmpty() ? List.of(home.obstacle()) : List.of();
-        }
-        return List.of(home.nodeId().isEmpty() ? home.obstacle()
-                : "its volumes are on " + SlotHomes.nodeName(view, home.nodeId()));
+    private static List<String> dataReasons(View view, DataPlacement placement, NodeState node, List<Objection> found) {
+        return switch (placement) {
+            case Anywhere(List<Set<String>> exclusions) -> {
+                DataFilter filter = new DataFilter(exclusions.getLast());
+                yield filter.passes(node) ? List.of() : filter.reasons(node, List.of());
+            }
+            case OnNode(String home) -> elsewhere(view, home, node);
+            case Wait(String reason, List<String> homes) ->
+                homes.isEmpty() || (homes.contains(node.id()) && found.isEmpty()) ? List.of(reason)
+                        : elsewhere(view, homes.getFirst(), node);
+        };
+    }
+
+    private static List<String> elsewhere(View view, String home, NodeState node) {
+        return home.equals(node.id()) ? List.of() : List.of("its volumes are on " + DataNodes.name(view, home));
     }
 
     static boolean isAccounted(Task task) {

@@ -20,7 +20,7 @@ import io.osmia.scheduler.internal.placement.Placed;
 import io.osmia.scheduler.internal.plugin.Constraints;
 import io.osmia.scheduler.internal.plugin.GuardedOrder;
 import io.osmia.store.By;
-import io.osmia.store.DataUse;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Task;
@@ -57,7 +57,7 @@ final class Placer {
     private final Shortlists shortlists;
     /** The use of volumes, including the tasks placed in this round; null between rounds. */
     private @Nullable VolumeUse volumes;
-    private @Nullable DataPartners partners;
+    private @Nullable DataScheduling localData;
     private final RefusalCache refusals = new RefusalCache();
 
     /** @param time clock for the time limits of plugins */
@@ -76,7 +76,7 @@ final class Placer {
      */
     List<GroupOutcome> place(View view, TentativePlacement tentative, List<List<Task>> groups, Instant now) {
         refusals.clear();
-        partners = new DataPartners(view);
+        localData = new DataScheduling(view);
         volumes = Objects.requireNonNullElseGet(volumes, () -> VolumeUse.of(view));
         List<GroupOutcome> outcomes = plugins.inTurn(
                 groups,
@@ -85,14 +85,14 @@ final class Placer {
                         () -> place(view, tentative, tasks, tracker, now)),
                 tasks -> Group.of(view, tasks), GroupOutcome::again);
         volumes = null; // the view must not stay reachable
-        partners = null;
+        localData = null;
         return outcomes;
     }
 
     /** Finds nodes for a single group, with the strategy that it names. */
     GroupOutcome place(View view, TentativePlacement tentative, Group group, Instant now) {
         refusals.clear();
-        partners = new DataPartners(view);
+        localData = new DataScheduling(view);
         volumes = VolumeUse.of(view);
         GroupOutcome outcome = plugins.inTurn(
                 List.of(group),
@@ -101,7 +101,7 @@ final class Placer {
                         () -> placeWanted(view, tentative, each, tracker, now)),
                 Function.identity(), GroupOutcome::again).getFirst();
         volumes = null;
-        partners = null;
+        localData = null;
         return outcome;
     }
 
@@ -147,7 +147,7 @@ final class Placer {
         if (!(strategies instanceof Strategies.Ready used)) {
             return GroupOutcome.postponed(group);
         }
-        GroupOutcome outcome = DataUse.of(view, group.sample()).binds()
+        GroupOutcome outcome = DataScheduling.binds(view, group.sample())
                 ? placeAtHomes(view, tentative, group, used, tracker, now)
                 : placeWith(view, tentative, group, DataFilter.NONE, used, tracker, now);
         plugins.worked(group, used);
@@ -157,13 +157,11 @@ final class Placer {
     private GroupOutcome placeAtHomes(View view, TentativePlacement tentative, Group group,
             Strategies.Ready strategy, CallTracker tracker, Instant now) {
         Pipeline pipeline = plugins.pipeline(group, node -> group.candidate(node, failures, now), tracker);
-        DataPartners round = Objects.requireNonNull(partners);
-        HomeChoice homes = new HomeChoice(view, round, (task, id) -> tentative.node(id) instanceof NodeState node
-                ? pipeline.at(view, task, node).objections(node,
-                        view.find(Table.TASKS, By.node(id)).stream().filter(Rejections::isOnNode).toList())
-                : List.of(), (task, id) -> HomeChoice.allows(plugins.current(), tracker, task, tentative.node(id)));
+        DataFit fit = new DataFit(plugins.current(), tracker, id -> Optional.ofNullable(tentative.node(id)),
+                (task, node) -> pipeline.at(view, task, node).objections(node,
+                        view.find(Table.TASKS, By.node(node.id())).stream().filter(Rejections::isOnNode).toList()));
         List<Decision> decisions =
-                new DataPlacement(view, homes, round, (task, id) -> confirm(view, tentative, task, id, tracker, now),
+                new DataPlacer(Objects.requireNonNull(localData), fit, (task, id) -> confirm(view, tentative, task, id, tracker, now),
                         (tasks, data) -> placeWith(view, tentative, group.only(tasks), data, strategy, tracker, now)
                                 .decisions())
                         .place(group.tasks());

@@ -12,9 +12,7 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataRecords;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.LogQuota;
@@ -171,9 +169,7 @@ public final class Scheduler implements Reconciler {
                 case Service service when NamedVolumes.anyMounted(service.getSpec().getTask()) -> queue.allDue();
                 case Service service when gone -> queue.due(service.getId());
                 case Service service -> {}
-                case Resource resource when SlotHomes.RECORDS.key(resource).isPresent()
-                        || DataRecords.RECORDS.key(resource).isPresent()
-                        || HeldVolumes.RECORDS.key(resource).isPresent() ->
+                case Resource resource when DataScheduling.dependsOn(resource) ->
                     queue.allDue();
                 case Cluster cluster -> everythingDue();
                 case Volume volume when change.former() instanceof Volume former && !matters(former, volume) -> {}

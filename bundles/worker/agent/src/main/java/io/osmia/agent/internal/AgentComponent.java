@@ -3,10 +3,10 @@ package io.osmia.agent.internal;
 import static io.osmia.settings.node.NodeSetting.EXECUTOR;
 import static io.osmia.settings.node.NodeSetting.GENERIC_NODE_RESOURCES;
 
-import io.osmia.agent.DataGuard;
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
 import io.osmia.agent.internal.attachments.AttachmentExecutor;
+import io.osmia.agent.internal.hosting.EngineMemory;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.BootRecord;
 import io.osmia.agent.internal.journal.TaskJournal;
@@ -82,17 +82,15 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
             @Reference NodeSettings settings,
             @Reference Clock clock,
             @Reference DockerSockets dockerSockets,
-            @Reference DataGuard dataGuard,
             @Reference ExecutorRegistry executors)
             throws IOException {
         this.executors = executors;
-        executors.containersBy(settings.get(EXECUTOR));
+        EngineMemory.attach(settings.stateDir().resolve("worker").resolve("engine"), settings.get(EXECUTOR), executors);
         Path journal = settings.stateDir().resolve("worker").resolve("tasks");
         drivers = new StorageDrivers(StorageDrivers.folder(settings.stateDir()));
         volumes = new NodeVolumes(
                 settings.stateDir().resolve("worker").resolve("volumes"), drivers, this::driversChanged);
         executors.use(volumes);
-        executors.use(dataGuard);
         String version = version(bundle.getBundle().getVersion());
         attachments = new AttachmentExecutor(version, () -> executors.able(OtherContainers.class));
         executors.add(attachments);

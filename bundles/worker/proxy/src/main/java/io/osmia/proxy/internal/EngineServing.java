@@ -4,12 +4,14 @@ import io.grpc.Channel;
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.WaitingCalls;
-import io.osmia.proxy.internal.volumes.NodeData;
 import io.osmia.proxy.internal.volumes.VolumeReports;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.WorkerRole;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.wire.osmia.EnginesGrpc;
+import io.osmia.wire.osmia.LocalData;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -25,11 +27,12 @@ public final class EngineServing implements ManagerLink {
 
     @Activate
     public EngineServing(@Reference WorkerRole role, @Reference NodeSettings settings,
-            @Reference ContainerRuntime runtime, @Reference NodeData data) {
+            @Reference ContainerRuntime runtime) {
         NodeEngine engine = new NodeEngine(role.nodeId(), settings.hostname(), runtime);
         ContainerWork work = new ContainerWork(engine);
         requests = requests(engine);
-        volumes = new SessionCall(manager -> VolumeReports.begin(manager, engine, data));
+        AtomicReference<List<LocalData>> told = new AtomicReference<>(List.of());
+        volumes = new SessionCall(manager -> VolumeReports.begin(manager, engine, runtime, told));
         containers = new SessionCall(manager -> ContainerReports.begin(manager, role.nodeId(), engine, work));
     }
 

@@ -28,6 +28,11 @@ public final class NodeEngine {
     public record Current(LocalEngine engine, ContainerScope scope, List<String> permissions, String build,
             ContainerNetworks networks) {
 
+        /** That of the executor. */
+        public String kind() {
+            return build.split(" ", 2)[0];
+        }
+
         public boolean isPodman() {
             return build.startsWith("podman");
         }
@@ -63,6 +68,20 @@ public final class NodeEngine {
                             .object(GoJson.object(host, "LogConfig"), "Config")
                             .asMap().putIfAbsent(key, new JsonPrimitive(value)));
         }
+    }
+
+    /** The engine of this kind, which may have volumes from before a change of the executor; for no kind the current one. */
+    public Current of(String kind) throws IOException, StatusException {
+        Current current = current();
+        if (kind.isEmpty() || kind.equals(current.kind())) {
+            return current;
+        }
+        if (runtime.executor(kind).map(ContainerRuntime.Choice::executor).orElse(null) instanceof EngineSocket other
+                && other.engineSocket().orElse(null) instanceof Path socket) {
+            LocalEngine engine = LocalEngine.at(socket);
+            return new Current(engine, new ContainerScope(engine, nodeId, List.of()), List.of(), kind, networks);
+        }
+        throw new IOException("it has no executor " + kind + ", whose engine has the files; install that again");
     }
 
     /** May block. */

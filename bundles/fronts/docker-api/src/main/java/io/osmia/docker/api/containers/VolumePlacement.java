@@ -74,10 +74,10 @@ final class VolumePlacement {
                 .filter(LocalVolumes.NAME.asMatchPredicate()).distinct().toList();
     }
 
-    /** The cluster's records of local data, if one of the volumes exists. */
+    /** The cluster's records of local data, if one of the volumes exists or a node does not answer. */
     private static List<LocalData> records(Request request, List<String> names, Listing listing) throws HttpException {
         try {
-            return names.stream().flatMap(name -> listing.named(name).stream()).allMatch(Copy::isPlaceholder)
+            return listing.unreachable().isEmpty() && names.stream().flatMap(name -> listing.named(name).stream()).allMatch(Copy::isPlaceholder)
                     ? List.of()
                     : LocalVolumesGrpc.newBlockingStub(request.client().channel())
                             .withDeadlineAfter(30, TimeUnit.SECONDS)
@@ -90,7 +90,7 @@ final class VolumePlacement {
         }
     }
 
-    /** The nodes with a copy, also by the records, apart from the former ones. */
+    /** The nodes with a copy, also by the records, apart from the stale ones. */
     private static Set<String> nodes(String name, List<Copy> copies, List<LocalData> records) {
         Set<String> nodes = new TreeSet<>(copies.stream().map(copy -> copy.node().getId()).toList());
         for (LocalData data : records) {
@@ -103,12 +103,28 @@ final class VolumePlacement {
         return nodes;
     }
 
+    /** A container can neither wait nor have a problem, so it is refused where a task with the policy stay would wait. */
+    private static void requireSettled(String name, Listing listing, List<LocalData> records) throws HttpException {
+        for (LocalData copy : records.stream().filter(data -> data.getName().equals(name)).toList()) {
+            if (copy.getState() == LocalData.State.UNRESOLVED && copy.getMissedByCount() > 0) {
+                throw new HttpException(409, "volume " + name + " has copies with different writes; see 'osmia volume local', and choose"
+                        + " one with 'osmia volume release " + copy.getMissedBy(0) + " NODE'");
+            }
+            if (copy.getState() == LocalData.State.CURRENT && copy.getUsersCount() > 0 && !listing.unreachable().isEmpty()
+                    && listing.named(name).stream().allMatch(Copy::isPlaceholder)) {
+                throw new HttpException(409, "volume " + name + " has the data of " + copy.getUsers(0) + " on node " + copy.getNodeId()
+                        + ", which does not answer; start that node, or use another name");
+            }
+        }
+    }
+
     private static void constrain(List<String> names, Listing listing, List<LocalData> records, JsonObject body,
             CreateContainerRequest.Builder wanted) throws HttpException {
         @Nullable Set<String> common = null;
         List<String> places = new ArrayList<>();
         for (String name : names) {
             List<Copy> copies = listing.named(name);
+            requireSettled(name, listing, records);
             if (copies.isEmpty() || GoJson.text(copies.getFirst().json(), "Scope").equals("global")) {
                 continue;
             }

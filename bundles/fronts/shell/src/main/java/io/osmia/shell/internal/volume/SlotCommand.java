@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** A command for the local volumes of one slot. */
 abstract class SlotCommand extends SessionCommand {
 
-    @Command(name = "move", description = "Move a task to another node with its local volumes.")
+    @Command(name = "move", description = "Move a task to another node or engine with its local volumes.")
     static final class Move extends SlotCommand {
         @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The target. Default: a node that fits.")
         private String node = "";
@@ -46,14 +46,14 @@ abstract class SlotCommand extends SessionCommand {
         @Override
         protected void run() {
             List<String> left = session.localVolumes().discardVolumes(request("").build()).getFormerNodeIdsList();
-            print(left.isEmpty() ? "has no former copies any more"
-                    : "still has former copies on "
+            print(left.isEmpty() ? "has no stale copies any more"
+                    : "still has stale copies on "
                             + String.join(", ", left.stream().map(NodeNames.ask(session)::get).toList())
-                            + "; delete bound folders there yourself, and repeat this");
+                            + "; delete the bind mounts there yourself, and repeat this");
         }
     }
 
-    @Command(name = "release", description = "Let a task run without the data on its former node.")
+    @Command(name = "release", description = "Choose the copy on which a task goes on, or let it start without its data.")
     static final class Release extends SlotCommand {
 
         @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "Start on the files that this node has.")
@@ -66,9 +66,8 @@ abstract class SlotCommand extends SessionCommand {
         @Override
         protected void run() {
             // An older leader would ignore the node, and start the task without files.
-            if (!node.isEmpty() && session.client().nodes().list().stream()
-                    .anyMatch(one -> one.hasManagerStatus() && FeatureLevel.isBelow(one, 5))) {
-                throw Failure.refused("a release to a node needs feature level 5 on all managers; upgrade them first");
+            if (!node.isEmpty()) {
+                requireLevel(5, "a release to a node");
             }
             SlotVolumes slot = session.localVolumes().releaseVolumes(request(node).build());
             print(slot.getNodeId().isEmpty() ? "is released; its former node keeps the files"
@@ -90,7 +89,7 @@ abstract class SlotCommand extends SessionCommand {
         }
     }
 
-    @Command(name = "backup", description = "Save the local volumes of a task now; without a backup command it stops meanwhile.")
+    @Command(name = "backup", description = "Save the local volumes of a task or a stack now; without a backup command a task stops meanwhile.")
     static final class Backup extends SlotCommand {
 
         @Option(names = "--accept", description = "The data are right, although they have shrunk or begun anew; older backups may go.")
@@ -102,18 +101,18 @@ abstract class SlotCommand extends SessionCommand {
 
         @Override
         protected void run() {
-            SlotVolumes slot =
-                    new VolumeOperations(session)
-                            .await(session.localVolumes().backUpVolumes(request("").setAccept(accept).build()));
-            print("is saved as backup " + slot.getOperation().getId());
-            if (!slot.getBackupDoubt().isEmpty()) {
-                session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()
-                        + (accept ? "" : "; if the data are right, repeat this with --accept")));
+            VolumeOperations operations = new VolumeOperations(session);
+            for (SlotVolumes slot : operations.awaitRun(session.localVolumes().backUpVolumes(slotOrStack("").setAccept(accept).build()))) {
+                operations.print(slot, "is saved as backup " + slot.getOperation().getId());
+                if (!slot.getBackupDoubt().isEmpty()) {
+                    session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()
+                            + (accept ? "" : "; if the data are right, repeat this with --accept")));
+                }
             }
         }
     }
 
-    @Command(name = "restore", description = "Start a task on the files of a backup.")
+    @Command(name = "restore", description = "Start a task or a stack on the files of a backup.")
     static final class Restore extends SlotCommand {
         @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The target. Default: the task's node, or else one that fits.")
         private String node = "";
@@ -130,17 +129,18 @@ abstract class SlotCommand extends SessionCommand {
 
         @Override
         protected void run() {
-            SlotVolumes slot = new VolumeOperations(session).await(session.volumeBackups()
-                    .restoreVolumes(request(node).setOverwrite(overwrite).setBackupId(backup).build()));
-            print("is restored on " + NodeNames.ask(session).get(slot.getNodeId())
-                    + (slot.getReplacedOnNodeIdsCount() == 0 ? ""
-                            : "; the replaced files stay until 'osmia volume discard'"));
+            VolumeOperations operations = new VolumeOperations(session);
+            for (SlotVolumes slot : operations.awaitRun(session.volumeBackups()
+                    .restoreVolumes(slotOrStack(node).setOverwrite(overwrite).setBackupId(backup).build()))) {
+                operations.print(slot, "is restored on " + NodeNames.ask(session).get(slot.getNodeId())
+                        + (slot.getReplacedOnNodeIdsCount() == 0 ? "" : "; the replaced files stay until 'osmia volume discard'"));
+            }
         }
     }
 
     private static final Pattern SLOT = Pattern.compile("(.+)\\.([0-9]{1,18})");
 
-    @Parameters(index = "0", paramLabel = "SERVICE.SLOT", description = "Such as db.1.")
+    @Parameters(index = "0", paramLabel = "SERVICE.SLOT", description = "Such as db.1. A backup and a restore also take the name of a stack.")
     private String name = "";
 
     private SlotCommand(NodeConnection session) {
@@ -154,7 +154,26 @@ abstract class SlotCommand extends SessionCommand {
         }
         return SlotVolumesRequest.newBuilder().setServiceId(session.client().services().get(parts.group(1)).getId())
                 .setSlot(Long.parseLong(parts.group(2)))
-                .setNodeId(node.isEmpty() ? "" : session.client().nodes().get(node).getId());
+                .setNodeId(nodeId(node));
+    }
+
+    /** The name of a stack has no dot. */
+    final SlotVolumesRequest.Builder slotOrStack(String node) {
+        if (name.isEmpty() || name.contains(".")) {
+            return request(node);
+        }
+        requireLevel(6, "a backup or restore of a stack");
+        return SlotVolumesRequest.newBuilder().setStack(name).setNodeId(nodeId(node));
+    }
+
+    private String nodeId(String node) {
+        return node.isEmpty() ? "" : session.client().nodes().get(node).getId();
+    }
+
+    final void requireLevel(int level, String feature) {
+        if (session.client().nodes().list().stream().anyMatch(one -> one.hasManagerStatus() && FeatureLevel.isBelow(one, level))) {
+            throw Failure.refused(feature + " needs feature level " + level + " on all managers; upgrade them first");
+        }
     }
 
     final void print(String predicate) {

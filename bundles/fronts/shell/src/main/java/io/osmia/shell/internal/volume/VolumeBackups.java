@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "backups", description = "List the backups of local volumes, the oldest first.")
 final class VolumeBackups extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", arity = "0..1", description = "Name of a service or a slot, also of a removed one.")
+    @Parameters(paramLabel = "SERVICE", arity = "0..1", description = "Name of a stack, a service or a slot, also of a removed one.")
     private String name = "";
 
     @Mixin
@@ -32,7 +32,7 @@ final class VolumeBackups extends SessionCommand {
         List<VolumeBackup> backups =
                 session.volumeBackups().listVolumeBackups(ListVolumeBackupsRequest.getDefaultInstance())
                         .getBackupsList().stream()
-                        .filter(backup -> name.isEmpty() || (backup.getSlot() + ".").startsWith(name + ".")).toList();
+                        .filter(backup -> name.isEmpty() || (backup.getSlot() + ".").startsWith(name + ".") || backup.getSlot().startsWith(name + "_")).toList();
         if (!output.printedJson(session.out(), backups)) {
             TextTable table = new TextTable("ID", "Slot", "Time", "Volumes", "Size", "Origin", "State");
             backups.forEach(backup -> table.row(backup.getId(), backup.getSlot(),

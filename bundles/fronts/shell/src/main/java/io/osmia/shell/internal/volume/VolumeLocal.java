@@ -7,6 +7,8 @@ import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.wire.osmia.ListSlotVolumesResponse;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Service;
 import java.util.Comparator;
@@ -30,7 +32,8 @@ final class VolumeLocal extends SessionCommand {
 
     @Override
     protected void run() {
-        List<SlotVolumes> slots = new VolumeOperations(session).list("");
+        ListSlotVolumesResponse answer = new VolumeOperations(session).ask("");
+        List<SlotVolumes> slots = answer.getSlotsList();
         if (output.printedJson(session.out(), slots)) {
             return;
         }
@@ -38,7 +41,7 @@ final class VolumeLocal extends SessionCommand {
                 .collect(Collectors.toMap(Service::getId, service -> service.getSpec().getAnnotations().getName()));
         Function<SlotVolumes, String> service = slot -> services.getOrDefault(slot.getServiceId(), slot.getServiceId());
         NodeNames nodes = NodeNames.ask(session);
-        TextTable table = new TextTable("Slot", "Volumes", "Node", "Former copy", "Backup", "State");
+        TextTable table = new TextTable("Slot", "Volumes", "Node", "Stale copy", "Backup", "State");
         slots.stream().sorted(Comparator.comparing(service).thenComparingLong(SlotVolumes::getSlot))
                 .forEach(slot -> table.row(service.apply(slot) + "." + slot.getSlot(),
                         String.join(",", slot.getVolumesList()),
@@ -46,7 +49,27 @@ final class VolumeLocal extends SessionCommand {
                         backup(slot),
                         slot.getLeftOnNodeId().isEmpty() ? VolumeOperations.progress(slot)
                                 : "without its data, which are on " + nodes.get(slot.getLeftOnNodeId())));
+        for (LocalData copy : answer.getDataList()) {
+            if (slots.stream().noneMatch(slot -> shows(slot, copy))) {
+                table.row("", copy.getName(), nodes.get(copy.getNodeId()), "", "", state(copy));
+            }
+        }
         table.print(session.out());
+    }
+
+    private static boolean shows(SlotVolumes slot, LocalData copy) {
+        List<String> nodes = copy.getFormer() ? slot.getFormerNodeIdsList() : List.of(slot.getNodeId());
+        return slot.getVolumesList().contains(copy.getName()) && nodes.contains(copy.getNodeId())
+                && copy.getState() != LocalData.State.LOST;
+    }
+
+    private static String state(LocalData copy) {
+        List<String> users = copy.getUsersCount() > 0 ? copy.getUsersList() : copy.getMissedByList();
+        return switch (copy.getState()) {
+            case UNRESOLVED -> "unresolved";
+            case LOST -> "lost";
+            default -> copy.getFormer() ? "stale" : "kept";
+        } + (users.isEmpty() ? "" : ", data of " + String.join(",", users));
     }
 
     private static String formerCopies(SlotVolumes slot, NodeNames nodes) {

@@ -8,12 +8,14 @@ import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.SlotVolumesRequest;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -48,8 +50,19 @@ public record VolumeOperations(NodeConnection session) {
                 + nodes.get(moved.getSourceNodeId()) + " keeps a copy until 'osmia volume discard " + name + "'"));
     }
 
-    /** The record after the operation has succeeded. */
-    SlotVolumes await(SlotVolumes begun) {
+    /** The records of all slots that began together with this one, after their operations have succeeded. */
+    List<SlotVolumes> awaitRun(SlotVolumes begun) {
+        String run = begun.getOperation().getRunId();
+        List<SlotVolumes> slots = run.isEmpty() ? List.of(begun)
+                : list("").stream().filter(slot -> slot.getOperation().getRunId().equals(run)).toList();
+        return slots.stream().sorted(Comparator.comparing(slot -> slot.getOperation().getId())).map(this::await).toList();
+    }
+
+    void print(SlotVolumes slot, String predicate) {
+        session.out().println(VisibleText.line(name(slot) + " " + predicate));
+    }
+
+    private SlotVolumes await(SlotVolumes begun) {
         String name = name(begun);
         SlotVolumes slot = begun;
         String shown = "";
@@ -90,10 +103,13 @@ public record VolumeOperations(NodeConnection session) {
                 + slot.getSlot();
     }
 
-    List<SlotVolumes> list(String serviceId) {
+    private List<SlotVolumes> list(String serviceId) {
+        return ask(serviceId).getSlotsList();
+    }
+
+    ListSlotVolumesResponse ask(String serviceId) {
         return session.client()
                 .retry(() -> session.localVolumes()
-                        .listSlotVolumes(ListSlotVolumesRequest.newBuilder().setServiceId(serviceId).build()))
-                .getSlotsList();
+                        .listSlotVolumes(ListSlotVolumesRequest.newBuilder().setServiceId(serviceId).build()));
     }
 }

@@ -160,6 +160,10 @@ public final class StackDiff {
                 specs.services().stream().map(service -> withReferences(service.spec())).toList();
         new Images(client, options, findings).complete(wanted,
                 name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec());
+        VolumePolicy.advice(wanted.stream().map(ServiceSpec.Builder::build)
+                .filter(spec -> !stored.containsKey(spec.getAnnotations().getName())).toList(), () -> client.clusters().list())
+                .ifPresent(findings::warn);
+        new OtherWriters(stored, options.prune(), findings).note(wanted, () -> client.services().list());
         // A port or route that moves to another service has to be free first.
         List<StackChange> releasing = new ArrayList<>();
         List<StackChange> others = new ArrayList<>();
@@ -167,10 +171,6 @@ public final class StackDiff {
             Declared<ServiceSpec> declared = specs.services().get(i);
             ServiceSpec.Builder spec = wanted.get(i);
             Service present = stored.remove(declared.name());
-            if (present == null) {
-                VolumePolicy.advice(spec.build(), () -> client.clusters().list())
-                        .ifPresent(findings::warn);
-            }
             boolean namesReplicas = declared.source().get("deploy").has("replicas");
             boolean releases = present != null && releases(present.getSpec(), spec.build());
             Optional<TrialRequest> request =

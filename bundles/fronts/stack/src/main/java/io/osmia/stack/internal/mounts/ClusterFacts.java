@@ -1,5 +1,6 @@
 package io.osmia.stack.internal.mounts;
 
+import com.google.common.base.Suppliers;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
@@ -9,6 +10,9 @@ import io.osmia.client.engine.NodePath;
 import io.osmia.stack.StackException;
 import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Namespace;
+import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ListConfigsRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -17,7 +21,9 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -27,9 +33,10 @@ import java.util.stream.Collectors;
  * @param places see {@link StoredPlaces}
  * @param nodeNames by id
  * @param paths asks the nodes for a path
+ * @param copies asks the leader for its records of local data
  */
 public record ClusterFacts(Map<String, Service> services, Map<String, String> places, Map<String, String> nodeNames,
-        Function<String, NodePath> paths) {
+        Function<String, NodePath> paths, Supplier<List<LocalData>> copies) {
 
     public static ClusterFacts of(OsmiaClient client, Namespace namespace) {
         Map<String, String> places = client.control().listConfigs(ListConfigsRequest.newBuilder()
@@ -42,7 +49,36 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
         Map<String, NodePath> asked = new HashMap<>();
         return new ClusterFacts(new StoredStack(client, namespace).services(), places,
                 client.nodes().list().stream().collect(Collectors.toMap(Node::getId, NodeName::of)),
-                path -> asked.computeIfAbsent(path, _ -> ask(engines, path)));
+                path -> asked.computeIfAbsent(path, _ -> ask(engines, path)), Suppliers.memoize(() -> copies(client)));
+    }
+
+    private static List<LocalData> copies(OsmiaClient client) {
+        try {
+            return LocalVolumesGrpc.newBlockingStub(client.channel()).withDeadlineAfter(30, TimeUnit.SECONDS)
+                    .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
+    /** The place on the node that has its data now. A stored place only knows the first node. */
+    Place followed(Place place, Namespace namespace) {
+        if (place.nodeId().isEmpty()) {
+            return place;
+        }
+        for (LocalData copy : copies.get()) {
+            if (copy.getName().equals(place.path()) && copy.getUsersList().stream().anyMatch(user -> user.startsWith(namespace.scoped("")))) {
+                return new Place(place.kind(), copy.getNodeId(), place.path());
+            }
+        }
+        return place;
+    }
+
+    boolean hasRecord(String nodeId, String path) {
+        return copies.get().stream().anyMatch(copy -> copy.getNodeId().equals(nodeId) && copy.getName().equals(path));
     }
 
     String nodeName(String id) {

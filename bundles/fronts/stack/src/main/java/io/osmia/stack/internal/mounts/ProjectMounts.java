@@ -12,6 +12,7 @@ import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.engine.PathState;
 import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +85,10 @@ public final class ProjectMounts {
     }
 
     private void resolve(MountedPath path) {
-        Optional<Place> known = stored.find(path);
+        Optional<Place> known = stored.find(path).map(place -> cluster.followed(place, namespace));
+        if (known.isPresent() && path.isOfProject() && !path.isReadOnly() && path.storedMounts().findAny().isEmpty()) {
+            requireSameData(path, known.get());
+        }
         LocalFiles local = known.map(Place::isVolume).orElse(true) ? local(path) : LocalFiles.ABSENT;
         if (known.map(Place::hasFiles).orElse(!local.state().hasContent()) && !local.canTravel()
                 && path.hasTravelled(namespace)) {
@@ -101,6 +105,32 @@ public final class ProjectMounts {
         stored.config(path, place).ifPresent(config -> define("configs", config));
         path.uses().forEach(use -> change(use.service().key(), service -> mounted(service, use, path, place, local)));
         report.add("mount " + path + " " + describe(path, place, local, known.isEmpty()));
+    }
+
+    /** While a stack is removed, its project can be moved, or a machine with the real data can join. */
+    private void requireSameData(MountedPath path, Place known) {
+        String forget = "'osmia config rm " + stored.name(path, known) + "'";
+        String former = known.isVolume() ? "the volume " + namespace.scoped(stored.key(path))
+                : known.path() + " on " + cluster.nodeName(known.nodeId());
+        PathState here = local(path).state();
+        if (here.hasContent() && !known.hasFiles()) {
+            List<String> holders = cluster.paths().apply(path.source()).where(here::equals).stream().map(Node::getId).toList();
+            boolean same = path.source().equals(known.path())
+                    && holders.stream().anyMatch(node -> node.equals(known.nodeId()) || cluster.hasRecord(node, known.path()));
+            if (!holders.isEmpty() && !same) {
+                throw path.at().problem(path + " has files in " + path.source() + " on " + cluster.nodeName(holders.getFirst())
+                        + ", but the stack's data were in " + former + "; to use these files, run " + forget
+                        + " and deploy again; to keep the former data, rename " + path + " here");
+            }
+        }
+        if (known.path().endsWith("/" + path.key()) && !path.source().equals(known.path())) {
+            String project = known.path().substring(0, known.path().length() - path.key().length());
+            if (cluster.paths().apply(project).where(state -> state.kind() == PathState.Kind.ABSENT).stream()
+                    .anyMatch(node -> node.getId().equals(known.nodeId()))) {
+                throw path.at().problem(path + " was in " + former + ", and that project is gone; put it back, or run " + forget
+                        + " and deploy from its new folder");
+            }
+        }
     }
 
     private LocalFiles local(MountedPath path) {
@@ -168,14 +198,14 @@ public final class ProjectMounts {
                         && (use.target() + file.below() + "/").startsWith(other + "/"));
     }
 
-    /** The cluster follows a writable folder through moves and restores. Anything else needs a constraint. */
+    /** The cluster follows a writable path through moves and restores. Anything else needs a constraint. */
     private Value onNode(Value service, MountedPath path, Place place) {
         if (!firstNode(service).text(place.nodeId()).equals(place.nodeId())) {
             findings.warn(path.at(), path + " was found on another node than other data of " + service.key()
                     + "; its tasks need all on one");
         }
         Value result = service.byDefault(FIRST_NODE, place.nodeId());
-        if (!path.isReadOnly() && place.kind() != Kind.FILE) {
+        if (!path.isReadOnly()) {
             return result;
         }
         if (!cluster.nodeNames().containsKey(place.nodeId())) {
@@ -243,7 +273,7 @@ public final class ProjectMounts {
                 "travels with the stack: " + files + ", read-only; further files stay in " + volume;
             case FILE, FOLDER, CREATED_FOLDER -> node.isEmpty()
                     ? "stays on the node of its task" + (created ? ", which creates it" : "")
-                    : "stays in " + place.path() + ", " + (!created ? "found" : fresh ? "new" : "created") + " on "
+                    : "stays in " + place.path() + ", " + (!fresh ? "now" : created ? "new" : "found") + " on "
                             + node;
         };
     }

@@ -1,6 +1,5 @@
 package io.osmia.orchestrator.internal.start;
 
-import io.osmia.model.DataClaims;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
@@ -12,8 +11,7 @@ import io.osmia.orchestrator.internal.task.TaskSet;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
-import io.osmia.store.DataUse;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -46,27 +44,21 @@ public final class Evictions {
     /** Notes the tasks that this object, changed or found by a new leader, may have evicted. */
     public void touched(View view, Object object) {
         switch (object) {
-            case Resource resource when SlotHomes.RECORDS.key(resource).isPresent() -> readRequests(view);
+            case Resource resource when DataScheduling.dependsOn(resource) -> readRequests(view);
             case Service service when NamedVolumes.anyMounted(service.getSpec().getTask()) ->
                 view.find(Table.TASKS, By.service(service.getId())).forEach(task -> touched(view, task));
-            case Task task when hasStaleClaim(view, task) -> due.add(task.getId());
+            case Task task when DataScheduling.hasStaleClaim(view, task) -> due.add(task.getId());
             default -> {}
         }
     }
 
     public void readRequests(View view) {
-        SlotHomes.evicting(view).forEach(slot -> due.addAll(slot.getEvictedTaskIdsList()));
+        due.addAll(DataScheduling.evicted(view));
     }
 
     /** Ids of the tasks for which {@link #evict} is due; the caller empties the set. */
     public SortedSet<String> due() {
         return due;
-    }
-
-    /** Whether the task's node holds it back by a rule that its service has dropped since. */
-    private static boolean hasStaleClaim(View view, Task task) {
-        return !task.getStatus().getErr().isEmpty() && TaskStates.observed(task) < TaskState.RUNNING_VALUE
-                && DataClaims.of(task).getExclusive() && !DataUse.of(view, task).isExclusive();
     }
 
     /** @param owned whether the caller is responsible for the service with this id */
@@ -78,7 +70,7 @@ public final class Evictions {
         List<Edit> edits = new ArrayList<>();
         TaskSet.of(view, service, task).filter(_ -> TaskFacts.isAlive(task))
                 .ifPresent(set -> edits.add(replace(set.view(), set.service(), task, now)));
-        if (SlotHomes.evicting(view).stream().anyMatch(slot -> slot.getLostTaskIdsList().contains(task.getId()))) {
+        if (DataScheduling.isGivenUp(view, task)) {
             edits.add(TaskEdits.orphan(task.getId(), "given up with its volumes"));
         }
         return edits;
@@ -90,7 +82,7 @@ public final class Evictions {
         List<Task> wanted = SlotTasks.tasks(view, key).stream().filter(TaskStates::runnable)
                 .sorted(TaskStates.BY_CREATION).toList();
         boolean replaced = wanted.stream().anyMatch(other -> TaskFacts.isRunning(other)
-                && !other.getNodeId().equals(old.getNodeId()) && !SlotHomes.isEvicted(view, other));
+                && !other.getNodeId().equals(old.getNodeId()) && !DataScheduling.isEvicted(view, other));
         if (Jobs.is(service) || replaced || !wanted.getFirst().getId().equals(old.getId())) {
             return TaskEdits.desire(old.getId(), TaskState.SHUTDOWN);
         }

@@ -10,7 +10,7 @@ import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskSet;
 import io.osmia.orchestrator.internal.task.TaskStates;
-import io.osmia.store.DataUse;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -53,7 +53,7 @@ public final class Drains {
         return view.get(Table.NODES, task.getNodeId()) instanceof Node node
                 && TaskStates.drained(node)
                 && TaskStates.serves(view, task)
-                && DataUse.writers(view, service.getSpec()).minRunning().isPresent()
+                && DataScheduling.writers(view, service.getSpec()).minRunning().isPresent()
                 && rules.wants(service, task);
     }
 
@@ -91,7 +91,7 @@ public final class Drains {
         List<Task> waiting = new ArrayList<>();
         Collection<List<Task>> slots = SlotTasks.of(view, service).values();
         long spare = slots.stream().filter(slot -> slot.stream().anyMatch(t -> TaskStates.serves(view, t))).count()
-                - DataUse.writers(view, service.getSpec()).minRunning().orElse(0);
+                - DataScheduling.writers(view, service.getSpec()).minRunning().orElse(0);
         long moving = 0;
         for (List<Task> slot : slots) {
             List<Task> leaving = slot.stream()

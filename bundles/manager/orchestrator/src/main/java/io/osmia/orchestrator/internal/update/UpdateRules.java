@@ -4,7 +4,7 @@ import io.osmia.model.HostPorts;
 import io.osmia.model.Rebalance;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.settings.MinRunning;
-import io.osmia.store.DataUse;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
@@ -52,7 +52,7 @@ public record UpdateRules(
 
     /** Whether the new task runs before the old one is stopped. Both must not write the same local data (rule 4.9.6). */
     boolean startsFirst(View view, Service service) {
-        return startFirst && !DataUse.writers(view, service.getSpec()).stopsFirst();
+        return startFirst && !DataScheduling.writers(view, service.getSpec()).stopsFirst();
     }
 
     /** Whether old and new task need the same host port on the same node, which rules out start-first. */

@@ -6,7 +6,7 @@ import io.osmia.scheduler.internal.filter.Filter.Scope;
 import java.util.List;
 import java.util.Set;
 
-/** The node must not have an outdated copy of the task's local data (rule 4.9.4). */
+/** The node must not have a stale copy of the task's local data, or one that an operation holds (rule 4.9.4). */
 public record DataFilter(Set<String> excludedNodeIds) implements Filter {
 
     public static final DataFilter NONE = new DataFilter(Set.of());
@@ -23,7 +23,7 @@ public record DataFilter(Set<String> excludedNodeIds) implements Filter {
 
     @Override
     public String explain(List<NodeState> failing) {
-        return Filter.on("an outdated copy of its volumes", failing) + ", which 'osmia volume discard' deletes";
+        return Filter.on("a stale or busy copy of its volumes", failing) + ", which 'osmia volume release SLOT NODE' accepts";
     }
 
     @Override

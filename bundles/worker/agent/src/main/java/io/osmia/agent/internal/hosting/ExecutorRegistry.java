@@ -1,6 +1,5 @@
 package io.osmia.agent.internal.hosting;
 
-import io.osmia.agent.DataGuard;
 import io.osmia.agent.internal.sockets.TaskSockets;
 import io.osmia.agent.internal.volumes.TaskVolumes;
 import io.osmia.api.executor.Executor;
@@ -82,7 +81,7 @@ public final class ExecutorRegistry {
     private final ExecSessions sessions = new ExecSessions();
     private volatile TaskVolumes volumes = TaskVolumes.NONE;
     private volatile TaskSockets sockets = TaskSockets.NONE;
-    private volatile DataGuard data = DataGuard.NONE;
+    private final DataGuard data = new DataGuard();
     private volatile TaskLeftovers leftovers = TaskLeftovers.NONE;
     // The installed executors, newest first, so that the newest executor gets new tasks.
     private final List<InstalledExecutor> executors = new CopyOnWriteArrayList<>();
@@ -412,10 +411,6 @@ public final class ExecutorRegistry {
 
     public DataGuard data() {
         return data;
-    }
-
-    public void use(DataGuard guard) {
-        data = guard;
     }
 
     public TaskSockets sockets() {

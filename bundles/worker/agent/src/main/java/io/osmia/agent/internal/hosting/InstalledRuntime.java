@@ -4,9 +4,12 @@ import io.osmia.agent.ContainerRuntime;
 import io.osmia.agent.TaskNetworks;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
+import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,8 +36,17 @@ public final class InstalledRuntime implements ContainerRuntime {
     }
 
     @Override
-    public boolean runsWithoutEngine(Task task) {
-        return executors.forTask(task).filter(offer -> !(offer.executor() instanceof EngineSocket)).isPresent();
+    public Optional<Choice> executor(String kind) {
+        return executors.ofKind(kind).map(offer -> new Choice(offer.executor(), offer.description()));
+    }
+
+    @Override
+    public void mark(List<LocalData> records) throws IOException {
+        Optional<ExecutorRegistry.Offer> offer = executors.forTask(ANY_CONTAINER)
+                .or(() -> executors.offers().stream().filter(one -> !(one.executor() instanceof EngineSocket)).findFirst());
+        if (offer.isPresent()) {
+            executors.data().told(records, offer.get().installed());
+        }
     }
 
     @Override

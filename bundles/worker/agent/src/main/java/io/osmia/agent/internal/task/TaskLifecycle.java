@@ -252,7 +252,7 @@ final class TaskLifecycle {
             networks().end(known.task());
             context.executors().volumes().release(id);
             if (known.status().getState() == TaskState.RUNNING) {
-                context.executors().data().ended(known.task());
+                lease.installed().ifPresent(executor -> context.executors().data().ended(known.task(), executor));
             }
         }
         known.after(step, outcome);
@@ -296,7 +296,7 @@ final class TaskLifecycle {
                     binder.prepared();
                 }
                 if (NamedVolumes.anyMounted(known.task().getSpec())) {
-                    context.executors().data().beforeStart(known.task(), context.container(known.task(), false),
+                    context.executors().data().beforeStart(known.task(), executor(), context.container(known.task(), false),
                             context.wanted());
                 }
                 context.executors().volumes().prepare(known.task());
@@ -318,7 +318,9 @@ final class TaskLifecycle {
     }
 
     private void prepare(TaskController controller) throws ExecutorException, InterruptedException {
-        context.executors().data().beforePrepare(known.task());
+        if (NamedVolumes.anyMounted(known.task().getSpec())) {
+            context.executors().data().beforePrepare(known.task(), executor());
+        }
         context.executors().volumes().prepare(known.task());
         context.executors().sockets().prepare(known.task());
         networks().prepare(known.task(), controller);
@@ -330,6 +332,10 @@ final class TaskLifecycle {
         } finally {
             prepared.run();
         }
+    }
+
+    private InstalledExecutor executor() throws ExecutorException {
+        return lease.installed().orElseThrow(() -> ExecutorException.temporary("its executor has left, waiting for it"));
     }
 
     private NodeNetworks networks() {

@@ -3,6 +3,7 @@ package io.osmia.proxy.internal.volumes;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.osmia.agent.EngineMounts;
 import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.proxy.internal.engine.Reply;
 import io.osmia.settings.NamedVolumes;
@@ -17,9 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The requests to the engine that work on volumes needs. */
 record EngineVolumes(LocalEngine engine) {
@@ -36,45 +35,18 @@ record EngineVolumes(LocalEngine engine) {
         return GoJson.list(engine.get("/volumes").orElseThrow(), "Volumes");
     }
 
-    /** A mount does not tell the driver of a volume that exists already. */
-    Map<String, Path> all() throws IOException {
-        return folders(volumes().stream());
+    EngineMounts mounts() {
+        return new EngineMounts(engine.socket());
     }
 
     static Map<String, Path> named(List<JsonElement> volumes) {
-        return folders(volumes.stream()
+        return EngineMounts.folders(volumes.stream()
                 .filter(volume -> !isAnonymous(volume) && NamedVolumes.isLocal(GoJson.text(volume, "Driver"),
                         GoJson.member(volume, "Options") instanceof JsonObject options ? options.keySet() : Set.of())));
     }
 
-    static Map<String, Path> folders(Stream<JsonElement> volumes) {
-        Map<String, Path> folders = new TreeMap<>();
-        volumes.forEach(volume -> folders.put(GoJson.text(volume, "Name"), Path.of(GoJson.text(volume, "Mountpoint"))));
-        return folders;
-    }
-
     static boolean isAnonymous(JsonElement volume) {
         return ANONYMOUS.matcher(GoJson.text(volume, "Name")).matches();
-    }
-
-    /** The containers whose processes exist, or are about to return. */
-    List<JsonElement> running() throws IOException {
-        return engine.containers("").stream()
-                .filter(container -> Set.of("running", "paused", "restarting", "stopping")
-                        .contains(GoJson.text(container, "State")))
-                .toList();
-    }
-
-    /** The names of the container's volumes, and the paths of all its mounts on the machine. */
-    static Stream<String> mounted(JsonElement container, boolean writableOnly) {
-        return GoJson.list(container, "Mounts").stream().filter(mount -> !writableOnly || GoJson.flag(mount, "RW"))
-                .flatMap(mount -> Stream.of(GoJson.text(mount, "Name"),
-                        NamedVolumes.normalized(GoJson.text(mount, "Source"))));
-    }
-
-    static String name(JsonElement container) {
-        return GoJson.texts(container, "Names").stream().findFirst().orElse(GoJson.text(container, "Id"))
-                .replaceFirst("^/", "");
     }
 
     /** Without a stated owner, Podman would give the top folder to the user of the first container. */
@@ -86,9 +58,9 @@ record EngineVolumes(LocalEngine engine) {
     }
 
     void requireUnused(String name) throws IOException {
-        for (JsonElement container : running()) {
-            if (mounted(container, false).anyMatch(used -> (used + "/").startsWith(name + "/"))) {
-                throw new IOException("container " + name(container) + " uses " + NamedVolumes.text(List.of(name))
+        for (JsonElement container : mounts().running()) {
+            if (EngineMounts.mounted(container, false).anyMatch(used -> (used + "/").startsWith(name + "/"))) {
+                throw new IOException("container " + EngineMounts.name(container) + " uses " + NamedVolumes.text(List.of(name))
                         + "; stop it first");
             }
         }
@@ -107,7 +79,7 @@ record EngineVolumes(LocalEngine engine) {
     }
 
     private List<JsonElement> users(String name) throws IOException {
-        return engine.containers("").stream().filter(container -> mounted(container, false).anyMatch(name::equals))
+        return engine.containers("").stream().filter(container -> EngineMounts.mounted(container, false).anyMatch(name::equals))
                 .toList();
     }
 

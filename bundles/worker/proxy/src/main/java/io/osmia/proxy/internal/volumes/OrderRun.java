@@ -2,6 +2,7 @@ package io.osmia.proxy.internal.volumes;
 
 import io.grpc.Channel;
 import io.grpc.StatusException;
+import io.osmia.agent.MachineDisk;
 import io.osmia.model.DataCopy;
 import io.osmia.proxy.internal.NodeEngine;
 import io.osmia.settings.NamedVolumes;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Carries out one order of the leader. An interrupt cancels it. */
-record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
+record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, Channel manager) {
 
     /** Shorter than the leader's limit for an order, so that the error has restic's reason. */
     private static final Duration LONGEST_RUN = Duration.ofHours(12).minusMinutes(1);
@@ -34,16 +35,16 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
             engine().requireUnused(order.getVolume());
         }
         for (LocalData record : order.getCopiesList()) {
-            DataCopy copy = new MachineDisk(engine().all()).read(record);
+            DataCopy copy = engine().mounts().disk().read(record);
             if (copy.isMissing(record) || copy.isOutdated(record)) {
                 throw new IOException("the files of " + NamedVolumes.text(List.of(record.getName()))
-                        + " are lost or outdated there; restore or release them first");
+                        + " are lost or stale there; restore or release them first");
             }
         }
         switch (order.getAction()) {
             case PREPARE -> {
                 if (NamedVolumes.isFolder(order.getVolume())) {
-                    Files.createDirectories(Path.of(order.getVolume()));
+                    Files.createDirectories(Path.of(order.getVolume(), "..").normalize());
                 } else {
                     engine().create(order.getVolume(), order.getLabelsMap(), node.isPodman());
                 }
@@ -64,7 +65,7 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
             case RECEIVE -> receive();
             case COMMIT -> files().commit(order.getOverwrite(), order.getKeep());
             case PURGE -> {
-                if (path().filter(Files::isDirectory).isPresent()) {
+                if (path().filter(Files::exists).isPresent()) {
                     files().purge();
                 }
             }
@@ -82,7 +83,10 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
         return "";
     }
 
-    private static String kind(Path path) throws IOException {
+    private String kind(Path path) throws IOException {
+        if (order.getFile() && Files.isRegularFile(path)) {
+            return Files.isSymbolicLink(path) || VolumeFiles.isMountPoint(path) ? "fixed" : "regular";
+        }
         if (!Files.isDirectory(path)) {
             return "file";
         }
@@ -90,11 +94,13 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
     }
 
     private void receive() throws IOException, InterruptedException, StatusException {
+        String source = order.getSourceEngine().isEmpty() ? Rsync.SENDER
+                : new OrderRun(order, engines.of(order.getSourceEngine()), engines, manager).files().files() + "/";
         if (order.getArgumentsCount() == 0) {
-            rsync().receiveLast();
+            rsync().receiveLast(source);
         } else {
             Rsync.requireProgram();
-            rsync().receiveLive(order.getArguments(0));
+            rsync().receiveLive(source, order.getArguments(0));
         }
     }
 
@@ -103,7 +109,7 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
     }
 
     private Rsync rsync() throws IOException {
-        return new Rsync(files(), manager, order.getId());
+        return new Rsync(files(), manager, order);
     }
 
     private void runRestic(String... arguments) throws IOException, InterruptedException {
@@ -127,15 +133,16 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
     /** Only root can read all files and set their owners. */
     private VolumeFiles files() throws IOException {
         boolean folder = NamedVolumes.isFolder(order.getVolume());
-        Path files = path().orElseThrow(() -> new IOException(
+        // On the target of an operation, a bound path only appears with its files.
+        boolean incoming = folder && !order.getOperationId().isEmpty();
+        Path files = incoming ? Path.of(order.getVolume()) : path().orElseThrow(() -> new IOException(
                 (folder ? "it has no folder " : "its engine has no local volume ") + order.getVolume()));
         if (folder && (Files.isSymbolicLink(files) || !files.equals(files.normalize())
                 || UNUSUAL.matcher(order.getVolume()).find())) {
             throw new IOException(
                     files + " is a link, or has dots, % or control characters; bind the folder by a plain path");
         }
-        if (!"root".equals(System.getProperty("user.name")) || !(folder || files.endsWith(NamedVolumes.FOLDER))
-                || !Files.isDirectory(files)) {
+        if (!"root".equals(System.getProperty("user.name")) || !(folder || (files.endsWith(NamedVolumes.FOLDER) && Files.isDirectory(files)))) {
             throw new IOException(
                     "it cannot work on " + files + "; the node has to run as root, on the machine of its engine");
         }

@@ -7,6 +7,7 @@ import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import io.osmia.wire.osmia.VolumeBytes;
+import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.osmia.VolumeOrdersGrpc;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,9 +19,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** The two ends of one pass of a copy. rsync speaks on its standard streams, and a call to the leader carries them. */
-record Rsync(VolumeFiles volume, Channel manager, String orderId) {
+record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
+
+    /** The source of a pass between two nodes. */
+    static final String SENDER = "source::volume/";
 
     private static final int PIECE = 64 << 10;
 
@@ -63,32 +68,48 @@ record Rsync(VolumeFiles volume, Channel manager, String orderId) {
 
     void send() throws IOException, InterruptedException, StatusException {
         Path config = Files.createTempFile("osmia-rsync", ".conf");
+        boolean single = Files.isRegularFile(volume.files());
         try {
-            Files.writeString(config, SERVER.formatted(volume.files()));
+            if (single) { // the receiver must not reach the file's neighbours
+                volume.prepare(true);
+                Files.createLink(volume.incoming(), volume.files());
+            }
+            Files.writeString(config, SERVER.formatted(single ? volume.staging() : volume.files()));
             // The receiver gets the errors of the server, and judges the pass.
             connect(List.of("rsync", "--server", "--daemon", "--config=" + config, "."), _ -> true);
         } finally {
             Files.deleteIfExists(config);
+            if (single) {
+                Files.deleteIfExists(volume.incoming());
+                Files.deleteIfExists(volume.staging());
+            }
         }
     }
 
     /** A pass while the task runs. Files that have changed since the given time are compared again by the next pass. */
-    void receiveLive(String since) throws IOException, InterruptedException, StatusException {
+    void receiveLive(String source, String since) throws IOException, InterruptedException, StatusException {
         // Writing in place to a hard link would change its other names too, so only the last pass makes links.
-        receive("--no-hard-links", LIVE_SUCCESSES);
+        receive(source, "--no-hard-links", LIVE_SUCCESSES);
         Program.run("find", volume.incoming().toString(), "-type", "f", "-newermt", "@" + since, "-exec", "touch", "-d",
                 "@1", "{}", "+");
     }
 
-    void receiveLast() throws IOException, InterruptedException, StatusException {
-        receive("--hard-links", Set.of(0));
+    void receiveLast(String source) throws IOException, InterruptedException, StatusException {
+        receive(source, "--hard-links", Set.of(0));
     }
 
-    private void receive(String links, Set<Integer> successes)
+    /** @param source {@link #SENDER}, or a folder of this machine with a final slash */
+    private void receive(String source, String links, Set<Integer> successes)
             throws IOException, InterruptedException, StatusException {
-        connect(List.of("sh", "-c", CLIENT, "sh", "--archive", "--acls", "--xattrs", links, "--sparse", "--numeric-ids",
-                "--delete",
-                "--inplace", "--modify-window=-1", "source::volume/", volume.incoming() + "/"), successes::contains);
+        List<String> arguments = List.of("--archive", "--acls", "--xattrs", links, "--sparse", "--numeric-ids", "--delete",
+                "--inplace", "--modify-window=-1", source, (order.getFile() ? volume.staging() : volume.incoming()) + "/");
+        if (source.equals(SENDER)) {
+            connect(Stream.concat(Stream.of("sh", "-c", CLIENT, "sh"), arguments.stream()).toList(), successes::contains);
+        } else {
+            try (Program local = new Program(Stream.concat(Stream.of("rsync"), arguments.stream()).toList())) {
+                local.await(successes::contains);
+            }
+        }
         volume.flush();
     }
 
@@ -99,7 +120,7 @@ record Rsync(VolumeFiles volume, Channel manager, String orderId) {
                     ClientCalls.blockingBidiStreamingCall(manager, VolumeOrdersGrpc.getPipeMethod(),
                             CallOptions.DEFAULT);
             try {
-                call.write(VolumeBytes.newBuilder().setOrderId(orderId).build());
+                call.write(VolumeBytes.newBuilder().setOrderId(order.getId()).build());
                 Thread.ofPlatform().daemon().name("volume-output").start(() -> upload(program, call));
                 Thread input = Thread.ofPlatform().daemon().name("volume-input").start(() -> download(call, program));
                 program.await(success);

@@ -1,24 +1,33 @@
 package io.osmia.proxy.internal.volumes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.osmia.agent.MachineDisk;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.NodeVolume;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The files of one volume on this machine. Those of a move or a restore arrive in a folder beside them and are renamed when
+ * The files of one volume or bind mount on this machine. Those of a move or a restore arrive in a folder beside them and are renamed when
  * they are complete, so a task never sees a part. The engine deletes both folders with the volume.
  */
 record VolumeFiles(String name, Path files, String operationId) {
@@ -35,6 +44,31 @@ record VolumeFiles(String name, Path files, String operationId) {
         } catch (IOException | UncheckedIOException e) {
             return Instant.EPOCH;
         }
+    }
+
+    /** The size of all files and their last change; nothing if they cannot be read. */
+    static NodeVolume survey(Path files) {
+        LongSummaryStatistics sizes = new LongSummaryStatistics();
+        LongSummaryStatistics changes = new LongSummaryStatistics();
+        try {
+            Files.walkFileTree(files, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    sizes.accept(attributes.size());
+                    changes.accept(attributes.lastModifiedTime().toMillis());
+                    return FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException cause) throws IOException {
+                    return cause instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, cause);
+                }
+            });
+        } catch (IOException unknown) {
+            return NodeVolume.getDefaultInstance();
+        }
+        return NodeVolume.newBuilder().setBytes(sizes.getSum()).setEmpty(sizes.getCount() == 0)
+                .setUsed(Times.of(Instant.ofEpochMilli(Math.max(0, changes.getMax())))).build();
     }
 
     static boolean isMountPoint(Path folder) throws IOException {
@@ -62,7 +96,7 @@ record VolumeFiles(String name, Path files, String operationId) {
 
     /** Also deletes what interrupted operations have left. Returns whether the volume is empty. */
     boolean prepare(boolean overwrite) throws IOException, InterruptedException {
-        if (isMountPoint(files)) {
+        if (Files.exists(files) && isMountPoint(files)) {
             throw new IOException(files + " is a mount point, which cannot be replaced; use a folder inside it");
         }
         boolean empty = isEmpty(overwrite);
@@ -94,7 +128,7 @@ record VolumeFiles(String name, Path files, String operationId) {
 
     /** The bytes on the disk, as a decimal number. */
     String measure() throws IOException, InterruptedException {
-        try (Program du = new Program(List.of("du", "-sk", files + "/"))) {
+        try (Program du = new Program(List.of("du", "-sk", files + (Files.isDirectory(files) ? "/" : "")))) {
             du.await(code -> code <= 1); // the running task may delete files
             String line = new String(du.process().getInputStream().readAllBytes(), UTF_8);
             return Long.toString(Long.parseLong(line.split("\t", 2)[0]) << 10);
@@ -106,23 +140,24 @@ record VolumeFiles(String name, Path files, String operationId) {
     }
 
     private boolean isEmpty(boolean overwrite) throws IOException {
-        try (Stream<Path> entries = Files.list(files)) {
-            boolean empty = entries.findAny().isEmpty();
-            if (!empty && !overwrite) {
-                throw new IOException(NamedVolumes.text(List.of(name)) + " has files there; --overwrite replaces them");
-            }
-            return empty;
+        boolean empty = Files.isDirectory(files) ? MachineDisk.isEmpty(files) : Files.notExists(files) || Files.size(files) == 0;
+        if (!empty && !overwrite) {
+            throw new IOException(NamedVolumes.text(List.of(name)) + " has files there; --overwrite replaces them");
         }
+        return empty;
     }
 
     /** A rename replaces an empty folder at once. Between the two renames for a full one, a container would fail to start. */
     void commit(boolean overwrite, boolean keep) throws IOException {
-        if (!Files.isDirectory(incoming(), LinkOption.NOFOLLOW_LINKS)) {
+        boolean single = NamedVolumes.isFolder(name) && Files.isRegularFile(incoming(), LinkOption.NOFOLLOW_LINKS);
+        if (!single && !Files.isDirectory(incoming(), LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException("no files have arrived for volume " + name);
         }
         if (!isEmpty(overwrite)) {
             Files.move(files, keep ? files.resolveSibling(own(REPLACED) + operationId) : staging().resolve("replaced"),
                     StandardCopyOption.ATOMIC_MOVE);
+        } else if (single && Files.isDirectory(files)) {
+            Files.delete(files); // an engine creates a folder in place of a missing file
         }
         Files.move(incoming(), files, StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel folder = FileChannel.open(parent())) {
@@ -131,7 +166,7 @@ record VolumeFiles(String name, Path files, String operationId) {
     }
 
     void flush() throws IOException, InterruptedException {
-        Program.run("sync", "-f", files.toString());
+        Program.run("sync", "-f", (Files.exists(files) ? files : parent()).toString());
     }
 
     void clean() throws IOException, InterruptedException {

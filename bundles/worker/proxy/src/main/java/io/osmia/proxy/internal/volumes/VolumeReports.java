@@ -5,9 +5,11 @@ import com.google.common.base.Strings;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.osmia.agent.ContainerRuntime;
 import io.osmia.proxy.internal.NodeEngine;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.osmia.VolumeOrder.Action;
@@ -15,9 +17,11 @@ import io.osmia.wire.osmia.VolumeOrdersGrpc;
 import io.osmia.wire.osmia.VolumeReport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,26 +32,30 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     private static final Logger LOG = LoggerFactory.getLogger(VolumeReports.class);
     private static final Duration POLL = Duration.ofSeconds(5);
 
-    /** An unchanged list is repeated after this many polls, since the leader adds volumes that may be gone by now. */
+    /** An unchanged list is repeated after this many polls, since the leader may have failed to store it. */
     private static final int REPETITION = 12;
 
     private static final int LONGEST_ERROR = 800;
 
     private final Channel manager;
     private final NodeEngine engine;
-    private final NodeData data;
+    private final ContainerRuntime runtime;
+
+    /** The leader's last records for this node. They outlast the call. */
+    private final AtomicReference<List<LocalData>> told;
     private final Map<String, Thread> threads = new ConcurrentHashMap<>();
 
-    private VolumeReports(Channel manager, NodeEngine engine, NodeData data) {
-        this.data = data;
+    private VolumeReports(Channel manager, NodeEngine engine, ContainerRuntime runtime, AtomicReference<List<LocalData>> told) {
+        this.runtime = runtime;
+        this.told = told;
         this.manager = manager;
         this.engine = engine;
     }
 
-    public static StandingCall begin(Channel manager, NodeEngine engine, NodeData data) {
+    public static StandingCall begin(Channel manager, NodeEngine engine, ContainerRuntime runtime, AtomicReference<List<LocalData>> told) {
         return StandingCall.begin("volume-calls", Pauses.doubling(Duration.ofMillis(500), Duration.ofSeconds(15)),
                 () -> {
-                    VolumeReports call = new VolumeReports(manager, engine, data);
+                    VolumeReports call = new VolumeReports(manager, engine, runtime, told);
                     VolumeOrdersGrpc.newStub(manager).attend(call);
                     return call;
                 });
@@ -78,7 +86,7 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
             try {
                 boolean repeats = polls++ % REPETITION == 0;
                 NodeVolumeList found =
-                        survey.take(new EngineVolumes(engine.current().engine()), data.folders(), repeats);
+                        survey.take(engine.current(), Objects.requireNonNull(told.get()), repeats);
                 if (repeats || !found.equals(sent)) {
                     sent = found;
                     send(VolumeReport.newBuilder().setList(found));
@@ -94,10 +102,11 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
         VolumeReport.Builder report = VolumeReport.newBuilder().setOrderId(order.getId());
         try {
             if (order.getAction() == Action.MARK) {
-                data.told(order.getCopiesList());
+                told.set(order.getCopiesList());
+                runtime.mark(order.getCopiesList());
                 LockSupport.unpark(threads.get("")); // for a report with the new marks
             } else {
-                report.setOutput(new OrderRun(order, engine.current(), manager).run());
+                report.setOutput(new OrderRun(order, engine.of(order.getEngine()), engine, manager).run());
             }
         } catch (IOException | StatusException | InterruptedException | RuntimeException e) {
             report.setError(Ascii.truncate(

@@ -2,8 +2,13 @@ package io.osmia.proxy.internal.volumes;
 
 import com.google.gson.JsonElement;
 import com.google.protobuf.Timestamp;
+import io.osmia.agent.EngineMounts;
+import io.osmia.agent.MachineDisk;
+import io.osmia.proxy.internal.NodeEngine;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.UnnamedVolume;
@@ -30,29 +35,45 @@ final class VolumeSurvey {
     /** Listing containers is slow, so it is only done this often after anonymous volumes have changed. */
     private static final int LISTINGS = 2;
 
+    /** Disputed copies are measured again after this many thorough lists. */
+    private static final int MEASURING = 5;
+
+    private final Map<String, NodeVolume> measured = new HashMap<>();
+    private int thoroughLists;
     private final Map<String, Timestamp> used = new HashMap<>();
     private final Map<Path, UnnamedVolume> unnamed = new HashMap<>();
     private Set<String> anonymous = Set.of();
     private int listingsLeft;
 
     /** @param thorough whether to list the containers in any case */
-    NodeVolumeList take(EngineVolumes engine, Stream<String> folders, boolean thorough) throws IOException {
+    NodeVolumeList take(NodeEngine.Current node, List<LocalData> records, boolean thorough) throws IOException {
+        EngineVolumes engine = new EngineVolumes(node.engine());
         List<JsonElement> volumes = engine.volumes();
         Map<String, Path> found = new TreeMap<>(EngineVolumes.named(volumes));
-        folders.forEach(name -> found.put(name, Path.of(name)));
+        records.stream().map(LocalData::getName).filter(name -> NamedVolumes.isFolder(name) && Files.exists(Path.of(name)))
+                .forEach(name -> found.put(name, Path.of(name)));
+        Set<String> disputed = records.stream().filter(LocalData::getDisputed).map(LocalData::getName).collect(Collectors.toSet());
+        measured.keySet().retainAll(thorough && ++thoroughLists % MEASURING == 0 ? Set.of() : disputed);
         used.keySet().retainAll(found.keySet());
-        NodeVolumeList.Builder list = NodeVolumeList.newBuilder();
+        NodeVolumeList.Builder list = NodeVolumeList.newBuilder().setEngine(node.kind());
         found.forEach((name, files) -> {
             NodeVolume.Builder volume = list.addVolumesBuilder().setName(name)
                     .setUsed(used.computeIfAbsent(name, _ -> Times.of(VolumeFiles.lastChange(files))));
-            MachineDisk.markOf(files).ifPresent(mark -> volume.setMark(mark.toBuilder().clearFilled()));
+            MachineDisk.markOf(files).ifPresentOrElse(mark -> volume.setMark(mark.toBuilder().clearFilled()),
+                    () -> volume.setEmpty(MachineDisk.isEmpty(files)));
+            if (disputed.contains(name)) {
+                volume.clearUsed().mergeFrom(measured.computeIfAbsent(name, _ -> VolumeFiles.survey(files)));
+                if (volume.getBytes() == 0) {
+                    measured.remove(name); // its first task may be about to write
+                }
+            }
         });
         Set<String> present = volumes.stream().filter(EngineVolumes::isAnonymous)
                 .map(volume -> GoJson.text(volume, "Name")).collect(Collectors.toSet());
         listingsLeft = present.equals(anonymous) ? Math.max(0, listingsLeft - 1) : LISTINGS;
         anonymous = present;
         if (listingsLeft > 0 || (thorough && !present.isEmpty())) {
-            findUnnamed(engine, EngineVolumes.folders(volumes.stream()));
+            findUnnamed(engine, EngineMounts.folders(volumes.stream()));
         }
         unnamed.entrySet().stream().filter(volume -> mayHaveFiles(volume.getKey())).map(Map.Entry::getValue).distinct()
                 .sorted(Comparator.comparing(UnnamedVolume::getServiceId).thenComparing(UnnamedVolume::getPath))
@@ -62,7 +83,7 @@ final class VolumeSurvey {
 
     private void findUnnamed(EngineVolumes engine, Map<String, Path> folders) throws IOException {
         unnamed.clear();
-        for (JsonElement container : engine.running()) {
+        for (JsonElement container : engine.mounts().running()) {
             String service = GoJson.text(GoJson.member(container, "Labels"), SERVICE_ID);
             GoJson.list(container, "Mounts").stream()
                     .filter(mount -> !service.isEmpty() && anonymous.contains(GoJson.text(mount, "Name")))

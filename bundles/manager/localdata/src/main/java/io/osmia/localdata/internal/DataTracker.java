@@ -5,12 +5,12 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataRecords;
-import io.osmia.store.DataUse;
-import io.osmia.store.HeldVolumes;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataMigration;
+import io.osmia.store.DataNodes;
+import io.osmia.store.DataRecord;
+import io.osmia.store.DataSlots;
+import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
-import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
@@ -21,6 +21,7 @@ import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -42,7 +43,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the records of slots and data up to date as tasks run, and ends the operations whose successor has started or whose leader is gone. */
-public final class HomeTracker implements Reconciler {
+public final class DataTracker implements Reconciler {
 
     /** How long the successor of a move may wait for its node, or on it. */
     private static final Duration PLACEMENT = Duration.ofSeconds(30);
@@ -54,13 +55,16 @@ public final class HomeTracker implements Reconciler {
     private final SortedSet<String> nodesToTell = new TreeSet<>();
     private final SortedMap<String, Task> tasks = new TreeMap<>();
     private final Consumer<String> marker;
+    private boolean converting;
+    private boolean hasOldManager;
+    private boolean mirrorDue;
     private final SortedMap<VolumeSlot, Instant> unplaced = new TreeMap<>();
 
     /**
      * @param listener gets the slots that may have changed, at first all of them
      * @param marker gets the ids of the nodes whose records have changed
      */
-    public HomeTracker(long leadership, BiConsumer<View, List<VolumeSlot>> listener, Consumer<String> marker) {
+    public DataTracker(long leadership, BiConsumer<View, List<VolumeSlot>> listener, Consumer<String> marker) {
         this.marker = marker;
         this.leadership = leadership;
         this.listener = listener;
@@ -73,9 +77,12 @@ public final class HomeTracker implements Reconciler {
 
     @Override
     public void start(View view, Instant now) {
-        touch(SlotHomes.all(view));
+        converting = true;
+        mirrorDue = true;
+        hasOldManager = DataMigration.hasOldManager(view);
+        touch(DataSlots.all(view));
         view.find(Table.SERVICES, By.ALL).forEach(service -> touchTasks(view, service));
-        Stream.concat(HeldVolumes.RECORDS.keys(view).stream(), DataRecords.all(view).stream().map(LocalData::getNodeId))
+        Stream.concat(ReportedVolumes.REPORTS.keys(view).stream(), DataRecord.allCopies(view).stream().map(LocalData::getNodeId))
                 .filter(id -> view.get(Table.NODES, id) == null)
                 .forEach(removedNodes::add);
     }
@@ -87,26 +94,39 @@ public final class HomeTracker implements Reconciler {
             switch (change.object()) {
                 case Task task -> touch(task);
                 case Service service -> {
-                    touch(SlotHomes.ofService(view, service.getId()));
+                    touch(DataSlots.ofService(view, service.getId()));
                     touchTasks(view, service);
                 }
                 case Node node -> {
-                    touch(SlotHomes.onNode(view, node.getId()));
+                    touch(DataSlots.busy(view));
+                    if (hasOldManager || node.getSpec().getDesiredRole() == NodeRole.MANAGER) {
+                        hasOldManager = DataMigration.hasOldManager(view);
+                        mirrorDue = true;
+                    }
                     if (change.kind() == Change.Kind.REMOVE) {
                         removedNodes.add(node.getId());
                     }
                 }
-                case Resource resource when DataRecords.RECORDS.key(resource).orElse(null) instanceof String key -> {
-                    String nodeId = DataRecords.RECORDS.get(view, key).getNodeId();
-                    if (!nodeId.isEmpty()) {
-                        (view.get(Table.NODES, nodeId) == null ? removedNodes : nodesToTell).add(nodeId);
-                    }
-                }
-                case Resource resource -> SlotHomes.RECORDS.key(resource)
-                        .ifPresent(key -> touched.add(VolumeSlot.of(SlotHomes.RECORDS.get(view, key))));
+                case Resource resource when DataRecord.COPIES.key(resource).orElse(null) instanceof String key ->
+                    copyChanged(view, DataRecord.COPIES.get(view, key));
+                case Resource resource when List.of(DataMigration.SLOTS.kind(), DataMigration.COPIES.kind()).contains(resource.getKind()) ->
+                    converting = true;
+                case Resource resource -> DataSlots.RECORDS.key(resource)
+                        .ifPresent(key -> touched.add(VolumeSlot.of(DataSlots.RECORDS.get(view, key))));
                 case Cluster cluster -> start(view, now);
                 default -> {}
             }
+        }
+    }
+
+    /** The nodes of all copies in a question have to measure them. */
+    private void copyChanged(View view, LocalData copy) {
+        mirrorDue |= hasOldManager;
+        if (!copy.getNodeId().isEmpty()) {
+            (view.get(Table.NODES, copy.getNodeId()) == null ? removedNodes : nodesToTell).add(copy.getNodeId());
+        }
+        for (String user : copy.getMissedByList()) {
+            new DataRecord(view, copy.getName()).usedBy(user).ifPresent(home -> nodesToTell.add(home.getNodeId()));
         }
     }
 
@@ -131,22 +151,34 @@ public final class HomeTracker implements Reconciler {
 
     @Override
     public Result decide(View view, Instant now) {
-        touched.addAll(unplaced.keySet());
-        touch(SlotHomes.evicting(view));
-        List<Edit> edits = new ArrayList<>();
-        tasks.values().stream().filter(task -> !DataUpkeep.after(view, task).isEmpty())
-                .forEach(task -> edits.add(Edit.of("data of task", task.getId(),
-                        tx -> DataUpkeep.after(tx, task).forEach(data -> DataRecords.put(tx, data.toBuilder())))));
-        for (VolumeSlot slot : touched) {
-            SlotVolumes record = slot.read(view);
-            if (isStale(view, slot, record)) {
-                edits.add(Edit.of("home of slot", slot.name(view), tx -> new DataUpkeep(tx).store(slot)));
+        if (converting) {
+            converting = false;
+            List<Edit> conversions = DataMigration.conversions(view);
+            if (!conversions.isEmpty()) {
+                mirrorDue = true;
+                return Result.of(conversions);
             }
+        }
+        touched.addAll(unplaced.keySet());
+        touch(DataSlots.evicting(view));
+        List<Edit> edits = new ArrayList<>();
+        if ((mirrorDue || (hasOldManager && !touched.isEmpty())) && !DataMigration.isPending(view)) {
+            edits.addAll(DataMigration.mirrorEdits(view, hasOldManager));
+        }
+        mirrorDue = false;
+        tasks.values().forEach(task -> edits.addAll(SlotUpkeep.of(view, task)));
+        for (VolumeSlot slot : touched) {
+            SlotVolumes record = slot.stored(view);
+            edits.addAll(SlotUpkeep.of(view, slot));
             outcome(view, slot, record.getOperation(), now).ifPresent(error -> edits.add(
                     Edit.of("end of the operation of slot", slot.name(view),
                             tx -> new SlotEdits(tx, slot).end(record, error))));
         }
-        removedNodes.forEach(id -> edits.add(Edit.of("volumes of node", id, tx -> forget(tx, id))));
+        for (String node : removedNodes) {
+            edits.add(Edit.of("volumes of node", node, tx -> ReportedVolumes.REPORTS.remove(tx, node)));
+            DataRecord.copiesOn(view, node).forEach(
+                    copy -> edits.add(Edit.of("copy on node", node, tx -> new DataUpkeep(tx).nodeRemoved(copy))));
+        }
         nodesToTell.forEach(marker);
         nodesToTell.clear();
         tasks.clear();
@@ -154,29 +186,6 @@ public final class HomeTracker implements Reconciler {
         touched.clear();
         removedNodes.clear();
         return Result.of(edits);
-    }
-
-    private static boolean isStale(View view, VolumeSlot slot, SlotVolumes record) {
-        return slot.isUnbound(view) ? SlotHomes.isStored(view, record)
-                : !DataUpkeep.withoutEndedTasks(view, record)
-                        .equals(SlotHomes.stored(view, slot.serviceId(), slot.number()))
-                        || !DataUpkeep.unrecorded(view, record).isEmpty();
-    }
-
-    /** The records that slots wait for stay, since the machine may join again. */
-    private static void forget(Tx tx, String nodeId) {
-        HeldVolumes.RECORDS.remove(tx, nodeId);
-        DataRecords.onNode(tx, nodeId).stream()
-                .filter(data -> SlotHomes.users(tx, data).isEmpty() && !isAwaited(tx, data))
-                .forEach(data -> DataRecords.remove(tx, data));
-    }
-
-    /** Whether a new service would go to this copy. It has no slot yet that could hold the record. */
-    private static boolean isAwaited(View view, LocalData data) {
-        return data.getWritten() && !data.getFormer() && view.find(Table.SERVICES, By.ALL).stream()
-                .filter(service -> SlotHomes.ofService(view, service.getId()).isEmpty())
-                .map(service -> DataUse.of(view, service, 1))
-                .anyMatch(use -> use.hasHome() && use.written().contains(data.getName()));
     }
 
     /** The error with which the operation ends now, or an empty text for a success. */
@@ -193,9 +202,9 @@ public final class HomeTracker implements Reconciler {
             return Optional.of("");
         }
         if (task == null || !TaskFacts.isAlive(task) || (isHeldUp(task) && !now.isBefore(limit))
-                || SlotHomes.isAway(view.get(Table.NODES, operation.getNodeId()))) {
+                || DataNodes.isAway(view, operation.getNodeId())) {
             String why = task == null ? "" : task.getStatus().getErr();
-            return Optional.of("the task has not started on " + SlotHomes.nodeName(view, operation.getNodeId())
+            return Optional.of("the task has not started on " + DataNodes.name(view, operation.getNodeId())
                     + (why.isEmpty() ? "" : ": " + why));
         }
         if (isHeldUp(task)) {
@@ -210,7 +219,7 @@ public final class HomeTracker implements Reconciler {
 
     @Override
     public @Nullable Instant deadline() {
-        return touched.isEmpty() && tasks.isEmpty() && nodesToTell.isEmpty() && removedNodes.isEmpty()
+        return !converting && !mirrorDue && touched.isEmpty() && tasks.isEmpty() && nodesToTell.isEmpty() && removedNodes.isEmpty()
                 ? unplaced.values().stream().min(Instant::compareTo).orElse(null)
                 : Instant.EPOCH;
     }

@@ -1,4 +1,4 @@
-package io.osmia.proxy.internal.volumes;
+package io.osmia.agent;
 
 import io.osmia.model.DataCopy;
 import io.osmia.settings.DataChecks;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param volumes the folders of the engine's volumes, by name
  */
-record MachineDisk(Map<String, Path> volumes) implements DataChecks.Disk {
+public record MachineDisk(Map<String, Path> volumes) implements DataChecks.Disk {
 
     private static final Logger LOG = LoggerFactory.getLogger(MachineDisk.class);
     private static final String ATTRIBUTE = "user:osmia.data";
@@ -30,7 +30,7 @@ record MachineDisk(Map<String, Path> volumes) implements DataChecks.Disk {
     /** The task can write the attribute too. */
     private static final int LONGEST_MARK = 100;
 
-    Optional<Path> path(String name) {
+    public Optional<Path> path(String name) {
         return NamedVolumes.isFolder(name) ? Optional.of(Path.of(name)).filter(path -> !Files.notExists(path))
                 : Optional.ofNullable(volumes.get(name));
     }
@@ -42,7 +42,7 @@ record MachineDisk(Map<String, Path> volumes) implements DataChecks.Disk {
                 .orElse(DataCopy.ABSENT);
     }
 
-    private static boolean isEmpty(Path folder) {
+    public static boolean isEmpty(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.findAny().isEmpty();
         } catch (IOException | UncheckedIOException unknown) {
@@ -50,7 +50,7 @@ record MachineDisk(Map<String, Path> volumes) implements DataChecks.Disk {
         }
     }
 
-    static Optional<DataMark> markOf(Path folder) {
+    public static Optional<DataMark> markOf(Path folder) {
         try {
             return Files.isDirectory(folder) && Files.getAttribute(folder, ATTRIBUTE) instanceof byte[] bytes
                     && bytes.length <= LONGEST_MARK

@@ -1,0 +1,120 @@
+package io.osmia.localdata.internal;
+
+import io.osmia.model.DataClaims;
+import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.VolumePolicy;
+import io.osmia.store.DataAssignment;
+import io.osmia.store.DataRecord;
+import io.osmia.store.DataScheduling;
+import io.osmia.store.DataSlots;
+import io.osmia.store.DataUse;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.Evidence;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The edits that bring the records up to date with the tasks and the spec of a slot. */
+final class SlotUpkeep {
+
+    private SlotUpkeep() {}
+
+    static List<Edit> of(View view, Task task) {
+        List<Edit> edits = new ArrayList<>();
+        if (!written(view, task).isEmpty()) {
+            edits.add(Edit.of("data of task", task.getId(), tx -> written(tx, task)
+                    .forEach(copy -> DataRecord.change(tx, copy.getName(), record -> record.put(copy.toBuilder())))));
+        }
+        if (!unrecorded(view, task.getId()).isEmpty()) {
+            edits.add(Edit.of("new data of task", task.getId(), tx -> {
+                List<String> names = unrecorded(tx, task.getId());
+                if (!names.isEmpty()) {
+                    new DataAssignment(tx, task).adopt(names);
+                }
+            }));
+        }
+        return edits;
+    }
+
+    /** The copies that change because of the task. It may have run although its node has only reported its stop. */
+    private static List<LocalData> written(View view, Task task) {
+        TaskState state = task.getStatus().getState();
+        if (task.getStatus().getStateValue() < TaskState.STARTING_VALUE || Rejections.byNode(task)) {
+            return List.of();
+        }
+        boolean hasRun = state == TaskState.RUNNING || state == TaskState.COMPLETE || state == TaskState.FAILED;
+        List<LocalData> changed = new ArrayList<>();
+        for (LocalData claimed : DataClaims.of(task).getCopiesList()) {
+            if (new DataRecord(view, claimed.getName()).on(task.getNodeId()).orElse(null) instanceof LocalData copy) {
+                LocalData.Builder next = copy.toBuilder().setWritten(true);
+                if (hasRun && copy.getEvidence() == Evidence.NOTHING && !NamedVolumes.isFolder(copy.getName())
+                        && claimed.getGeneration() == copy.getGeneration() && view.get(Table.SERVICES, task.getServiceId()) != null) {
+                    next.setEvidence(Evidence.EXISTS);
+                }
+                if (!next.build().equals(copy)) {
+                    changed.add(next.build());
+                }
+            }
+        }
+        return changed;
+    }
+
+    /** The data that did not count when the task got its node. */
+    private static List<String> unrecorded(View view, String taskId) {
+        if (!(view.get(Table.TASKS, taskId) instanceof Task task) || !TaskFacts.isAlive(task) || !Rejections.isOnNode(task)
+                || DataScheduling.isEvicted(view, task)) {
+            return List.of();
+        }
+        DataUse use = DataUse.of(view, task);
+        return use.written().stream().filter(name -> use.isUser() && !use.hasUsed(view, name)).toList();
+    }
+
+    static List<Edit> of(View view, VolumeSlot slot) {
+        String key = DataSlots.key(slot.serviceId(), slot.number());
+        if (DataSlots.RECORDS.get(view, key).equals(DataSlots.RECORDS.empty())) {
+            return List.of();
+        }
+        if (!hasEndedEvictions(view, slot) && unbound(view, slot).isEmpty() && !isOver(view, slot)) {
+            return List.of();
+        }
+        return List.of(Edit.of("data of slot", key, tx -> {
+            List<String> unbound = unbound(tx, slot);
+            List<String> kept = slot.stored(tx).getVolumesList().stream().filter(name -> !unbound.contains(name)).toList();
+            unbound.forEach(name -> DataRecord.change(tx, name, record -> record.forget(List.of(slot.name(tx)))));
+            if (hasEndedEvictions(tx, slot)) {
+                slot.change(tx, stored -> stored.clearEvictedTaskIds().clearLostTaskIds());
+            }
+            slot.change(tx, stored -> stored.clearVolumes().addAllVolumes(kept));
+            if (isOver(tx, slot) || (!unbound.isEmpty() && kept.isEmpty())) {
+                DataSlots.RECORDS.remove(tx, key);
+            }
+        }));
+    }
+
+    /** The record may have evicted the tasks of other services, so it outlives its own until they have ended. */
+    private static boolean isOver(View view, VolumeSlot slot) {
+        return DataUse.policy(view, slot.serviceId()) == VolumePolicy.DISPOSABLE && slot.stored(view).getEvictedTaskIdsCount() == 0;
+    }
+
+    /** The data that the slot has used, and that the service's present policy no longer keeps. */
+    private static List<String> unbound(View view, VolumeSlot slot) {
+        VolumePolicy policy = DataUse.policy(view, slot.serviceId());
+        if (policy == VolumePolicy.STAY || view.get(Table.SERVICES, slot.serviceId()) == null) {
+            return List.of();
+        }
+        return slot.stored(view).getVolumesList().stream()
+                .filter(name -> policy == VolumePolicy.DISPOSABLE || NamedVolumes.isFolder(name)).toList();
+    }
+
+    private static boolean hasEndedEvictions(View view, VolumeSlot slot) {
+        List<String> evicted = slot.stored(view).getEvictedTaskIdsList();
+        return !evicted.isEmpty()
+                && evicted.stream().noneMatch(id -> view.get(Table.TASKS, id) instanceof Task task && Rejections.isOnNode(task));
+    }
+}

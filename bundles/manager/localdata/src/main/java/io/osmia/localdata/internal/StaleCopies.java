@@ -1,0 +1,68 @@
+package io.osmia.localdata.internal;
+
+import io.osmia.model.TaskFacts;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.store.DataNodes;
+import io.osmia.store.DataRecord;
+import io.osmia.store.DataSlots;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.State;
+import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.VolumeOperation.Step;
+import io.osmia.wire.osmia.VolumeOrder;
+import io.osmia.wire.osmia.VolumeOrder.Action;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Deletes the stale copies of one slot, and the files that its moves and restores have replaced. */
+record StaleCopies(VolumeNodes orders, VolumeSlot slot) {
+
+    SlotVolumes discard() {
+        View view = orders.access().view();
+        SlotVolumes record = slot.require(view);
+        slot.refuseIf(view, slot.tasks(view, TaskFacts::isRunning).isEmpty() || record.getOperation().getStep() != Step.ENDED
+                || DataNodes.isAway(view, record.getNodeId()), "has to run on an active node before its stale copies are deleted");
+        List<LocalData> copies = new ArrayList<>(DataSlots.ownCopies(view, slot.name(view), record));
+        record.getVolumesList().forEach(name -> copies.addAll(new DataRecord(view, name).unrecorded()));
+        for (LocalData copy : copies) {
+            if (copy.getKeepsReplaced() && view.get(Table.NODES, copy.getNodeId()) != null) {
+                run(copy, VolumeNodes.order(Action.PURGE, copy.getName()));
+                change(copy, data -> data.put(data.present(copy).toBuilder().clearKeepsReplaced()));
+            }
+            if (new DataRecord(view, copy.getName()).on(record.getNodeId()).filter(home -> home.getState() == State.CURRENT).isPresent()) {
+                delete(copy);
+            }
+        }
+        return slot.read(orders.access().view());
+    }
+
+    /** A folder may be shared storage, so its user has to delete it; the record goes once that is done. */
+    private void delete(LocalData copy) {
+        View view = orders.access().view();
+        if (new DataRecord(view, copy.getName()).present(copy).getState() != State.STALE
+                || !DataSlots.operations(view, List.of(copy.getNodeId()), List.of(copy.getName())).isEmpty()) {
+            return;
+        }
+        String left = run(copy, NamedVolumes.isFolder(copy.getName()) ? VolumeNodes.order(Action.PROBE, copy.getName())
+                : VolumeNodes.order(Action.REMOVE, copy.getName()).setUnused(true));
+        change(copy, data -> {
+            if (left.isEmpty() && data.present(copy).getState() == State.STALE) {
+                data.remove(copy);
+            }
+        });
+    }
+
+    private String run(LocalData copy, VolumeOrder.Builder order) {
+        return orders.run(copy.getNodeId(), order.setEngine(copy.getEngine()), () -> {});
+    }
+
+    private void change(LocalData copy, Consumer<DataRecord> change) {
+        orders.access().write(tx -> {
+            DataRecord.change(tx, copy.getName(), change);
+            return true;
+        });
+    }
+}

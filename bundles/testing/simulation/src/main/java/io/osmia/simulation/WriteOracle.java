@@ -1,0 +1,195 @@
+package io.osmia.simulation;
+
+import io.osmia.localdata.internal.DataProblems;
+import io.osmia.model.TaskFacts;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.VolumePolicy;
+import io.osmia.settings.VolumeWriters;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * A task never starts without a confirmed write of its data, unless a command has accepted that, or (without stay) a problem says so
+ * until then. The oracle knows the machines' files, the users' commands and specs, and the list of problems. It reads no record of
+ * local data. Comments that begin with "Exemption" mark all that it lets pass.
+ */
+final class WriteOracle {
+
+    /** @param slot by the name of its service, which a new service can have again; {@link #ALL} for all that share the volume */
+    private record Writer(String slot, String volume) {}
+
+    private record Deletion(Agent machine, String volume) {}
+
+    private static final String ALL = "*.1";
+
+    private final Map<Writer, Set<String>> confirmed = new HashMap<>();
+
+    /** The services that have asked for several nodes by their replicas, so that each slot has data of its own. */
+    private final Set<String> replicated = new HashSet<>();
+
+    /** The volumes whose users have been given different copies by a release or a constraint. Each still needs its own writes. */
+    private final Set<String> parted = new HashSet<>();
+
+    /** By the ids of placed tasks, the policy at that time. */
+    private final Map<String, VolumePolicy> policies = new HashMap<>();
+
+    /** By their ids, the writes that tasks have lacked at their start. */
+    private final Map<String, Set<String>> lacked = new HashMap<>();
+    private final Set<String> reportedStarts = new HashSet<>();
+    private final List<Deletion> unnoticed = new ArrayList<>();
+
+    void placed(Task task, ServiceSpec spec) {
+        policies.put(task.getId(), spec.hasGlobal() ? VolumePolicy.DISPOSABLE : VolumePolicy.of(spec, List::of));
+    }
+
+    void submitted(ServiceSpec spec) {
+        if (spec.getReplicated().getReplicas() > 1 && !ServiceSettings.COMPOSE.isSet(spec)) {
+            replicated.add(spec.getAnnotations().getName());
+        }
+        if (spec.getTask().getPlacement().getConstraintsCount() > 0) {
+            parted.addAll(VolumeWriters.written(spec.getTask().getContainer(), true));
+        }
+    }
+
+    void started(SimulatedCluster cluster, Agent machine, Task task) {
+        VolumePolicy policy = policies.getOrDefault(task.getId(), VolumePolicy.DISPOSABLE);
+        // Exemption: a node may start a task that the cluster has replaced already. It has no clients, so it confirms nothing.
+        if (policy == VolumePolicy.DISPOSABLE || !isWanted(cluster, task)) {
+            return;
+        }
+        for (String volume : Disk.written(task)) {
+            Writer writer = writer(task, volume);
+            if (shares(writer) && !parted.contains(volume)) {
+                writes(new Writer(ALL, volume)).add(Disk.file(task, volume));
+                writes(writer).addAll(writes(new Writer(ALL, volume)));
+            }
+            writes(writer).add(Disk.file(task, volume));
+            Set<String> lacking = new TreeSet<>(writes(writer));
+            lacking.removeAll(machine.disk.volume(volume));
+            Rules.require(lacking.isEmpty() || policy != VolumePolicy.STAY, "a task that stays starts on all its data",
+                    DataRules.what(task) + " lacks " + lacking);
+            lacked.computeIfAbsent(task.getId(), _ -> new TreeSet<>()).addAll(lacking);
+        }
+    }
+
+    /** Exemption: the problem may take until the node's next report. */
+    void reported(SimulatedCluster cluster, Agent machine) {
+        machine.workloads().forEach(task -> reportedStarts.add(task.getId()));
+        unnoticed.removeIf(deletion -> deletion.machine.equals(machine) && !NamedVolumes.isFolder(deletion.volume));
+        requireProblems(cluster, machine);
+    }
+
+    void requireProblems(SimulatedCluster cluster) {
+        cluster.agents().forEach(machine -> requireProblems(cluster, machine));
+    }
+
+    private void requireProblems(SimulatedCluster cluster, Agent machine) {
+        for (Task task : machine.workloads()) {
+            if (lacked.getOrDefault(task.getId(), Set.of()).isEmpty()) {
+                continue;
+            }
+            Set<String> open = new TreeSet<>();
+            Disk.written(task).forEach(volume -> open.addAll(writes(writer(task, volume))));
+            open.retainAll(lacked.getOrDefault(task.getId(), Set.of()));
+            if (!open.isEmpty() && reportedStarts.contains(task.getId()) && isWanted(cluster, task)) {
+                Rules.require(new DataProblems(cluster.view()).all().stream().anyMatch(problem ->
+                        problem.code().equals("task-without-data") && problem.toString().contains(TaskFacts.name(task, "") + " ")),
+                        "a start without the data is a problem until a command accepts it", DataRules.what(task) + " lacks " + open);
+            }
+        }
+    }
+
+    /** A command has chosen the machine's present files for the slot, and for those that share the volume. */
+    void chose(SimulatedCluster cluster, String slot, String volume, Agent machine) {
+        Writer chooser = new Writer(slot, volume);
+        accept(cluster, volume, writer -> writer.equals(chooser) || (shares(writer) && shares(chooser)),
+                machine.disk.files.getOrDefault(volume, Set.of()));
+        overwritten(machine, volume);
+    }
+
+    /** A release has let the slot start anywhere. It also speaks for the removed services whose place the slot has taken. */
+    void released(SimulatedCluster cluster, String slot, String volume) {
+        accept(cluster, volume, writer -> writer.slot.equals(slot)
+                || cluster.view().find(Table.SERVICES, By.name(service(writer))).isEmpty(), Set.of());
+    }
+
+    boolean isParted(String volume) {
+        return parted.contains(volume);
+    }
+
+    void part(String volume) {
+        parted.add(volume);
+    }
+
+    private void accept(SimulatedCluster cluster, String volume, Predicate<Writer> whose, Set<String> kept) {
+        confirmed.forEach((writer, writes) -> {
+            if (writer.volume.equals(volume) && whose.test(writer)) {
+                writes.retainAll(kept);
+            }
+        });
+        // Exemption: a task that had its node before the command may start before the node hears of it.
+        for (Task task : cluster.view().find(Table.TASKS, By.ALL)) {
+            if (Disk.written(task).contains(volume) && whose.test(writer(task, volume))) {
+                policies.remove(task.getId());
+                lacked.remove(task.getId());
+            }
+        }
+    }
+
+    /** A command has named the machine, and so accepts that its former files are gone. */
+    void overwritten(Agent machine, String volume) {
+        Set<String> gone = machine.disk.deleted(volume);
+        confirmed.values().forEach(writes -> writes.removeAll(gone));
+    }
+
+    /**
+     * Exemption: the deletion of a copy that is not established counts as a new beginning.
+     *
+     * @param established whether a task ran on it, none was about to start, and the node had reported it since the last command
+     */
+    void deleted(Agent machine, String volume, boolean established) {
+        if (established) {
+            unnoticed.add(new Deletion(machine, volume));
+        } else {
+            overwritten(machine, volume);
+        }
+    }
+
+    /** Exemption: so does a deletion together with the removal of a service, for a bind mount or before the node's next report. */
+    void serviceRemoved() {
+        unnoticed.forEach(deletion -> overwritten(deletion.machine, deletion.volume));
+        unnoticed.clear();
+    }
+
+    static boolean isWanted(SimulatedCluster cluster, Task task) {
+        return cluster.view().get(Table.TASKS, task.getId()) instanceof Task stored && TaskFacts.isAlive(stored)
+                && cluster.view().get(Table.SERVICES, task.getServiceId()) != null;
+    }
+
+    private boolean shares(Writer writer) {
+        return !replicated.contains(service(writer));
+    }
+
+    private static String service(Writer writer) {
+        return writer.slot.substring(0, writer.slot.indexOf('.'));
+    }
+
+    private static Writer writer(Task task, String volume) {
+        return new Writer(task.getServiceAnnotations().getName() + "." + task.getSlot(), volume);
+    }
+
+    private Set<String> writes(Writer writer) {
+        return confirmed.computeIfAbsent(writer, _ -> new HashSet<>());
+    }
+}

@@ -1,0 +1,135 @@
+package io.osmia.itests.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.NodeLogs;
+import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.network.HostCluster;
+import io.osmia.wire.swarmkit.GetNodeRequest;
+import io.osmia.wire.swarmkit.ListResourcesRequest;
+import io.osmia.wire.swarmkit.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Copies in two engines and on two machines, and the data of a Compose project. The second machine begins with Podman. */
+@LongTest
+@ExtendWith(NodeLogs.class)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class DataCopiesIT {
+
+    private static final String WRITER = "echo row >>/data/rows; trap exit TERM; sleep 9999 & wait";
+
+    @TempDir(factory = OnDisk.class)
+    private static Path dir;
+    private static VolumeHosts hosts;
+    private static HostCluster cluster;
+
+    @BeforeAll
+    static void twoMachines() throws Exception {
+        Wanted.command("rsync", "rsync");
+        hosts = new VolumeHosts(dir, 2, 2);
+        cluster = hosts.start();
+        hosts.osmia("cluster update --heartbeat-period 40s");
+    }
+
+    @AfterAll
+    static void end() {
+        hosts.close();
+    }
+
+    @Test
+    void aNodeKeepsItsEngineAndAMoveCarriesTheDataToAnother() throws Throwable {
+        hosts.create("db", "--volume-policy stay --constraint node.hostname==n2 --volume data:/data", WRITER);
+        Task first = hosts.task("db");
+        HostCluster.await("the node remembers", () -> Files.exists(dir.resolve("n2/worker/engine")));
+        PrivateDocker docker = cluster.own(PrivateDocker.startOn(cluster.hosts().node(2)));
+        cluster.with(2, "io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n");
+
+        restartSecondNode("executor = docker\n");
+        hosts.osmia("service update --force db");
+        assertThat(hosts.awaitOutput("status", "is in podman on node n2, which now uses docker"))
+                .contains("--executor podman", "'osmia volume move db.1 n2'");
+
+        restartSecondNode("");
+        hosts.task("db", first);
+        HostCluster.await("the second row", () -> hosts.in(2, "data", "cat rows").equals("row\nrow"));
+        assertThat(docker.get("/volumes")).doesNotContain("\"data\"");
+
+        restartSecondNode("executor = docker\n");
+        hosts.osmia("volume move db.1 n2");
+        hosts.awaitOutput("task exec db.1 cat /data/rows", "row row row");
+        hosts.osmia("volume discard db.1");
+        assertThat(hosts.engine(2).get("/volumes")).doesNotContain("\"data\"");
+        assertThat(docker.get("/volumes")).contains("\"data\"");
+        hosts.osmia("service rm db");
+
+        hosts.engine(1).post("/volumes/create", "{\"Name\": \"data\"}");
+        hosts.in(1, "data", "head -c 5000 /dev/zero >real");
+        HostCluster.await("the report", () -> cluster.manager().control().listResources(ListResourcesRequest.getDefaultInstance())
+                .getResourcesList().stream().filter(report -> report.toString().contains("val: \"data\"")).count() == 2);
+        hosts.create("db", "--volume-policy stay --volume data:/data", WRITER);
+        hosts.awaitOutput("task why db.1", "node n1 (5 KiB, last write 2");
+        hosts.awaitOutput("task why db.1", "node n2 (1 KiB, last write 2");
+        hosts.osmia("volume release db.1 n1");
+        hosts.awaitOutput("task exec db.1 ls /data", "real");
+        hosts.osmia("service rm db");
+    }
+
+    private static void restartSecondNode(String settings) throws Throwable {
+        cluster.whileStopped(2, () -> cluster.with(2, "io.osmia.node.cfg", settings));
+        String engine = settings.isEmpty() ? "podman" : "docker";
+        GetNodeRequest node = GetNodeRequest.newBuilder().setNodeId(cluster.on(2).id().orElseThrow()).build();
+        HostCluster.await("the node uses " + engine, () -> engine.equals(cluster.manager().control().getNode(node).getNode()
+                .getDescription().getEngine().getLabelsMap().get("osmia.containers")));
+    }
+
+    @Test
+    void aProjectIsSavedRestoredAndMovedWithItsSingleFile() throws Exception {
+        hosts.useRepository(dir);
+        onMachine(1, "mkdir data; echo saved | tee app.db >data/photo");
+        deploy("db");
+        hosts.task("shop_db");
+        hosts.task("shop_web");
+
+        assertThat(hosts.osmia("volume backup shop")).contains("shop_db.1 is saved", "shop_web.1 is saved").doesNotContain("suspect");
+        onMachine(1, "echo later | tee app.db >data/photo");
+        assertThat(hosts.osmia("volume restore --overwrite shop")).contains("shop_db.1 is restored", "shop_web.1 is restored");
+        assertThat(onMachine(1, "cat app.db data/photo")).isEqualTo("saved\nsaved");
+        assertThat(hosts.osmia("volume backups shop")).contains("shop_db.1", "shop_web.1");
+
+        hosts.osmia("node drain --move-volumes n1");
+        hosts.osmia("node activate n1");
+        assertThat(onMachine(2, "cat app.db data/photo")).isEqualTo("saved\nsaved");
+
+        assertThat(deploy("renamed")).contains("/app.db, now on n2", "'osmia service rm shop_db'");
+        hosts.awaitOutput("task why shop_renamed.1", "service shop_db, which is not in its Compose file");
+        hosts.osmia("service rm shop_db");
+        assertThat(cluster.hostOf(hosts.task("shop_renamed"))).isEqualTo(2);
+
+        hosts.osmia("stack rm --wait shop");
+        hosts.awaitOutput("volume local", "/app.db n2 kept, data of");
+    }
+
+    private static String deploy(String database) throws Exception {
+        Path file = Files.writeString(dir.resolve("compose.yaml"), """
+                services:
+                  web: &web {image: "%s", command: sleep 9999, stop_signal: KILL, restart: always, volumes: ["%s/data:/data"]}
+                  %s: {<<: *web, volumes: ["%2$s/data:/data", "%2$s/app.db:/app.db"]}
+                """.formatted(PrivateDocker.IMAGE, hosts.ownFolder(), database));
+        return hosts.osmia("stack deploy --compose --resolve-image never -c " + file + " shop");
+    }
+
+    private static String onMachine(int host, String script) throws Exception {
+        return cluster.hosts().sh(host, "cd " + hosts.ownFolder() + "; " + script).strip();
+    }
+}

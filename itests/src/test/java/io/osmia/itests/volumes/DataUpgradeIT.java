@@ -1,0 +1,104 @@
+package io.osmia.itests.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.NodeLogs;
+import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.network.HostCluster;
+import io.osmia.model.TaskFacts;
+import io.osmia.wire.swarmkit.JoinTokens;
+import io.osmia.wire.swarmkit.ListResourcesRequest;
+import io.osmia.wire.swarmkit.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two managers of the last release, with every kind of record of local data, are upgraded one after the other. */
+@EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
+@ExtendWith(NodeLogs.class)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class DataUpgradeIT {
+
+    private static final String WRITER = "test -e /data/rows || echo saved >/data/rows; trap exit TERM; sleep 9999 & wait";
+    private static final String LOSS = "without its data, which are in volume loose on node n1";
+
+    @TempDir(factory = OnDisk.class)
+    private Path dir;
+
+    @Test
+    void noTaskRestartsEachProblemIsKeptAndEachBackupRestores() throws Throwable {
+        Wanted.command("rsync", "rsync");
+        try (VolumeHosts hosts = new VolumeHosts(dir, 2)) {
+            hosts.cluster().of(Path.of(System.getProperty("osmia.released")));
+            HostCluster cluster = hosts.start(JoinTokens::getManager);
+            fill(hosts);
+            List<String> tasks = taskIds(cluster);
+
+            for (int host : List.of(2, 1)) {
+                cluster.whileStopped(host, () -> cluster.on(host).of(Path.of(Distribution.launcher())));
+                hosts.awaitOutput("volume local", "moved.1 moved n2 n1");
+                hosts.awaitOutput("status", LOSS);
+                assertThat(taskIds(cluster)).isEqualTo(tasks);
+            }
+            HostCluster.await("the old records are gone", () -> cluster.manager().control()
+                    .listResources(ListResourcesRequest.getDefaultInstance()).getResourcesList().stream()
+                    .noneMatch(record -> record.getKind().matches("osmia.(slot-volumes|local-data)")));
+            hosts.awaitOutput("status", LOSS + " (1 KiB");
+            assertThat(deploy(hosts)).contains("up to date");
+            assertThat(taskIds(cluster)).isEqualTo(tasks);
+
+            for (String slot : List.of("moved.1", "shop_db.1")) {
+                hosts.osmia("task exec " + slot + " rm /data/rows");
+                hosts.osmia("volume restore " + slot);
+                assertThat(hosts.osmia("task exec " + slot + " cat /data/rows")).isEqualTo("saved\n");
+            }
+            hosts.osmia("volume discard moved.1");
+            assertThat(hosts.engine(1).get("/volumes")).doesNotContain("moved");
+            Task without = hosts.task("loose");
+            hosts.osmia("volume return loose.1");
+            assertThat(cluster.hostOf(hosts.task("loose", without))).isEqualTo(1);
+        }
+    }
+
+    private void fill(VolumeHosts hosts) throws Exception {
+        hosts.osmia("cluster update --heartbeat-period 40s");
+        hosts.useRepository(dir);
+        hosts.osmia("node pause n2");
+        hosts.create("moved", "--backup @yearly --backup-command true --volume moved:/data", WRITER);
+        hosts.create("loose", "--volume loose:/data", WRITER);
+        hosts.task("moved");
+        Task loose = hosts.task("loose");
+        hosts.osmia("node activate n2");
+        hosts.osmia("volume move moved.1 n2");
+        hosts.osmia("node drain n1");
+        hosts.task("loose", loose);
+        hosts.osmia("node activate n1");
+        hosts.cluster().hosts().sh(1, "cd " + hosts.ownFolder() + "; mkdir data; echo saved >data/rows");
+        deploy(hosts);
+        Task shop = hosts.task("shop_db");
+        hosts.osmia("volume backup shop_db.1");
+        hosts.osmia("volume backup moved.1");
+        hosts.task("shop_db", shop);
+    }
+
+    private String deploy(VolumeHosts hosts) throws Exception {
+        Path file = Files.writeString(dir.resolve("compose.yaml"), """
+                services:
+                  db: {image: "%s", command: sleep 9999, stop_signal: KILL, restart: always, volumes: ["%s/data:/data"]}
+                """.formatted(PrivateDocker.IMAGE, hosts.ownFolder()));
+        return hosts.osmia("stack deploy --compose --resolve-image never -c " + file + " shop");
+    }
+
+    private static List<String> taskIds(HostCluster cluster) {
+        return cluster.manager().tasks().stream().filter(TaskFacts::isAlive).map(Task::getId).sorted().toList();
+    }
+}
