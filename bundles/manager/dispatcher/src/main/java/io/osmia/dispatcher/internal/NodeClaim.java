@@ -62,6 +62,10 @@ final class NodeClaim {
             return true;
         }
         Optional<NodeMachine> clone = knownClone(machine);
+        if (clone.isEmpty() && hadSession && isApartFromHolder(machine) && clones.size() < MOST_MACHINES) {
+            // The holder has taken the node from this process, so both have run, and the holder may have newer data.
+            clone = Optional.of(machine);
+        }
         if (clone.isPresent()) {
             clones.put(clone.get(), now);
             return successor && !now.isBefore(heldUntil);
@@ -73,6 +77,11 @@ final class NodeClaim {
             suspects.putIfAbsent(machine, now);
         }
         return false;
+    }
+
+    /** Another instance at the same address is no proof: a restored cluster knows only the instance before the last reboot. */
+    private boolean isApartFromHolder(NodeMachine machine) {
+        return !machine.instance().isEmpty() && !holder.instance().isEmpty() && !machine.address().equals(holder.address());
     }
 
     /** A clone that has rebooted is known by its address, unless it shares that with the original. */

@@ -51,7 +51,10 @@ final class NodeClaims {
         boolean leads = !ownInstance.isEmpty() && ownInstance.equals(machine.instance());
         boolean successor =
                 machine.address().equals(node.getSpec().getAnnotations().getLabelsMap().get(NodeMachine.SUCCESSOR));
-        if (leads || claim.admits(machine, hadSession, successor, now)) {
+        List<NodeMachine> before = claim.clones();
+        boolean admitted = leads || claim.admits(machine, hadSession, successor, now);
+        storeIfChanged(node.getId(), claim, before);
+        if (admitted) {
             return Optional.empty();
         }
         return Optional.of(RefusalCode.NODE_IN_USE.on(Status.UNAVAILABLE.withDescription("node " + node.getId()
@@ -83,10 +86,14 @@ final class NodeClaims {
         if (claims.get(nodeId) instanceof NodeClaim claim) {
             List<NodeMachine> before = claim.clones();
             event.accept(claim);
-            if (!before.equals(claim.clones())) {
-                LOG.info("dispatcher: node {} is {}, and has the clones {}", nodeId, claim.holder(), claim.clones());
-                writes.clones(nodeId, claim.clones());
-            }
+            storeIfChanged(nodeId, claim, before);
+        }
+    }
+
+    private void storeIfChanged(String nodeId, NodeClaim claim, List<NodeMachine> before) {
+        if (!before.equals(claim.clones())) {
+            LOG.info("dispatcher: node {} is {}, and has the clones {}", nodeId, claim.holder(), claim.clones());
+            writes.clones(nodeId, claim.clones());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.model.NodeMachine;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;
@@ -138,6 +139,23 @@ class ClonesTest extends DispatcherScene {
         assertThat(registers(COPY)).isFalse();
         simulation.advance(Duration.ofSeconds(1));
         assertThat(registers(COPY)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3600})
+    void anOriginalThatWasCutOffDoesNotTakeItsNodeBackFromTheCopy(int secondsWithoutTheCopy) {
+        lead(COPY);
+        simulation.advance(Duration.ofSeconds(secondsWithoutTheCopy));
+        assertThat(registers(ORIGINAL, "former")).isFalse();
+        simulation.advance(Duration.ofSeconds(1));
+        assertThat(clones()).containsExactly(ORIGINAL);
+        assertThat(registers(COPY, "later")).isTrue();
+    }
+
+    @Test
+    void aRestoredClusterAdmitsAMachineThatHasRebootedSinceTheBackup() {
+        lead(ORIGINAL);
+        assertThat(registers(REBOOTED, "former")).isTrue();
     }
 
     @Test
