@@ -18,7 +18,7 @@ public final class Defects {
     private record Key(Defects owner, String subject) {}
 
     private static final Map<Key, String> OPEN = new ConcurrentHashMap<>();
-    private static final Recurrences RECURRING = new Recurrences(System::nanoTime);
+    private static final Recurrences RECURRING = new Recurrences(RunningTime::nanos);
 
     public static Optional<String> summary() {
         return Stream.concat(OPEN.values().stream(), RECURRING.lasting().stream()).distinct().sorted()

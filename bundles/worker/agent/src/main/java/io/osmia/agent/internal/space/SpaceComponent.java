@@ -8,8 +8,10 @@ import io.osmia.agent.internal.AgentComponent;
 import io.osmia.agent.internal.UsageComponent;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskLeftovers;
+import io.osmia.agent.internal.pressure.MemoryEviction;
 import io.osmia.agent.internal.pressure.PressureWatch;
 import io.osmia.agent.internal.session.Agent;
+import io.osmia.agent.internal.session.MachineMemory;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.model.ImageReference;
@@ -27,6 +29,7 @@ import io.osmia.wire.osmia.NodeSpace;
 import io.osmia.wire.osmia.PulledImages;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +74,9 @@ public final class SpaceComponent implements TaskLeftovers {
         @AttributeDefinition(description = "Upper limit of that share", min = "0")
         long memory_reserve_bytes() default 256L << 20;
 
+        @AttributeDefinition(description = "Available memory below which the task furthest above its reservation is killed; 0 for never", min = "0")
+        long memory_evict_bytes() default 0;
+
         @AttributeDefinition(description = "Seconds between measurements of CPU, memory and I/O pressure; 0 for none", min = "0")
         int pressure_seconds() default 15;
 
@@ -88,6 +94,7 @@ public final class SpaceComponent implements TaskLeftovers {
     private final SpaceMeter meter;
     private final DiskProbe probe;
     private final PressureWatch pressure;
+    private final MemoryEviction eviction;
     private final ImageLedger ledger;
     private final ImagePruner pruner;
     private final ImageCleaning cleaning;
@@ -111,6 +118,8 @@ public final class SpaceComponent implements TaskLeftovers {
                 new SpaceMeter.Reserve(config.memory_reserve_percent(), config.memory_reserve_bytes()));
         probe = new DiskProbe(settings.stateDir());
         pressure = new PressureWatch(usage::samples);
+        eviction = new MemoryEviction(config.memory_evict_bytes(), MachineMemory::available, Path.of("/proc"),
+                this.agent.worker()::evictable, this.agent.worker()::evict);
         ledger = new ImageLedger(settings.stateDir().resolve("worker/images"), clock);
         pruner = new ImagePruner(ledger, this.agent.worker()::tasks, clock);
         cleaning = new ImageCleaning(ledger, pruner, meter, runtime, config.prune_percent());
@@ -125,6 +134,9 @@ public final class SpaceComponent implements TaskLeftovers {
                 repeat("kept-output", Duration.ofMinutes(1), () -> output.expire(clock.now()))));
         if (config.pressure_seconds() > 0) {
             chores.add(new Ticker("pressure", Duration.ofSeconds(config.pressure_seconds()), pressure::look));
+        }
+        if (config.memory_evict_bytes() > 0 && MachineMemory.total() > 0) {
+            chores.add(new Ticker("eviction", MemoryEviction.PERIOD, eviction::look));
         }
     }
 
@@ -149,7 +161,7 @@ public final class SpaceComponent implements TaskLeftovers {
     private NodeSpace.Builder measure() {
         NodeSpace.Builder space = meter.measure();
         probe.stall().ifPresent(text -> space.putConditions(NodeCondition.DISK_STALLED.label(), text));
-        pressure.condition().ifPresent(text -> space.putConditions(NodeCondition.PRESSURE.label(), text));
+        eviction.condition().or(pressure::condition).ifPresent(text -> space.putConditions(NodeCondition.PRESSURE.label(), text));
         return space;
     }
 

@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
 final class TaskLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(TaskLifecycle.class);
+    private static final String EVICTED = "evicted, because its node was running out of memory";
 
     private final String id;
     private final RunnerContext context;
@@ -46,6 +47,7 @@ final class TaskLifecycle {
 
     private boolean connectedAhead;
     private volatile boolean endedWithEngine;
+    private volatile boolean evicted;
 
     /**
      * @param entry the task's journal entry
@@ -97,6 +99,11 @@ final class TaskLifecycle {
     /** Makes the next step record the end without the executor. Thread-safe. */
     void endWithEngine() {
         endedWithEngine = true;
+    }
+
+    /** Thread-safe. */
+    void markEvicted() {
+        evicted = true;
     }
 
     /** Kills the workload. Thread-safe. */
@@ -304,7 +311,8 @@ final class TaskLifecycle {
                 networks().start(known.task(), controller, TaskMapping.hostPorts(known.task()));
             }
             case AWAIT -> {
-                return new StepOutcome.Exited(controller.await());
+                TaskExit exit = controller.await();
+                return new StepOutcome.Exited(evicted ? new TaskExit(exit.code(), EVICTED, exit.at(), false) : exit);
             }
             case SHUTDOWN -> {
                 if (known.status().getState() == TaskState.RUNNING) {

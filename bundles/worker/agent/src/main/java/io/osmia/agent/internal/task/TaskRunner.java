@@ -87,6 +87,12 @@ final class TaskRunner {
         requests.nudge(Force.PROGRESS);
     }
 
+    /** Kills the workload for lack of memory; the task fails with that reason. */
+    void evict() {
+        life.markEvicted();
+        terminate();
+    }
+
     /** Kills a workload that does not stop, on a thread of its own. */
     void terminate() {
         ExecutorCall<Boolean> kill = new ExecutorCall<>("terminate of task " + id, () -> {

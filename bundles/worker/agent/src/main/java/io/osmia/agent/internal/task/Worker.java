@@ -362,6 +362,20 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         return runners.values().stream().filter(Worker::runs).map(TaskRunner::task).toList();
     }
 
+    /** The tasks of services that are starting or running, each with its current status. */
+    public List<Task> evictable() {
+        return runners.values().stream()
+                .filter(runner -> runs(runner) && !runner.task().getServiceId().isEmpty())
+                .map(runner -> runner.task().toBuilder().setStatus(runner.status()).build())
+                .toList();
+    }
+
+    public void evict(String taskId) {
+        if (runners.get(taskId) instanceof TaskRunner runner) {
+            runner.evict();
+        }
+    }
+
     /** How many workloads are starting or running. */
     public int running() {
         return (int) runners.values().stream().filter(Worker::runs).count();

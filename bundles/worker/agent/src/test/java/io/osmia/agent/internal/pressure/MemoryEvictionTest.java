@@ -1,0 +1,91 @@
+package io.osmia.agent.internal.pressure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.wire.swarmkit.Task;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemoryEvictionTest {
+    private static final long THRESHOLD = 200L << 20;
+
+    private final List<Task> running = new ArrayList<>();
+    private final List<String> evicted = new ArrayList<>();
+    private final Path proc;
+    private final MemoryEviction eviction;
+    private long available = THRESHOLD - 1;
+
+    MemoryEvictionTest(@TempDir Path proc) {
+        this.proc = proc;
+        eviction = new MemoryEviction(THRESHOLD, () -> available, proc, () -> running, evicted::add);
+    }
+
+    private void process(int pid, int parent, int mebibytes) throws IOException {
+        Files.writeString(Files.createDirectory(proc.resolve(Integer.toString(pid))).resolve("status"),
+                "Name:\tPPid: 7\nPPid:\t%d\nRssAnon:\t  %d kB\nRssFile:\t 999999 kB\n".formatted(parent, mebibytes * 1024));
+    }
+
+    private void task(String id, int pid, int mebibytes, long reserved) throws IOException {
+        Task.Builder task = Task.newBuilder().setId(id);
+        task.getStatusBuilder().getContainerBuilder().setPid(pid);
+        task.getSpecBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(reserved << 20);
+        running.add(task.build());
+        process(pid, 1, mebibytes);
+    }
+
+    private void rounds(int count) {
+        for (int i = 0; i < count; i++) {
+            eviction.look();
+        }
+    }
+
+    @Test
+    void theTaskWhoseProcessesAreFurthestAboveItsReservationIsEvicted() throws IOException {
+        task("database", 10, 900, 1000);
+        task("proxy", 20, 100, 0);
+        task("leak", 30, 40, 0);
+        process(31, 30, 40);
+        process(32, 31, 40);
+        rounds(1);
+        assertThat(evicted).containsExactly("leak");
+    }
+
+    @Test
+    void neitherSmallTasksNorThoseWithoutAProcessIdAreEvictedForAnotherProgram() throws IOException {
+        process(1, 0, 5000);
+        task("small", 10, 64, 0);
+        running.add(Task.newBuilder().setId("elsewhere").build());
+        rounds(1);
+        assertThat(evicted).isEmpty();
+        assertThat(eviction.condition()).isEmpty();
+    }
+
+    @Test
+    void theNextEvictionWaitsForTheEndOfTheFormerTask() throws IOException {
+        task("large", 10, 500, 0);
+        task("next", 20, 100, 0);
+        rounds(1);
+        Files.delete(proc.resolve("10/status"));
+        rounds(MemoryEviction.PATIENCE);
+        assertThat(evicted).containsExactly("large");
+        rounds(1);
+        assertThat(evicted).containsExactly("large", "next");
+    }
+
+    @Test
+    void withEnoughMemoryTheEvictionsAndTheirReportEnd() throws IOException {
+        task("leak", 10, 500, 0);
+        rounds(1);
+        available = THRESHOLD;
+        rounds(MemoryEviction.REPORTED);
+        assertThat(eviction.condition()).hasValue("task leak was evicted for lack of memory");
+        rounds(1);
+        assertThat(eviction.condition()).isEmpty();
+        assertThat(evicted).hasSize(1);
+    }
+}
