@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
@@ -33,17 +34,24 @@ final class BadReleases {
     }
 
     static void eatMemory(GuideCluster cluster, Machine machine) throws Exception {
+        cluster.follow("Memory leaks");
         MemoryGroups memory = cluster.site.memory;
         for (Machine each : cluster.machines) {
             each.shiftOomScores();
             cluster.afterEvent(() -> memory.removeLimit(each));
             memory.limit(each, "1G");
+            each.sh("mount --bind /srv/lxcfs/proc/meminfo /proc/meminfo");
+            cluster.afterEvent(() -> each.sh("umount --lazy /proc/meminfo"));
         }
         release(cluster, machine, "memory", 3, () -> {
+            List<String> status = machine.sh("osmia status").lines().toList();
             for (Machine each : cluster.machines) {
-                assertThat(memory.kills(each)).as("killed processes on %s", each).isPositive();
+                assertThat(status).anyMatch(line -> line.matches(".*node " + each + ": task release_app.* was evicted.*"));
             }
         });
+        for (Machine each : cluster.machines) {
+            assertThat(memory.kills(each)).as("processes that the kernel has killed on %s", each).isZero();
+        }
     }
 
     static void saturateDisk(GuideCluster cluster, Machine machine) throws Exception {

@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,13 +50,15 @@ enum Event {
     STOP_ENGINE(Target.EACH) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
-            cluster.afterEvent(() -> machine.sh("systemctl start docker"));
-            machine.sh("systemctl stop docker.socket docker");
+            cluster.afterEvent(() -> machine.sh("systemctl start %1$s.socket %1$s".formatted(machine.engine.id)));
+            machine.sh("systemctl stop %1$s.socket %1$s".formatted(machine.engine.id));
             cluster.awaitServiceWithout(machine, "engine-down", "engine");
-            Site.await("the replacement of the site's tasks", () -> {
+            // Podman's containers outlive its service, and Docker's are replaced.
+            List<Machine> serving = machine.engine == Engine.PODMAN ? cluster.machines : cluster.beside(machine);
+            Site.await("three tasks of the site", () -> {
                 long tasks = 0;
-                for (Machine other : cluster.beside(machine)) {
-                    tasks += other.sh("docker ps -q -f name=shop_web -f health=healthy").lines().count();
+                for (Machine each : serving) {
+                    tasks += each.sh("docker ps -q -f name=shop_web -f health=healthy").lines().count();
                 }
                 assertThat(tasks).isEqualTo(3);
             });
@@ -94,7 +97,7 @@ enum Event {
         }
     },
 
-    RESTART_ENGINE(Target.ANY) {
+    RESTART_ENGINE(Target.DOCKER) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.sh("rm -f /mnt/stopped; systemctl restart docker; test -e /mnt/stopped");
@@ -102,7 +105,7 @@ enum Event {
         }
     },
 
-    FREEZE_ENGINE(Target.ANY) {
+    FREEZE_ENGINE(Target.DOCKER) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             String containers = machine.sh("docker ps -q; systemctl kill --kill-whom=main --signal=STOP docker");
@@ -141,8 +144,8 @@ enum Event {
             List<Instant> times = new ArrayList<>();
             for (Machine each : cluster.machines) {
                 each.sh("""
-                        docker ps -aq -f ancestor=postgres |
-                            xargs -r docker inspect -f '{{if .State.Running}}{{.State.StartedAt}}{{else}}{{.State.FinishedAt}}{{end}}'
+                        docker ps -aq -f name=data_db |
+                            xargs -r docker inspect -f '{{if .State.Running}}{{json .State.StartedAt}}{{else}}{{json .State.FinishedAt}}{{end}}' | tr -d '"'
                         """).lines().map(Instant::parse).forEach(times::add);
             }
             assertThat(times).as("the start of the new server, and the ends of the former ones").hasSizeGreaterThan(1)
@@ -193,6 +196,24 @@ enum Event {
         }
     },
 
+    PLUGIN_SWAP(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PluginChanges.swap(cluster, machine);
+        }
+    },
+    PLUGIN_BAD_SETTING(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PluginChanges.setBadValues(cluster, machine);
+        }
+    },
+    PLUGIN_BROKEN_JAR(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            PluginChanges.installBrokenJars(cluster, machine);
+        }
+    },
     FREEZE_DISK(Target.LEADER) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
@@ -264,6 +285,8 @@ enum Event {
         /** Each one in turn. */
         EACH,
         ANY,
+        /** Any of those with Docker. */
+        DOCKER,
         FOUNDER,
         LEADER,
         /** The one that runs the database. */

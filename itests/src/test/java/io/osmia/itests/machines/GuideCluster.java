@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.volumes.PostgresImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,14 +22,14 @@ final class GuideCluster {
 
     /** Takes the place of a registry. */
     private static final String IMAGES = """
-            docker import -c 'CMD ["nginx"]' -c 'STOPSIGNAL QUIT' /media/nginx.tar nginx:alpine
-            docker tag nginx:alpine nginx:1.28-alpine
-            docker import -c 'ENTRYPOINT ["/traefik"]' /media/traefik.tar traefik:v3.7
-            docker import -c 'CMD ["sh", "-e", "/start"]' -c 'STOPSIGNAL INT' /media/postgres.tar postgres
+            docker import -c 'CMD ["nginx"]' -c 'STOPSIGNAL QUIT' /media/nginx.tar docker.io/library/nginx:alpine
+            docker tag nginx:alpine docker.io/library/nginx:1.28-alpine
+            docker import -c 'ENTRYPOINT ["/traefik"]' /media/traefik.tar docker.io/library/traefik:v3.7
+            docker import -c 'CMD ["sh", "-e", "/start"]' -c 'STOPSIGNAL INT' /media/postgres.tar docker.io/library/postgres
             """;
 
     /** Prints the id of the database's container, on the machine that runs it. */
-    static final String DATABASE = "docker ps -q -f ancestor=postgres";
+    static final String DATABASE = "docker ps -q -f name=data_db";
 
     final Site site;
     final List<Machine> machines;
@@ -45,7 +46,7 @@ final class GuideCluster {
                         Site.SCRIPTS, System.getProperty("osmia.programs"), PostgresImage.files(site.dir),
                         System.getProperty("java.home"),
                         MachinesIT.PACKAGE, firstPackage));
-        machines = Stream.of(1, 2, 3).map(number -> new Machine(site, number)).toList();
+        machines = List.of(new Machine(site, 1, Engine.DOCKER), new Machine(site, 2, Engine.DOCKER), new Machine(site, 3, Engine.PODMAN));
         for (Machine machine : machines) {
             machine.boot();
             machine.sh(IMAGES
@@ -71,7 +72,7 @@ final class GuideCluster {
         for (MatchResult block : blocks(section)) {
             for (Machine machine : machines) {
                 if (block.group(1).contains(machine.name)) {
-                    machine.sh(script(block));
+                    machine.sh(script(block).replace(Engine.DOCKER.debianPackage, machine.engine.debianPackage));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +13,13 @@ final class Machine {
 
     final String name;
     final String address;
+    final Engine engine;
 
     private final Site site;
     private final Path cgroup;
 
-    Machine(Site site, int number) {
+    Machine(Site site, int number, Engine engine) {
+        this.engine = engine;
         this.site = site;
         this.name = "n" + number;
         this.address = "10.0.5." + number;
@@ -35,26 +38,26 @@ final class Machine {
     /** Starts from a snapshot of a running machine's disk. Its node need not become ready. */
     void bootAsCopyOf(Machine original) throws IOException, InterruptedException {
         site.sh("sh %s/disk copy %s %s".formatted(Site.SCRIPTS, name, original));
-        bootUntil("docker.service");
+        bootUntil(engine.id + ".socket");
     }
 
     private void bootUntil(String unit) throws IOException, InterruptedException {
         site.start(name + "-console.log",
-                "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s '%s'".formatted(Site.SCRIPTS, name, address,
+                "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s '%s' %s".formatted(Site.SCRIPTS, name, address,
                         System.getProperty("osmia.debian"), site.cgroup.getFileName(),
-                        Path.of("target", "machines", "caches").toAbsolutePath()));
+                        Path.of("target", "machines", "caches").toAbsolutePath(), engine.id));
         Site.await("the boot of " + name, () -> sh("systemctl is-active " + unit));
         assertThat(sh("find /proc/sys/kernel /proc/sys/vm /proc/sys/fs /sys/kernel -maxdepth 2 -type f -writable"))
                 .as("writable settings of the host").isEmpty();
     }
 
-    /** Runs a script that has to succeed, as the machine's root and without the test's environment. */
+    /** Runs a script that has to succeed, as the machine's root and without the test's environment. With Podman, {@code docker} stands for {@code podman}. */
     String sh(String script) throws IOException, InterruptedException {
         String init = Site.run(List.of(), "grep -m 1 . " + cgroup.resolve("payload/init.scope/cgroup.procs"));
         // Like a login, the script gets a share of the CPUs apart from the clients.
         return Site.run(List.of("setsid", "--wait", "nsenter", "--all", "--target", init, "env", "-i", "--chdir=/root",
                 "HOME=/root",
-                "PATH=/usr/sbin:/usr/bin"), "# on " + name + "\n" + script);
+                "PATH=/usr/sbin:/usr/bin:/opt/test"), "# on " + name + "\n" + script);
     }
 
     /** Kills all processes at once. Unlike at a power cut, unsynced writes survive. */
@@ -78,9 +81,8 @@ final class Machine {
      */
     void shiftOomScores() throws IOException, InterruptedException {
         sh("""
-                cd /sys/fs/cgroup/system.slice
-                for unit in *.service *.scope; do
-                    score=$(systemctl show -P OOMScoreAdjust $unit)
+                for unit in /sys/fs/cgroup/*.slice/*.service /sys/fs/cgroup/*.slice/*.scope; do
+                    score=$(systemctl show -P OOMScoreAdjust ${unit##*/})
                     for pid in $(find $unit -name cgroup.procs -exec cat {} +); do
                         echo $((${score:-0} + 1000)) >/proc/$pid/oom_score_adj || [ ! -e /proc/$pid ]
                     done

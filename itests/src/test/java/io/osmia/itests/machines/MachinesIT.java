@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.OnDisk;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ class MachinesIT {
         Machine machineIn(GuideCluster cluster) throws Exception {
             return switch (event.target) {
                 case EACH, ANY, ALL -> cluster.machines.get(machine - 1);
+                case DOCKER -> cluster.machines.get(machine % 2);
                 case FOUNDER -> cluster.machines.getFirst();
                 case LEADER -> cluster.leader();
                 case DATABASE -> cluster.withDatabase();

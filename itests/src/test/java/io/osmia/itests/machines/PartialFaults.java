@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 
 /** Faults of one part of a machine, while the rest of it works. */
@@ -36,12 +37,12 @@ final class PartialFaults {
     private static void startClone(GuideCluster cluster, Machine original, int number) throws Exception {
         Machine other = cluster.beside(original).getFirst();
         String containers = original.sh("docker ps -q");
-        Machine clone = new Machine(cluster.site, number);
+        Machine clone = new Machine(cluster.site, number, original.engine);
         cluster.afterEvent(clone::switchOff);
         clone.bootAsCopyOf(original);
         cluster.awaitProblem(other, "node-cloned", original.name, original.address, clone.address);
         Site.throughout(WATCH, () -> GuideCluster.assertLeader(other));
-        assertThat(clone.sh("docker events --since 1h --until $(date +%s) -f event=start")).as("starts on the clone")
+        assertThat(clone.sh("docker events --since 1h --until $(date -Iseconds) -f event=start")).as("starts on the clone")
                 .isEmpty();
         assertThat(original.sh("docker ps -q")).isEqualTo(containers);
         cluster.clients.assertNoRequestFailed(cluster.machines);

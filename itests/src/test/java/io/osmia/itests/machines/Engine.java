@@ -1,0 +1,16 @@
+package io.osmia.itests.machines;
+
+/** The only container engine of a machine. */
+enum Engine {
+    DOCKER("docker", "docker.io"),
+    PODMAN("podman", "podman");
+
+    /** The name of its program, its units and its executor. */
+    final String id;
+    final String debianPackage;
+
+    Engine(String id, String debianPackage) {
+        this.id = id;
+        this.debianPackage = debianPackage;
+    }
+}
