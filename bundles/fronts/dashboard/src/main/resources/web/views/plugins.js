@@ -28,7 +28,7 @@ export function Plugins({ id }) {
 function condition({ state, message, executor }) {
   if (state !== 'active') return { tone: 'bad', word: state };
   if (!message) return { tone: 'good', word: 'active' };
-  return executor ? { tone: 'idle', word: 'unavailable' } : { tone: 'warn', word: 'set aside' };
+  return executor ? { tone: 'idle', word: 'unavailable' } : { tone: 'warn', word: 'disabled' };
 }
 
 /** @type {import('../ui/table.js').Column<{id: string, copies: Wire.Plugin[]}>[]} */

@@ -131,7 +131,7 @@ class ControllersAndCommandsIT {
             assertThat(leader.cli("scripted", "nonsense").err()).contains("command scripted@",
                     "a row does not have a cell");
         }
-        assertThat(leader.cli("scripted", "nonsense").err()).contains("is set aside");
+        assertThat(leader.cli("scripted", "nonsense").err()).contains("is disabled");
         assertThat(leader.cli("scripted", "nonsense", "--host", leader.remoteAddress(), "--certificates",
                 dir.resolve("vera").toString()).err()).contains("a row does not have a cell");
         assertThat(leader.cli("scripted", "flood").err()).contains("it prints more than 16 MiB");

@@ -87,7 +87,7 @@ class ComposeMoveIT {
     }
 
     private void move() throws Exception {
-        assertThat(sh(SERVER, "osmia stack up --plan || [ $? = 6 ]")).contains("mount ./nginx.conf travels",
+        assertThat(sh(SERVER, "osmia stack up --plan || [ $? = 6 ]")).contains("mount ./nginx.conf is uploaded",
                 "mount ./data stays in " + folder(SERVER) + "/data, found on n2", "/spool, new on n2");
         sh(SERVER, UP);
 

@@ -10,7 +10,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  * <p>The leader calls it on several threads at once, also for plans and checks, and may call it twice for one change. So a
  * review must have no side effects. Removals, scaling down and the cluster's own changes are not reviewed.
  *
- * <p>A policy is set aside until it is replaced if a call takes longer than 5 s. Only the local administrator can then
+ * <p>A policy is disabled until it is replaced if a call takes longer than 5 s. Only the local administrator can then
  * make changes. A call that throws, returns null or returns more than {@value #MOST_FINDINGS} findings refuses only that request.
  */
 @ConsumerType

@@ -8,7 +8,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  * Every notifier has to pass {@code NotifierTck} in {@code osmia-tck}.
  *
  * <p>The leader calls it, and records in the cluster what was delivered. A manager without a leader calls it for that problem
- * alone. Calls may overlap, but the problems of one receiver come in their order. A notifier is set aside until it
+ * alone. Calls may overlap, but the problems of one receiver come in their order. A notifier is disabled until it
  * is replaced if a call takes longer than 30 s. An exception affects only its receiver.
  */
 @ConsumerType

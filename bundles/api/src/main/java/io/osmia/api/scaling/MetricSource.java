@@ -7,7 +7,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  * service of this type. Every source has to pass {@code MetricSourceTck} in {@code osmia-tck}.
  *
  * <p>The leader calls it once in each period for each such service, one call at a time but on changing threads. A source
- * is set aside until it is replaced if a call takes longer than 5 s. Its services then keep their replicas. After an
+ * is disabled until it is replaced if a call takes longer than 5 s. Its services then keep their replicas. After an
  * exception or null, only that service does.
  */
 @ConsumerType

@@ -11,7 +11,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  * <p>The leader asks for a value while a task needs it, and keeps it in memory only. A new leader asks again. Running tasks
  * get each value that differs from theirs, so equal content must be equal bytes.
  *
- * <p>Up to 16 calls run at a time, but only one for each value. A provider is set aside until it is replaced if a call takes
+ * <p>Up to 16 calls run at a time, but only one for each value. A provider is disabled until it is replaced if a call takes
  * longer than 15 s. An exception or null affects only that secret. Tasks then keep their values.
  */
 @ConsumerType

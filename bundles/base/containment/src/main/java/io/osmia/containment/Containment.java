@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * Counts the faults of plugins. A call for a subject, such as a service or a secret, may fail because of that subject's input, so
  * its fault does not take the plugin from the others. Faults for {@value #MAX_FAULTS} subjects in a row are reported. A plugin is
- * set aside until it is replaced if it blocks, is slow for that many subjects, or fails that many calls without one. Thread-safe.
+ * disabled until it is replaced if it blocks, is slow for that many subjects, or fails that many calls without one. Thread-safe.
  */
 public final class Containment {
 
@@ -29,12 +29,12 @@ public final class Containment {
         return !faults.isEmpty() && faults.getOrDefault(plugin.serviceId(), 0) >= MAX_FAULTS;
     }
 
-    /** Counts the fault of a call without a subject, and returns whether the plugin is now set aside. */
+    /** Counts the fault of a call without a subject, and returns whether the plugin is now disabled. */
     public boolean count(PluginFault fault) {
         return add(fault, fault.blocked() ? MAX_FAULTS : 1);
     }
 
-    /** Counts the fault of a call for this subject, and returns whether the plugin is now set aside. */
+    /** Counts the fault of a call for this subject, and returns whether the plugin is now disabled. */
     public boolean count(PluginFault fault, String subject) {
         SubjectFault latest = new SubjectFault(subject, String.valueOf(fault.getMessage()), fault.slow(),
                 fault.getCause() instanceof LinkageError);
@@ -61,7 +61,7 @@ public final class Containment {
         return aside;
     }
 
-    /** Why the plugin with that registration is set aside, or seems to fail for all subjects. */
+    /** Why the plugin with that registration is disabled, or seems to fail for all subjects. */
     public Optional<String> trouble(long serviceId) {
         List<SubjectFault> streak = streaks.getOrDefault(serviceId, List.of());
         return Optional.ofNullable(troubles.get(serviceId))
@@ -69,7 +69,7 @@ public final class Containment {
                         .map(fault -> fault.message() + "; no call has succeeded since"));
     }
 
-    /** Resets the count of faults after a successful call, unless the plugin is set aside. */
+    /** Resets the count of faults after a successful call, unless the plugin is disabled. */
     public void success(InstalledPlugin<?> plugin) {
         if (!streaks.isEmpty()) {
             streaks.remove(plugin.serviceId());

@@ -23,7 +23,7 @@ import org.osgi.util.tracker.ServiceTracker;
 
 /**
  * Finds the plugins of one kind in the framework, and calls them under {@link Containment}. {@code osmia plugin ls} names those
- * that are set aside. Nothing is loaded before the first request. Thread-safe; all requests may block, so control loops make them
+ * that are disabled. Nothing is loaded before the first request. Thread-safe; all requests may block, so control loops make them
  * on another thread.
  */
 public final class PluginHost<T> implements AutoCloseable {
@@ -80,7 +80,7 @@ public final class PluginHost<T> implements AutoCloseable {
         faults = context.registerService(PluginFaults.class, this::troubleOfBundle, null);
     }
 
-    /** All plugins of the kind in the order of their names, also those that are set aside. Loads the shipped ones. */
+    /** All plugins of the kind in the order of their names, also those that are disabled. Loads the shipped ones. */
     public List<InstalledPlugin<T>> all() {
         Optional.ofNullable(demand.getService()).ifPresent(node -> node.loadKind(type));
         return loaded();
@@ -155,7 +155,7 @@ public final class PluginHost<T> implements AutoCloseable {
      * Calls the plugin on another thread, and waits. Calls may overlap. Check the answer inside of the call, and catch there
      * the exceptions that are no fault of the plugin.
      *
-     * @throws PluginFault if the plugin is set aside; or, counted against it, if the call throws, returns null or is late
+     * @throws PluginFault if the plugin is disabled; or, counted against it, if the call throws, returns null or is late
      */
     public <R> R call(InstalledPlugin<T> plugin, Call<T, R> call) {
         return counted(plugin, call, containment::count);
@@ -168,7 +168,7 @@ public final class PluginHost<T> implements AutoCloseable {
 
     private <R> R counted(InstalledPlugin<T> plugin, Call<T, R> call, Consumer<PluginFault> count) {
         if (containment.setAside(plugin)) {
-            throw new PluginFault(plugin, "is set aside: " + trouble(plugin).orElse(""), null);
+            throw new PluginFault(plugin, "is disabled: " + trouble(plugin).orElse(""), null);
         }
         try {
             R answer = attempt(attempts, plugin, call);
@@ -202,7 +202,7 @@ public final class PluginHost<T> implements AutoCloseable {
         return containment.trouble(plugin.serviceId());
     }
 
-    /** Lets {@code osmia plugin ls} show a text for a plugin that is not set aside. An empty text ends that. */
+    /** Lets {@code osmia plugin ls} show a text for a plugin that is not disabled. An empty text ends that. */
     public void note(InstalledPlugin<T> plugin, String text) {
         notes.compute(plugin.serviceId(), (id, former) -> text.isEmpty() ? null : text);
     }

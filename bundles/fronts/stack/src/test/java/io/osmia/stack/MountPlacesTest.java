@@ -102,19 +102,19 @@ class MountPlacesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ./site.conf:/a        | travels with the stack: 1 file  | travels with the stack: 1 file
-            ./conf:/etc/app       | travels with the stack: 2 files | travels with the stack: 2 files
-            ./db:/a:ro            | travels with the stack: 1 file  | travels with the stack: 1 file
+            ./site.conf:/a        | is uploaded: 1 file  | travels with the stack: 1 file
+            ./conf:/etc/app       | is uploaded: 2 files | travels with the stack: 2 files
+            ./db:/a:ro            | is uploaded: 1 file  | travels with the stack: 1 file
             ./conf:/a             | /shop/conf, found on n1         | further files stay in the new volume s_folder-conf
             ./conf:/etc/app:rw    | /shop/conf, found on n1         | further files stay
-            ./db:/etc/app         | /shop/db, found on n1           | cannot travel: it may hold data
+            ./db:/etc/app         | /shop/db, found on n1           | cannot be uploaded: it may hold data
             ./large:/a:ro         | /shop/large, found on n1        | film has 500 KiB or more; put it into the image
             ./linked:/a:ro        | /shop/linked, found on n1       | b is a link
             ./new:/a              | /shop/new, new on n1            | stays in the new volume s_folder-new
             ./kept:/etc/app       | /shop/kept, new on n1           | stays in the new volume s_folder-kept
             ./new:/a, ./new/b:/b  | /shop/new/b, new on n1          | ./new/b is within the mounted new
             ./n:/a:ro, ./n/b:/b   | /shop/n, new on n1              | ./n/b is within the mounted n
-            ./db:/a:ro, ./db/b:/b | /shop/db, found on n1           | ./db travels with the stack
+            ./db:/a:ro, ./db/b:/b | /shop/db, found on n1           | ./db is uploaded
             ./tree:/a             | /shop/tree, found on n1         | stays in the new volume s_folder-tree
             ./none.conf:/a        | ./none.conf does not exist      | ./none.conf does not exist
             /nonexistent/data:/a  | which creates it                | which creates it
@@ -193,7 +193,7 @@ class MountPlacesTest {
         enter("copy");
 
         assertThat(mount("./conf:/etc/app"))
-                .contains("line 4: ./conf has travelled with the stack, but here it is missing");
+                .contains("line 4: ./conf was uploaded with the stack, but here it is missing");
         folder.write("conf/.gitkeep", "");
         assertThat(mount("./conf:/etc/app")).contains("but here it is missing or empty");
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Evaluates placement constraints for a node (rule 3.10) with the installed evaluators. An OSGi service on every node;
- * thread-safe. An evaluator that blocks delays one call by 2 s and is then set aside.
+ * thread-safe. An evaluator that blocks delays one call by 2 s and is then disabled.
  */
 public interface PlacementRules {
 

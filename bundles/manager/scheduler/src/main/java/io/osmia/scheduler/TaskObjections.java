@@ -7,7 +7,7 @@ import java.util.SortedMap;
 
 /**
  * Runs the scheduler's filters (rule 4.3) for one task and collects their reasons. An OSGi service on every manager; thread-safe.
- * Calls plugins, so it must not be used within a transaction. A plugin that blocks delays one call by 2 s and is then set aside.
+ * Calls plugins, so it must not be used within a transaction. A plugin that blocks delays one call by 2 s and is then disabled.
  */
 public interface TaskObjections {
 

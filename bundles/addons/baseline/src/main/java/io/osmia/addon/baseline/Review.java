@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** One request, with the settings that hold for it and the refusals so far. */
 final class Review {
 
-    /** Far below the leader's limit, so that no spec can have this policy set aside. */
+    /** Far below the leader's limit, so that no spec can have this policy disabled. */
     private static final int MOST_FINDINGS = 50;
 
     private static final int LONGEST_PROBLEM = 230;

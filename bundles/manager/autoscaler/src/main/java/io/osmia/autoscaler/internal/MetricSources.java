@@ -86,7 +86,7 @@ public final class MetricSources {
         String pair = source.label() + " " + service.name();
         synchronized (source) {
             if (containment.setAside(source)) {
-                return Reading.missing(shortened(trouble(source.serviceId()).orElse("it is set aside")));
+                return Reading.missing(shortened(trouble(source.serviceId()).orElse("it is disabled")));
             }
             try {
                 Reading reading = call(source,
@@ -100,7 +100,7 @@ public final class MetricSources {
                             fault.getCause());
                 }
                 if (containment.count(fault, service.name())) {
-                    LOG.error("metric source {} is set aside until it is replaced", source.label());
+                    LOG.error("metric source {} is disabled until it is replaced", source.label());
                 }
                 return Reading.missing(shortened(String.valueOf(fault.getMessage())));
             }

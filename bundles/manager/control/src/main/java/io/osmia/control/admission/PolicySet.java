@@ -79,7 +79,7 @@ record PolicySet(List<InstalledPlugin<AdmissionPolicy>> installed, Map<String, S
     private List<PolicyFinding> ask(InstalledPlugin<AdmissionPolicy> policy, AdmissionRequest request,
             CallTracker tracker) {
         if (containment.setAside(policy)) {
-            return List.of(broken(policy.name(), policy.label() + " is set aside", request));
+            return List.of(broken(policy.name(), policy.label() + " is disabled", request));
         }
         List<Finding> answer = tracker.call(policy, () -> answer(policy, request));
         containment.success(policy);

@@ -126,7 +126,7 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
             } catch (PluginFault fault) {
                 plugins.get().blocked().note(fault);
                 blocked.count(fault);
-                LOG.error("{}, is set aside until it is replaced", fault.getMessage());
+                LOG.error("{}, is disabled until it is replaced", fault.getMessage());
             }
         }
     }

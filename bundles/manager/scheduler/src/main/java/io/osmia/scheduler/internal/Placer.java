@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class Placer {
 
     private static final String NO_NODE = "no suitable node";
-    /** The fallback order when a strategy is set aside and the service allows another; ties are broken by node id. */
+    /** The fallback order when a strategy is disabled and the service allows another; ties are broken by node id. */
     private static final Comparator<Candidate> PLAIN = Comparator.comparingInt(Candidate::activeTasks)
             .thenComparing(candidate -> candidate.node().id());
 

@@ -50,7 +50,7 @@ final class PluginCalls {
     /**
      * @param plugins supplies the installed plugins
      * @param attempts runs the work that calls plugins
-     * @param reasons tells users where to find out why a plugin was set aside
+     * @param reasons tells users where to find out why a plugin was disabled
      */
     PluginCalls(
             Containment containment, Supplier<ConstraintCompiler> plugins, Attempts attempts, String reasons,
@@ -181,7 +181,7 @@ final class PluginCalls {
         plugins.get().blocked().note(fault);
         boolean reported = containment.trouble(plugin.serviceId()).isPresent();
         if (containment.count(fault, group.subject())) {
-            LOG.error("{}, is set aside until it is replaced", fault.getMessage(), fault.getCause());
+            LOG.error("{}, is disabled until it is replaced", fault.getMessage(), fault.getCause());
         } else if (faults.count(fault, group) && !reported) {
             LOG.error("{}: {}", group.describe(), fault.getMessage(), fault.getCause());
         }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The source of a mount on the machine of the user.
  *
  * @param files none if there is an obstacle
- * @param obstacle why it cannot travel; empty if it can
+ * @param obstacle why it cannot be uploaded; empty if it can
  */
 record LocalFiles(PathState state, List<Entry> files, String obstacle) {
 

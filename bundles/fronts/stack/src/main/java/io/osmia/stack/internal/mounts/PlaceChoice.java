@@ -31,7 +31,7 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
         if (holders.isEmpty()) {
             if (path.mustExist() && !found.states().isEmpty() && found.silent().isEmpty()) {
                 throw path.at().problem(
-                        "no node has " + path + "; create it on one, or mount a file of the project, which travels");
+                        "no node has " + path + "; create it on one, or mount a file of the project, which is uploaded");
             }
             warnOfEmptyStart(found);
             return anywhere(!path.mustExist());
@@ -104,7 +104,7 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
             return new Place(Kind.TRAVELS);
         }
         if (local.isFile() ? !local.canTravel() || path.isDeclaredWritable() : !local.isAllText()) {
-            throw path.at().problem(path + " is on no node, and cannot travel: "
+            throw path.at().problem(path + " is on no node, and cannot be uploaded: "
                     + (local.canTravel() ? "it may hold data; add ':ro' if it does not"
                             : local.obstacle() + "; put it into the image")
                     + ", or copy the project to a node and deploy once from there");

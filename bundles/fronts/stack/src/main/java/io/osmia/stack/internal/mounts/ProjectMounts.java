@@ -92,7 +92,7 @@ public final class ProjectMounts {
         LocalFiles local = known.map(Place::isVolume).orElse(true) ? local(path) : LocalFiles.ABSENT;
         if (known.map(Place::hasFiles).orElse(!local.state().hasContent()) && !local.canTravel()
                 && path.hasTravelled(namespace)) {
-            throw path.at().problem(path + " has travelled with the stack, but here "
+            throw path.at().problem(path + " was uploaded with the stack, but here "
                     + (local.obstacle().isEmpty() ? "it is missing or empty" : local.obstacle())
                     + "; put its files there, or remove the mount");
         }
@@ -266,11 +266,11 @@ public final class ProjectMounts {
         String node = cluster.nodeName(place.nodeId());
         boolean created = place.kind() == Kind.CREATED_FOLDER;
         return switch (place.kind()) {
-            case TRAVELS -> "travels with the stack: " + files + ", read-only"
+            case TRAVELS -> "is uploaded: " + files + ", read-only"
                     + (path.isReadOnly() ? "" : "; add ':rw' if tasks write to it");
             case VOLUME -> "stays in " + volume;
             case VOLUME_WITH_FILES ->
-                "travels with the stack: " + files + ", read-only; further files stay in " + volume;
+                "is uploaded: " + files + ", read-only; further files stay in " + volume;
             case FILE, FOLDER, CREATED_FOLDER -> node.isEmpty()
                     ? "stays on the node of its task" + (created ? ", which creates it" : "")
                     : "stays in " + place.path() + ", " + (!fresh ? "now" : created ? "new" : "found") + " on "

@@ -21,7 +21,7 @@ public final class BlockedEvaluators {
         }
     }
 
-    /** Why the evaluator with that registration is set aside; empty when it is not. */
+    /** Why the evaluator with that registration is disabled; empty when it is not. */
     public Optional<String> trouble(long serviceId) {
         return troubles.isEmpty() ? Optional.empty() : Optional.ofNullable(troubles.get(serviceId));
     }

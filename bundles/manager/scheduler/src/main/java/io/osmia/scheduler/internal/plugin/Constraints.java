@@ -154,7 +154,7 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     }
 
     /**
-     * An expression whose evaluator is missing, is set aside, or refuses it.
+     * An expression whose evaluator is missing, is disabled, or refuses it.
      *
      * @param summary the cause, for the status of the task
      * @param reason the cause together with the expression, for a single node

@@ -51,7 +51,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves {@code osmia.v1.Commands}. A command is set aside after several failures, and while several runs ignore their end. */
+/** Serves {@code osmia.v1.Commands}. A command is disabled after several failures, and while several runs ignore their end. */
 @Component(service = BindableService.class)
 public final class CommandService implements BindableService {
 
@@ -157,7 +157,7 @@ public final class CommandService implements BindableService {
     private static RuntimeException setAside(InstalledPlugin<Command> plugin, String why) {
         return Status.FAILED_PRECONDITION
                 .withDescription(
-                        "command " + plugin.label() + " is set aside: " + why + " update the plugin, or roll it back")
+                        "command " + plugin.label() + " is disabled: " + why + " update the plugin, or roll it back")
                 .asRuntimeException();
     }
 
