@@ -2,7 +2,6 @@ package io.osmia.itests.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.InParallel;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivatePodman;
@@ -157,9 +156,11 @@ class BadChangesIT {
             Files.delete(files.getPath("io/osmia/executor/docker/internal/DockerController.class"));
         }
 
-        assertThat(refused("plugin", "update", "--all", jar.toString())).contains("lacks the class", "DockerController");
+        assertThat(refused("plugin", "update", "--all", jar.toString())).contains("lacks the class",
+                "DockerController");
 
-        assertThat(manager.cli("plugin", "rollback", "--dry-run", "docker").out()).doesNotContain("9.0." + copies + " ");
+        assertThat(manager.cli("plugin", "rollback", "--dry-run", "docker").out())
+                .doesNotContain("9.0." + copies + " ");
         assertUntouched();
     }
 

@@ -1,7 +1,6 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.broken.CostStrategy;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
@@ -51,11 +50,14 @@ class StrategiesIT {
 
             assertThat(follower.cli("service", "update", "web", "--image", "osmia/host:beta").err())
                     .contains("strategy acme refuses the service: image osmia/host:beta has no price");
-            assertThat(follower.cli("service", "create", "--name", "x", "--strategy", "acme", "osmia/host:beta", "true").err())
+            assertThat(follower.cli("service", "create", "--name", "x", "--strategy", "acme", "osmia/host:beta", "true")
+                    .err())
                     .contains("has no price");
             operator.runs("service scale old=1");
-            assertThat(follower.cli("service", "update", "web", "--strategy", "acme:0").err()).contains("from 1 to 100");
-            assertThat(follower.cli("cluster", "update", "--label-add", "osmia.strategy=acme:0").err()).contains("from 1 to 100");
+            assertThat(follower.cli("service", "update", "web", "--strategy", "acme:0").err())
+                    .contains("from 1 to 100");
+            assertThat(follower.cli("cluster", "update", "--label-add", "osmia.strategy=acme:0").err())
+                    .contains("from 1 to 100");
             operator.runs("cluster update --label-add osmia.strategy=spread:2,least-loaded:1");
         }
     }
@@ -65,6 +67,7 @@ class StrategiesIT {
                 Map.of("Bundle-SymbolicName", "acme", "Bundle-Version", "1.0.0", "Osmia-Plugin", "strategy;name=acme",
                         "Osmia-Spi", "[1.5,2)", "Service-Component", "acme.xml", "DynamicImport-Package", "*"),
                 Map.of("acme.xml", COMPONENT.getBytes(StandardCharsets.UTF_8), PluginJars.entry(CostStrategy.class),
-                        PluginJars.code(CostStrategy.class)))).toString();
+                        PluginJars.code(CostStrategy.class))))
+                .toString();
     }
 }

@@ -17,7 +17,8 @@ class DashboardUpdatesIT extends OneManager {
         try (GitServer git = new GitServer(dir.resolve("git"));
                 PrivateRegistry registry = PrivateRegistry.withPassword(dir.resolve("registry"))) {
             registry.images().pushIndex("app", "linux/amd64");
-            String auth = new RegistryAuth(PrivateRegistry.USER, PrivateRegistry.PASSWORD, "").encode(registry.address());
+            String auth =
+                    new RegistryAuth(PrivateRegistry.USER, PrivateRegistry.PASSWORD, "").encode(registry.address());
             RegistriesGrpc.newBlockingStub(node.channel())
                     .login(LoginRequest.newBuilder().setRegistry(registry.address()).setRegistryAuth(auth).build());
             String commit = git.commit("shop", "compose.yaml",

@@ -2,7 +2,6 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonParser;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.osmia.client.engine.ImageCopy;
@@ -77,7 +76,8 @@ class EngineParityIT {
         BusyboxRoot.archive(dir.resolve("root"));
         new DockerHost(podman.socket())
                 .sh("cd %s; sh %s/image %s | docker load".formatted(dir, FILES, RegistryImages.architecture()));
-        await("both nodes offer their engine", () -> push(podman.socket(), IMAGE).matches("(n.: (copied|present)\n){2}"));
+        await("both nodes offer their engine",
+                () -> push(podman.socket(), IMAGE).matches("(n.: (copied|present)\n){2}"));
     }
 
     @AfterAll
@@ -107,8 +107,10 @@ class EngineParityIT {
             List<String> onDocker = facts(tasks.getFirst());
             List<String> onPodman = facts(tasks.getLast());
             assertThat(onDocker).contains("end");
-            onDocker.stream().filter(fact -> !onPodman.contains(fact)).forEach(fact -> found.add(name + " docker " + fact));
-            onPodman.stream().filter(fact -> !onDocker.contains(fact)).forEach(fact -> found.add(name + " podman " + fact));
+            onDocker.stream().filter(fact -> !onPodman.contains(fact))
+                    .forEach(fact -> found.add(name + " docker " + fact));
+            onPodman.stream().filter(fact -> !onDocker.contains(fact))
+                    .forEach(fact -> found.add(name + " podman " + fact));
         }
 
         List<Difference> known = lines("differences.txt").stream().map(Difference::parse).toList();
@@ -124,7 +126,8 @@ class EngineParityIT {
 
     @Test
     void healthCheckAndStopSignalComeFromTheServiceOrElseFromTheImage() throws Exception {
-        String script = "for s in TERM USR1 USR2; do trap \"cat /tmp/checked; echo $s; exit\" $s; done; sleep 1000 & wait";
+        String script =
+                "for s in TERM USR1 USR2; do trap \"cat /tmp/checked; echo $s; exit\" $s; done; sleep 1000 & wait";
         String flags = " --mode global --stop-grace-period 1m --command sh --command=-c";
         create("inherited" + flags, "--args", script);
         create("stated --stop-signal USR2" + flags, "--args", script, "--health-cmd", "echo service >/tmp/checked");
@@ -152,7 +155,8 @@ class EngineParityIT {
     /** As with containerd's store, the image has another id in Docker than in Podman, which does not show its health check. */
     @Test
     void anImageWithTheTagOfItsContentIsNotCopiedAgain() throws Exception {
-        String name = "built:" + ImageCopy.contentDigest(JsonParser.parseString(docker.get("/images/" + IMAGE + "/json"))).substring(0, 12);
+        String name = "built:" + ImageCopy
+                .contentDigest(JsonParser.parseString(docker.get("/images/" + IMAGE + "/json"))).substring(0, 12);
         new DockerHost(podman.socket()).sh("docker tag " + IMAGE + " " + name);
         new DockerHost(docker.socket()).sh("""
                 cd %s; mkdir saved; cd saved; docker save %s | tar x
@@ -169,9 +173,11 @@ class EngineParityIT {
     }
 
     private static void create(String nameAndFlags, String... more) {
-        String line = "service create --no-resolve-image --restart-condition none --image " + IMAGE + " --name " + nameAndFlags;
+        String line = "service create --no-resolve-image --restart-condition none --image " + IMAGE + " --name "
+                + nameAndFlags;
         Distribution.Result result =
-                cluster.manager().cli(Stream.concat(Stream.of(line.split(" ")), Stream.of(more)).toArray(String[]::new));
+                cluster.manager()
+                        .cli(Stream.concat(Stream.of(line.split(" ")), Stream.of(more)).toArray(String[]::new));
         assertThat(result.code()).as(result.err()).isZero();
     }
 
@@ -204,11 +210,13 @@ class EngineParityIT {
     }
 
     private static List<String> lines(String file) throws IOException {
-        return Files.readString(FILES.resolve(file)).replaceAll("\n +", " ").lines().filter(line -> !line.startsWith("#")).toList();
+        return Files.readString(FILES.resolve(file)).replaceAll("\n +", " ").lines()
+                .filter(line -> !line.startsWith("#")).toList();
     }
 
     private static List<String> rowsOfTheManual() throws IOException {
-        return Files.readAllLines(MANUAL).stream().dropWhile(line -> !line.startsWith("| inside the container |")).skip(2)
+        return Files.readAllLines(MANUAL).stream().dropWhile(line -> !line.startsWith("| inside the container |"))
+                .skip(2)
                 .takeWhile(line -> line.startsWith("|")).map(line -> line.split("\\|", 3)[1].strip()).toList();
     }
 }

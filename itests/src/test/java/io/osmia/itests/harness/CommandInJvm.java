@@ -1,7 +1,6 @@
 package io.osmia.itests.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.osmia.client.connect.Connections;
 import io.osmia.shell.Shell;
 import io.osmia.shell.Surroundings;

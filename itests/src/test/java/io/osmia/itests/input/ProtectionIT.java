@@ -1,7 +1,6 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
@@ -88,14 +87,18 @@ class ProtectionIT {
     void withoutEnoughMemoryATaskAboveItsReservationIsEvicted() throws Exception {
         try (Node node = node("io.osmia.space", "memory.evict.bytes = " + Long.MAX_VALUE).inJvm(true).start()) {
             String large = "dd if=/dev/zero bs=100M count=1 | sleep 1000";
-            assertThat(node.cli("service", "create", "--name", "reserved", "--reserve-memory", "100M", "osmia/host", "sh", "-c", large)
+            assertThat(node
+                    .cli("service", "create", "--name", "reserved", "--reserve-memory", "100M", "osmia/host", "sh",
+                            "-c", large)
                     .code()).isZero();
             node.awaitRunning(1, Node.SOON);
             Services.create(node, "leak", 1, "sh", "-c", large);
 
             Awaitility.await().atMost(Node.SOON).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-                assertThat(node.cli("status").out()).containsIgnoringWhitespaces("task leak.1 was evicted for lack of memory");
-                assertThat(errors(node, "leak")).contains("task: non-zero exit (137): evicted, because its node was running out of memory");
+                assertThat(node.cli("status").out())
+                        .containsIgnoringWhitespaces("task leak.1 was evicted for lack of memory");
+                assertThat(errors(node, "leak"))
+                        .contains("task: non-zero exit (137): evicted, because its node was running out of memory");
             });
             assertThat(errors(node, "reserved")).containsExactly("");
         }

@@ -1,7 +1,6 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Wanted;
@@ -28,7 +27,8 @@ class ServiceUnitIT {
     @Test
     void aShutdownStopsTheNodeThenPodmansContainersAndThenTheirScopes() throws Exception {
         Path units = Distribution.HOME.resolve("systemd");
-        assertThat(units.resolve("libpod-.scope.d/10-osmia.conf")).content().containsPattern("\nBefore=.*osmia-podman-stop.service");
+        assertThat(units.resolve("libpod-.scope.d/10-osmia.conf")).content()
+                .containsPattern("\nBefore=.*osmia-podman-stop.service");
         assertThat(units.resolve("osmia-podman-stop.service")).content().contains("\nBefore=osmia.service");
         assertThat(units.resolve("osmia.service")).content().containsPattern("\nWants=.*osmia-podman-stop.service");
     }

@@ -1,7 +1,6 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Distribution;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +57,8 @@ class VendorsRepositoryIT {
     @Test
     void itHasTheChecksumsAndTheVersionsOfARemoteRepository() throws Exception {
         Path group = Distribution.HOME.resolve("maven/io/osmia");
-        assertThat(group.resolve("osmia-api/maven-metadata.xml")).content().contains(Distribution.version(Distribution.HOME));
+        assertThat(group.resolve("osmia-api/maven-metadata.xml")).content()
+                .contains(Distribution.version(Distribution.HOME));
         try (Stream<Path> files = Files.walk(group)) {
             for (Path file : files.filter(one -> one.toString().matches(".*\\.(jar|pom|xml)")).toList()) {
                 assertThat(file).hasDigest("SHA-1", Files.readString(Path.of(file + ".sha1")).strip());

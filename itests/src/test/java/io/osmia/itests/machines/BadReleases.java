@@ -1,7 +1,6 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
@@ -46,7 +45,8 @@ final class BadReleases {
         release(cluster, machine, "memory", 3, () -> {
             List<String> status = machine.sh("osmia status").lines().toList();
             for (Machine each : cluster.machines) {
-                assertThat(status).anyMatch(line -> line.matches(".*node " + each + ": task release_app.* was evicted.*"));
+                assertThat(status)
+                        .anyMatch(line -> line.matches(".*node " + each + ": task release_app.* was evicted.*"));
             }
         });
         for (Machine each : cluster.machines) {

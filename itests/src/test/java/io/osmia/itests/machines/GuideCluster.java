@@ -1,7 +1,6 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.volumes.PostgresImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +45,8 @@ final class GuideCluster {
                         Site.SCRIPTS, System.getProperty("osmia.programs"), PostgresImage.files(site.dir),
                         System.getProperty("java.home"),
                         MachinesIT.PACKAGE, firstPackage));
-        machines = List.of(new Machine(site, 1, Engine.DOCKER), new Machine(site, 2, Engine.DOCKER), new Machine(site, 3, Engine.PODMAN));
+        machines = List.of(new Machine(site, 1, Engine.DOCKER), new Machine(site, 2, Engine.DOCKER),
+                new Machine(site, 3, Engine.PODMAN));
         for (Machine machine : machines) {
             machine.boot();
             machine.sh(IMAGES

@@ -1,7 +1,6 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
 
 /** Faults of one part of a machine, while the rest of it works. */
@@ -42,7 +41,8 @@ final class PartialFaults {
         clone.bootAsCopyOf(original);
         cluster.awaitProblem(other, "node-cloned", original.name, original.address, clone.address);
         Site.throughout(WATCH, () -> GuideCluster.assertLeader(other));
-        assertThat(clone.sh("docker events --since 1h --until $(date -Iseconds) -f event=start")).as("starts on the clone")
+        assertThat(clone.sh("docker events --since 1h --until $(date -Iseconds) -f event=start"))
+                .as("starts on the clone")
                 .isEmpty();
         assertThat(original.sh("docker ps -q")).isEqualTo(containers);
         cluster.clients.assertNoRequestFailed(cluster.machines);

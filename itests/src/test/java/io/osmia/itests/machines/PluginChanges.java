@@ -1,7 +1,6 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.cluster.PluginJars;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -40,7 +39,8 @@ final class PluginChanges {
         });
     }
 
-    private static void installWithout(GuideCluster cluster, Machine machine, Engine engine, String type) throws Exception {
+    private static void installWithout(GuideCluster cluster, Machine machine, Engine engine, String type)
+            throws Exception {
         Path jar = jar(cluster, engine, "9.0.0");
         try (FileSystem entries = FileSystems.newFileSystem(jar)) {
             Files.delete(entries.getPath("io/osmia/executor", engine.id, "internal", type + ".class"));
@@ -62,7 +62,8 @@ final class PluginChanges {
         return machine.sh("if " + command + " 2>&1; then exit 1; fi");
     }
 
-    private static void withoutEffectOnTasks(GuideCluster cluster, Machine machine, Site.Action change) throws Exception {
+    private static void withoutEffectOnTasks(GuideCluster cluster, Machine machine, Site.Action change)
+            throws Exception {
         List<String> containers = cluster.onAll(CONTAINERS);
         change.run();
         cluster.awaitWhole();

@@ -2,7 +2,6 @@ package io.osmia.itests.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
 import java.nio.file.Files;
@@ -79,7 +78,8 @@ class ManualIT {
             assertThat(Page.read(MANUAL.resolve(guide)).codeBlocks().filter(block -> block.startsWith("services:")))
                     .isNotEmpty().allSatisfy(block -> {
                         Path file = Files.writeString(dir.resolve("stack.yml"), block);
-                        assertThat(CommandInJvm.run("", dir.resolve("none"), "stack", "config", "-c", file.toString()).err())
+                        assertThat(CommandInJvm.run("", dir.resolve("none"), "stack", "config", "-c", file.toString())
+                                .err())
                                 .isEmpty();
                     });
         }

@@ -1,7 +1,6 @@
 package io.osmia.itests.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Distribution;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +25,8 @@ public final class Transcript {
     private static final String EXIT_CODE = "echo $?";
     private static final Pattern VARYING = Pattern.compile(String.join("|",
             "\\b[0-9a-z]{25}\\b", "^[0-9a-z]{12}\\b", "\\d{4}-\\d\\d-\\d\\d([ T][\\d:]+Z?)?",
-            "\\b(\\d+|an?) (second|minute|hour|day)s?( ago)?", "just now", "level \\d+", "GMT\\S*", "\\b[\\d.]+ ?m?s\\b",
+            "\\b(\\d+|an?) (second|minute|hour|day)s?( ago)?", "just now", "level \\d+", "GMT\\S*",
+            "\\b[\\d.]+ ?m?s\\b",
             "(?<![\\d.])\\d+\\.\\d+\\.\\d+(\\.\\d{12}|-SNAPSHOT)?(?![.\\d])", "--+"));
 
     /** Where the commands run. */
@@ -78,11 +78,13 @@ public final class Transcript {
             Files.writeString(page, Files.readString(page).replaceFirst(Pattern.quote(step.group()),
                     Matcher.quoteReplacement("$ " + step.group(1) + "\n" + output)));
         } else {
-            assertThat(missing).as("%s: lines that are not in the output of %s%n%s", page, step.group(1), output).isEmpty();
+            assertThat(missing).as("%s: lines that are not in the output of %s%n%s", page, step.group(1), output)
+                    .isEmpty();
         }
     }
 
     private static List<String> comparable(String output) {
-        return output.lines().map(line -> VARYING.matcher(line).replaceAll("_").replaceAll("\\s+", " ").strip()).toList();
+        return output.lines().map(line -> VARYING.matcher(line).replaceAll("_").replaceAll("\\s+", " ").strip())
+                .toList();
     }
 }

@@ -51,7 +51,8 @@ class GuidesIT {
         Path nginx = images.with("nginx", "nginx");
         cluster.hosts().sh(1, "cd " + nginx + "\n" + NGINX);
         images.build("nginx", nginx, "nginx");
-        images.build("redis", images.with("redis", "redis-server", "redis-cli"), "redis-server", "--protected-mode", "no");
+        images.build("redis", images.with("redis", "redis-server", "redis-cli"), "redis-server", "--protected-mode",
+                "no");
         for (String tag : List.of("alpine", "1.27-alpine", "1.28-alpine")) {
             docker.post("/images/nginx/tag?repo=nginx&tag=" + tag, "");
         }
@@ -110,7 +111,8 @@ class GuidesIT {
         // Traefik needs the dynamic loader, which comes with env.
         Path archive = BusyboxRoot.archive(new Images(docker, dir).with("traefik", traefik.toString(), "env"));
         cluster.hosts().sh(1,
-                "docker -H %s import -c 'ENTRYPOINT [\"%s\"]' %s traefik:v3.7".formatted(docker.host(), traefik, archive));
+                "docker -H %s import -c 'ENTRYPOINT [\"%s\"]' %s traefik:v3.7".formatted(docker.host(), traefik,
+                        archive));
 
         play("https.md");
     }
@@ -130,6 +132,7 @@ class GuidesIT {
     private static void play(String page, Path folder) throws Exception {
         List<String> prefix = new ArrayList<>(cluster.hosts().node(1));
         prefix.addAll(List.of("env", "DOCKER_HOST=" + docker.host(), "STOREPASS=of-the-test"));
-        new Transcript(Path.of("../distribution/docs", page), new ReadersTerminal(cluster.manager(), folder, prefix)).play(folder);
+        new Transcript(Path.of("../distribution/docs", page), new ReadersTerminal(cluster.manager(), folder, prefix))
+                .play(folder);
     }
 }

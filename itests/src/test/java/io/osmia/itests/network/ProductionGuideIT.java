@@ -157,7 +157,7 @@ class ProductionGuideIT {
     private String localised(int host, String script) throws Exception {
         String routes = script.contains("route enable") ? https.prepareRoutes() : "";
         return script.replace("route enable", "route enable " + routes)
-                .replace("/etc/default", root(host) + "/etc/default")
+                .replace("/etc/", root(host) + "/etc/")
                 .replace("/var/lib/osmia", cluster.on(1).stateDir().toString())
                 .replace("nginx:alpine", "localhost/nginx")
                 .replace("shop.example.org", "www.shop.test")

@@ -1,7 +1,6 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.BusyboxRoot;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateRegistry;
@@ -97,7 +96,8 @@ class UnattendedUpdatesIT {
         osmia.runs("git add shop " + git.source("shop"));
         osmia.awaits("git ls", "deployed");
         HostCluster.await("the route answers", () -> sh(CURL + "https://shop.localhost || true").contains("one 1"));
-        sh("(until [ -e stop ]; do " + CURL + "--rate 10/s 'https://shop.localhost/?[1-30]' || true; done; touch stopped) >answers 2>&1 &");
+        sh("(until [ -e stop ]; do " + CURL
+                + "--rate 10/s 'https://shop.localhost/?[1-30]' || true; done; touch stopped) >answers 2>&1 &");
 
         String commit = git.commit("shop", "site/text", "two");
         osmia.runs("git sync shop");
@@ -134,7 +134,8 @@ class UnattendedUpdatesIT {
         Wanted.command("age-keygen", "age");
         osmia.runs("secret create backups " + Files.writeString(dir.resolve("restic.env"),
                 "RESTIC_PASSWORD=x\nRESTIC_REPOSITORY=" + Files.createDirectory(dir.resolve("backups")) + "\n"));
-        osmia.runs("cluster update --backup-restic backups --backup-age " + sh("age-keygen -o key.txt; age-keygen -y key.txt"));
+        osmia.runs("cluster update --backup-restic backups --backup-age "
+                + sh("age-keygen -o key.txt; age-keygen -y key.txt"));
         osmia.runs("cluster backup now");
         push("db", "1");
         osmia.runs("service create --name db --wait --auto-update deploy --stop-signal KILL --backup @yearly"
@@ -152,7 +153,8 @@ class UnattendedUpdatesIT {
 
     private void awaitImage(String service, String digest) {
         HostCluster.await(service + " runs " + digest, () -> cluster.running(service).stream()
-                .map(task -> task.getSpec().getContainer().getImage().endsWith(digest)).distinct().toList().equals(List.of(true)));
+                .map(task -> task.getSpec().getContainer().getImage().endsWith(digest)).distinct().toList()
+                .equals(List.of(true)));
     }
 
     private String push(String repository, String version) throws IOException {

@@ -1,7 +1,6 @@
 package io.osmia.itests.updates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.Any;
 import com.google.protobuf.StringValue;
 import io.osmia.client.OsmiaClient;
@@ -31,7 +30,8 @@ record AddOn(Cluster cluster, String name) {
         ResourceCatalog records = OsmiaClient.over(cluster.leader().channel()).linearizable().resources(kind);
         assertThat(records.list().toString()).contains(state);
         for (Resource record : records.list()) {
-            Any payload = Any.pack(StringValue.of(record.getPayload().unpack(StringValue.class).getValue().replace(state, earlier)));
+            Any payload = Any.pack(
+                    StringValue.of(record.getPayload().unpack(StringValue.class).getValue().replace(state, earlier)));
             records.update(record.getId(), stored -> stored.toBuilder().setPayload(payload).build());
         }
         Awaitility.await().atMost(Node.SOON).until(() -> !records.list().toString().contains(earlier));
@@ -47,8 +47,9 @@ record AddOn(Cluster cluster, String name) {
     void remove() throws IOException {
         new Operator(cluster.leader()).runs("plugin remove --all " + name);
         for (Node node : cluster.nodes()) {
-            try (DirectoryStream<Path> shipped = Files.newDirectoryStream(node.stateDir().resolve("felix-cache/plugins"),
-                    "osmia-addon-" + name + "*.jar")) {
+            try (DirectoryStream<Path> shipped =
+                    Files.newDirectoryStream(node.stateDir().resolve("felix-cache/plugins"),
+                            "osmia-addon-" + name + "*.jar")) {
                 Files.delete(shipped.iterator().next());
             }
             Awaitility.await().atMost(Node.SOON).pollInterval(Duration.ofMillis(500))

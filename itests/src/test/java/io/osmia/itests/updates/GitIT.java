@@ -1,7 +1,6 @@
 package io.osmia.itests.updates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.OnDisk;
@@ -49,12 +48,14 @@ class GitIT {
         osmia.runs("secret create values " + Files.writeString(dir.resolve("values"), "# shop\nWORD='from-secret'\n"));
         git.commit("shop", "deploy/site/index.html", "one");
         git.commit("shop", "deploy/.env", "WORD=lost\nOTHER=from-file");
-        String project = WEB + "    environment: ['SEEN=$WORD,$OTHER,$PATH.']\n    volumes: ['./site:/site:ro', './data:/data']\n";
+        String project = WEB
+                + "    environment: ['SEEN=$WORD,$OTHER,$PATH.']\n    volumes: ['./site:/site:ro', './data:/data']\n";
         String first = git.commit("shop", "deploy/compose.yaml", project);
 
         assertThat(osmia.runs("git add shop " + git.source("shop") + " --path deploy --team shop --variables values"))
                 .contains("create service shop_web", first);
-        assertThat(osmia.runs("service inspect shop_web --format json")).contains("from-secret,from-file,.", "/site/index.html");
+        assertThat(osmia.runs("service inspect shop_web --format json")).contains("from-secret,from-file,.",
+                "/site/index.html");
         assertThat(osmia.runs("stack history shop")).contains("plugin:git@" + first);
         assertThat(osmia.runs("audit")).containsPattern("git@" + first + " .*CreateService");
 
@@ -85,7 +86,8 @@ class GitIT {
             osmia.runs("cluster certificate " + name + " " + dir.resolve(name) + " --role " + role);
             String as = " --host " + osmia.manager().remoteAddress() + " --certificates " + dir.resolve(name);
             assertThat(osmia.runs("git ls -q" + as).contains("shop")).as(role).isEqualTo(!role.contains("blog"));
-            assertThat(osmia.tries("git resume shop" + as).err()).as(role).containsAnyOf("only operators", "ask an operator");
+            assertThat(osmia.tries("git resume shop" + as).err()).as(role).containsAnyOf("only operators",
+                    "ask an operator");
         }
     }
 
@@ -132,8 +134,10 @@ class GitIT {
 
     @Test
     void aUrlIsHttpsOrSshAndHasNoToken() {
-        for (String url : List.of(dir.toString(), "file://" + dir, "http://127.0.0.1/x", "https://" + GitServer.TOKEN + "@127.0.0.1/x")) {
-            assertThat(osmia.tries("git add --paused x " + url).err()).contains("write the URL like").doesNotContain(GitServer.TOKEN);
+        for (String url : List.of(dir.toString(), "file://" + dir, "http://127.0.0.1/x",
+                "https://" + GitServer.TOKEN + "@127.0.0.1/x")) {
+            assertThat(osmia.tries("git add --paused x " + url).err()).contains("write the URL like")
+                    .doesNotContain(GitServer.TOKEN);
         }
     }
 

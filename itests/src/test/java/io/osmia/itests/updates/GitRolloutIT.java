@@ -1,7 +1,6 @@
 package io.osmia.itests.updates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.client.OsmiaClient;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
@@ -117,7 +116,8 @@ class GitRolloutIT {
         git.down = true;
         osmia.awaits("problem ls", "git-sync-failing");
         git.down = false;
-        osmia.awaits("git ls", git.commit("shop", "head -c 2000000 /dev/urandom >large") + " +refused .*larger than 1 MiB");
+        osmia.awaits("git ls",
+                git.commit("shop", "head -c 2000000 /dev/urandom >large") + " +refused .*larger than 1 MiB");
         osmia.awaits("problem ls", "(?s)\\A(?!.*git-sync-failing).*git-commit-failed");
     }
 

@@ -2,7 +2,6 @@ package io.osmia.itests.updates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -94,7 +93,8 @@ public final class GitServer implements AutoCloseable {
 
     /** The words of {@code git add} after the stack. The secret {@code token} has to have the file of that name. */
     public String source(String repository) {
-        return "https://127.0.0.1:" + https.getAddress().getPort() + "/" + repository + " --secret token --ca " + file("ca.pem");
+        return "https://127.0.0.1:" + https.getAddress().getPort() + "/" + repository + " --secret token --ca "
+                + file("ca.pem");
     }
 
     public int polls() {
@@ -118,7 +118,8 @@ public final class GitServer implements AutoCloseable {
     }
 
     String sh(String script) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-ec", script).directory(dir.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", "-ec", script).directory(dir.toFile()).redirectErrorStream(true);
         builder.environment().keySet().retainAll(Set.of("PATH"));
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
@@ -157,7 +158,8 @@ public final class GitServer implements AutoCloseable {
         try (OutputStream in = backend.getOutputStream()) {
             in.write(request);
         }
-        String[] answer = new String(backend.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1).split("\r\n\r\n", 2);
+        String[] answer =
+                new String(backend.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1).split("\r\n\r\n", 2);
         answer[0].lines().map(line -> line.split(": ", 2))
                 .forEach(header -> exchange.getResponseHeaders().set(header[0], header[1]));
         exchange.sendResponseHeaders(answer[0].contains("Status: 404") ? 404 : 200, 0);

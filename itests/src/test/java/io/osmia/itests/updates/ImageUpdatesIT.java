@@ -1,7 +1,6 @@
 package io.osmia.itests.updates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.net.httpserver.HttpServer;
 import io.osmia.engines.BusyboxRoot;
 import io.osmia.engines.PrivateDocker;
@@ -75,16 +74,18 @@ class ImageUpdatesIT {
         String first = push("1");
         Path gates = Files.createDirectories(dir.resolve("gates"));
         Files.createFile(gates.resolve("1"));
-        osmia.runs("service create --name web --wait --constraint node.hostname==m1 --stop-signal KILL --update-monitor 1s"
-                + " --update-order start-first --mount type=bind,src=" + gates + ",dst=/gates,readonly"
-                + " --health-interval 2s --health-timeout 5m --health-retries 1 --health-cmd",
+        osmia.runs(
+                "service create --name web --wait --constraint node.hostname==m1 --stop-signal KILL --update-monitor 1s"
+                        + " --update-order start-first --mount type=bind,src=" + gates + ",dst=/gates,readonly"
+                        + " --health-interval 2s --health-timeout 5m --health-retries 1 --health-cmd",
                 "until [ -e /gates/$VERSION ]; do sleep 1; done; [ $VERSION != bad ]", app, "sleep", "9999");
         osmia.runs("service create --name db --replicas 0 --mount type=volume,src=data,dst=/data " + app);
         String second = push("2");
         aLabelStartsTheChecksWithOneRequestForAllServices();
 
         osmia.runs("plugin set images seconds=2");
-        osmia.runs("cluster update --label-add osmia.auto-update=deploy --label-add", "osmia.auto-update.schedule=@every 1s");
+        osmia.runs("cluster update --label-add osmia.auto-update=deploy --label-add",
+                "osmia.auto-update.schedule=@every 1s");
         rollOutWithNewLeader(second, gates.resolve("2"));
         osmia.awaits("service inspect web", "update completed");
         addOn.swap(dir);
@@ -112,7 +113,8 @@ class ImageUpdatesIT {
         osmia.runs("cluster update --label-add osmia.auto-update=notify");
         osmia.awaits("problem ls", "(?s)image-outdated.*image-outdated");
         assertThat(requestsForTheTag().stream().skip(before)).singleElement().asString().contains("HEAD");
-        assertThat(osmia.runs("image outdated --cached")).containsPattern("web +" + app + ":latest +\\d+ days .* manual");
+        assertThat(osmia.runs("image outdated --cached"))
+                .containsPattern("web +" + app + ":latest +\\d+ days .* manual");
     }
 
     private List<String> requestsForTheTag() throws IOException {

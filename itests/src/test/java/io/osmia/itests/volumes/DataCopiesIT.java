@@ -1,7 +1,6 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
@@ -75,8 +74,10 @@ class DataCopiesIT {
 
         hosts.engine(1).post("/volumes/create", "{\"Name\": \"data\"}");
         hosts.in(1, "data", "head -c 5000 /dev/zero >real");
-        HostCluster.await("the report", () -> cluster.manager().control().listResources(ListResourcesRequest.getDefaultInstance())
-                .getResourcesList().stream().filter(report -> report.toString().contains("val: \"data\"")).count() == 2);
+        HostCluster.await("the report",
+                () -> cluster.manager().control().listResources(ListResourcesRequest.getDefaultInstance())
+                        .getResourcesList().stream().filter(report -> report.toString().contains("val: \"data\""))
+                        .count() == 2);
         hosts.create("db", "--volume-policy stay --volume data:/data", WRITER);
         hosts.awaitOutput("task why db.1", "node n1 (5 KiB, last write 2");
         hosts.awaitOutput("task why db.1", "node n2 (1 KiB, last write 2");
@@ -89,8 +90,9 @@ class DataCopiesIT {
         cluster.whileStopped(2, () -> cluster.with(2, "io.osmia.node.cfg", settings));
         String engine = settings.isEmpty() ? "podman" : "docker";
         GetNodeRequest node = GetNodeRequest.newBuilder().setNodeId(cluster.on(2).id().orElseThrow()).build();
-        HostCluster.await("the node uses " + engine, () -> engine.equals(cluster.manager().control().getNode(node).getNode()
-                .getDescription().getEngine().getLabelsMap().get("osmia.containers")));
+        HostCluster.await("the node uses " + engine,
+                () -> engine.equals(cluster.manager().control().getNode(node).getNode()
+                        .getDescription().getEngine().getLabelsMap().get("osmia.containers")));
     }
 
     @Test
@@ -101,9 +103,11 @@ class DataCopiesIT {
         hosts.task("shop_db");
         hosts.task("shop_web");
 
-        assertThat(hosts.osmia("volume backup shop")).contains("shop_db.1 is saved", "shop_web.1 is saved").doesNotContain("suspect");
+        assertThat(hosts.osmia("volume backup shop")).contains("shop_db.1 is saved", "shop_web.1 is saved")
+                .doesNotContain("suspect");
         onMachine(1, "echo later | tee app.db >data/photo");
-        assertThat(hosts.osmia("volume restore --overwrite shop")).contains("shop_db.1 is restored", "shop_web.1 is restored");
+        assertThat(hosts.osmia("volume restore --overwrite shop")).contains("shop_db.1 is restored",
+                "shop_web.1 is restored");
         assertThat(onMachine(1, "cat app.db data/photo")).isEqualTo("saved\nsaved");
         assertThat(hosts.osmia("volume backups shop")).contains("shop_db.1", "shop_web.1");
 

@@ -1,7 +1,6 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
@@ -28,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class DataUpgradeIT {
 
-    private static final String WRITER = "test -e /data/rows || echo saved >/data/rows; trap exit TERM; sleep 9999 & wait";
+    private static final String WRITER =
+            "test -e /data/rows || echo saved >/data/rows; trap exit TERM; sleep 9999 & wait";
     private static final String LOSS = "without its data, which are in volume loose on node n1";
 
     @TempDir(factory = OnDisk.class)

@@ -1,7 +1,6 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonParser;
 import io.grpc.StatusRuntimeException;
 import io.osmia.engines.PrivateDocker;
@@ -67,7 +66,8 @@ public final class VolumeHosts implements AutoCloseable {
     /** Waits until the output of the command has the text, and returns it. */
     String awaitOutput(String line, String text) {
         return Awaitility.await(line + ": " + text).atMost(Node.SOON).pollInterval(Duration.ofSeconds(1))
-                .until(() -> cluster.manager().cli(line.split(" ")).out().replaceAll("\\s+", " "), out -> out.contains(text));
+                .until(() -> cluster.manager().cli(line.split(" ")).out().replaceAll("\\s+", " "),
+                        out -> out.contains(text));
     }
 
     /** Sets backups up with a repository below the folder. */

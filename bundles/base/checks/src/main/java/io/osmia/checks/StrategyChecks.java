@@ -43,7 +43,8 @@ public final class StrategyChecks {
         try {
             if (strategy instanceof SpecValidator validator) {
                 validator.validate(
-                        new TaskGroup("", group.serviceName(), group.serviceLabels(), 1, group.reservation(), group.image()));
+                        new TaskGroup("", group.serviceName(), group.serviceLabels(), 1, group.reservation(),
+                                group.image()));
             }
             return Optional.empty();
         } catch (IllegalArgumentException refused) {

@@ -41,7 +41,8 @@ public final class NamedVolumes {
 
     /** One spelling for a path with doubled or final slashes. */
     public static String normalized(String name) {
-        return isFolder(name) && (name.endsWith("/") || name.contains("//")) ? SPARE_SLASH.matcher(name).replaceAll("") : name;
+        return isFolder(name) && (name.endsWith("/") || name.contains("//")) ? SPARE_SLASH.matcher(name).replaceAll("")
+                : name;
     }
 
     /** Whether the task's successor on the same node gets the same files. */
@@ -79,7 +80,8 @@ public final class NamedVolumes {
     public static boolean mayMount(TaskSpec spec, Collection<String> names) {
         for (Mount mount : spec.getContainer().getMountsList()) {
             int template = mount.getSource().indexOf("{{");
-            String start = normalized(template < 0 ? mount.getSource() : mount.getSource().substring(0, template).strip());
+            String start =
+                    normalized(template < 0 ? mount.getSource() : mount.getSource().substring(0, template).strip());
             for (String name : names) {
                 if (name.startsWith(start)) {
                     return true;

@@ -6,7 +6,6 @@ import static io.osmia.settings.ValueType.TIME;
 import static io.osmia.settings.ValueType.matching;
 import static io.osmia.settings.ValueType.oneOf;
 import static io.osmia.settings.ValueType.text;
-
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.HostPorts;
 import io.osmia.settings.Setting.Flag.Kind;
@@ -86,7 +85,8 @@ public final class ServiceSettings {
     public static final Setting<DueTimes> AUTO_UPDATE_SCHEDULE = add(label(UPDATES, "osmia.auto-update.schedule",
             ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
             .flag("--auto-update-schedule").level(6)
-            .describe("When new images are deployed, as a cron expression in UTC. Otherwise as the cluster says, or at 04:00.",
+            .describe(
+                    "When new images are deployed, as a cron expression in UTC. Otherwise as the cluster says, or at 04:00.",
                     "0 4 * * sun"));
 
     // Rules 3.12.1, 3.13.1, 3.14.1
@@ -130,9 +130,12 @@ public final class ServiceSettings {
             .describe("The node with the service's data, as long as the cluster has no record of them.", "x3k9"));
 
     /** Rule 4.9.8. */
-    public static final Setting<String> FORMER_WRITERS = add(label(DATA, "osmia.volumes.former-writers", text("SERVICES"))
+    public static final Setting<String> FORMER_WRITERS = add(label(DATA, "osmia.volumes.former-writers",
+            text("SERVICES"))
             .level(6, "waiting for the former writer of a volume")
-            .describe("Set by 'stack up': services that have left the Compose file, and still write this one's volumes.", "shop_db"));
+            .describe(
+                    "Set by 'stack up': services that have left the Compose file, and still write this one's volumes.",
+                    "shop_db"));
 
     /** Needs no level: older nodes allow several writers anyway. */
     public static final Setting<String> VOLUME_WRITERS =
@@ -241,7 +244,9 @@ public final class ServiceSettings {
     /** The cluster can have this label and the next too. */
     public static final Setting<String> STRATEGY = add(label(PLACEMENT, "osmia.strategy", text("STRATEGY"))
             .flag("--strategy")
-            .describe("Strategy that places the tasks (see osmia strategy ls), instead of the cluster's; or several with weights, as in spread:2,binpack:1.", "binpack"));
+            .describe(
+                    "Strategy that places the tasks (see osmia strategy ls), instead of the cluster's; or several with weights, as in spread:2,binpack:1.",
+                    "binpack"));
 
     public static final Setting<String> SHADOW = add(label(PLACEMENT, "osmia.strategy.shadow", text("NAME"))
             .describe("Strategy whose choices are only compared with the real ones.", "binpack"));

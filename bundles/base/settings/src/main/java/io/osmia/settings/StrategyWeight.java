@@ -27,7 +27,8 @@ public record StrategyWeight(String name, int weight) {
         }
         String[] parts = value.split(",", MOST);
         if (!Stream.of(parts).allMatch(part -> part.strip().matches("[a-z0-9-]{1,63}(:([1-9][0-9]?|100))?"))) {
-            return Optional.of("give up to " + MOST + " strategies with weights from 1 to 100, as in spread:2,binpack:1");
+            return Optional
+                    .of("give up to " + MOST + " strategies with weights from 1 to 100, as in spread:2,binpack:1");
         }
         boolean repeats = split(value).stream().map(StrategyWeight::name).distinct().count() < parts.length;
         return repeats ? Optional.of("name each strategy only once") : Optional.empty();

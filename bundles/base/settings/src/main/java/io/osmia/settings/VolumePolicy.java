@@ -50,7 +50,8 @@ public enum VolumePolicy {
     /** One line for all new services of a deployment. */
     public static Optional<String> advice(List<ServiceSpec> services, Supplier<List<Cluster>> clusters) {
         List<String> names = services.stream()
-                .filter(spec -> spec.hasReplicated() && NamedVolumes.anyWritten(spec.getTask(), false) && of(spec, clusters) == UNSTATED)
+                .filter(spec -> spec.hasReplicated() && NamedVolumes.anyWritten(spec.getTask(), false)
+                        && of(spec, clusters) == UNSTATED)
                 .map(spec -> spec.getAnnotations().getName()).toList();
         return names.isEmpty() ? Optional.empty()
                 : Optional.of("a task of " + String.join(", ", names) + " starts elsewhere with empty volumes when its"

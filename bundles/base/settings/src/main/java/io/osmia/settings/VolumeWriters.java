@@ -38,7 +38,8 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
     /** Whether the other service is no part of the deployment that has made this one (rule 4.9.8). */
     public static boolean isUnknown(ServiceSpec spec, ServiceSpec other) {
         String former = ServiceSettings.FORMER_WRITERS.find(spec).orElse("");
-        return !stack(spec).equals(stack(other)) || List.of(former.split(",")).contains(other.getAnnotations().getName());
+        return !stack(spec).equals(stack(other))
+                || List.of(former.split(",")).contains(other.getAnnotations().getName());
     }
 
     private static String stack(ServiceSpec spec) {

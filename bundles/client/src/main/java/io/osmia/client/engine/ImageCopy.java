@@ -124,7 +124,8 @@ public final class ImageCopy {
         for (EngineReply reply : engines.ask(EngineCall.request("", "GET", "/images/" + name + "/json"))) {
             String architecture = reply.node().getDescription().getPlatform().getArchitecture();
             if (reply.isOk() && (isSame(reply.json(), image) || isSameByTag(name, reply.json(), image))) {
-                if (NodeEngines.kind(reply.node()).equals("podman") && GoJson.texts(reply.json(), "RepoTags").contains(LOCAL + name)) {
+                if (NodeEngines.kind(reply.node()).equals("podman")
+                        && GoJson.texts(reply.json(), "RepoTags").contains(LOCAL + name)) {
                     addDockerName(engines, reply.node(), name);
                 }
                 outcomes.add(new Outcome(reply.nodeName(), Result.PRESENT, ""));
@@ -149,7 +150,8 @@ public final class ImageCopy {
      */
     private static boolean isSameByTag(String name, JsonElement copy, JsonElement image) {
         String tag = name.substring(name.lastIndexOf(':') + 1);
-        return tag.length() >= SHORTEST_DIGEST && contentDigest(image).startsWith(tag) && created(copy).equals(created(image));
+        return tag.length() >= SHORTEST_DIGEST && contentDigest(image).startsWith(tag)
+                && created(copy).equals(created(image));
     }
 
     private static List<Outcome> load(NodeEngines engines, String name, Archive archive) throws IOException {
@@ -162,11 +164,13 @@ public final class ImageCopy {
         List<Outcome> outcomes = new ArrayList<>();
         try (InputStream in = archive.open()) {
             for (EngineReply reply : engines.stream(
-                    EngineCall.request("", "POST", "/images/load").addQuery(EngineCall.pair("quiet", "1")), in, names)) {
+                    EngineCall.request("", "POST", "/images/load").addQuery(EngineCall.pair("quiet", "1")), in,
+                    names)) {
                 if (reply.isOk() && misnamed.contains(reply.node())) {
                     rename(engines, reply.node(), name);
                 }
-                outcomes.add(new Outcome(reply.nodeName(), reply.isOk() ? Result.COPIED : Result.FAILED, reply.message()));
+                outcomes.add(
+                        new Outcome(reply.nodeName(), reply.isOk() ? Result.COPIED : Result.FAILED, reply.message()));
             }
         }
         return outcomes;
@@ -190,7 +194,8 @@ public final class ImageCopy {
 
     /** Returns whether {@code localhost/NAME} has the name that tasks look for now. */
     private static boolean addDockerName(NodeEngines engines, Node node, String name) throws IOException {
-        Optional<ImageReference> image = ImageReference.parse(name).filter(parsed -> parsed.domain().equals("docker.io"));
+        Optional<ImageReference> image =
+                ImageReference.parse(name).filter(parsed -> parsed.domain().equals("docker.io"));
         if (image.isEmpty() || name.startsWith("docker.io/")) {
             return false;
         }

@@ -1,7 +1,6 @@
 package io.osmia.client.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.Gson;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -102,7 +101,8 @@ public final class Records<T> {
 
     private T read(Resource resource) {
         if (resource.getPayload().getTypeUrl().isEmpty()) { // a viewer gets a private resource without its payload
-            throw Status.PERMISSION_DENIED.withDescription("only operators read " + resources.kind()).asRuntimeException();
+            throw Status.PERMISSION_DENIED.withDescription("only operators read " + resources.kind())
+                    .asRuntimeException();
         }
         try {
             return JSON.fromJson(resource.getPayload().unpack(StringValue.class).getValue(), type);

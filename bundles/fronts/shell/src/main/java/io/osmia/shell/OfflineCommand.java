@@ -28,7 +28,8 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
     public static final class Doctor extends OfflineCommand {}
 
     @Command(name = "report", description = "Write versions, settings, problems, log and threads of this machine's node to a file.", footer = {
-        "", "It has no keys, tokens, secrets or environment variables, and needs no leader. Run it as the node's user."})
+        "",
+        "It has no keys, tokens, secrets or environment variables, and needs no leader. Run it as the node's user."})
     public static final class Report extends OfflineCommand {
 
         @Parameters(paramLabel = "FILE", description = "A new text file.")

@@ -2,7 +2,6 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.client.engine.NodePath;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.mounts.ClusterFacts;
@@ -81,7 +80,8 @@ class MountPlacesTest {
         List<String> lines = new ArrayList<>();
         try {
             StackSpecs specs = folder.read(folder.write("a.yml", file)).placed(
-                    new ClusterFacts(services, places, Map.of("n1", "n1", "n2", "n2"), this::ask, () -> copies), Map.of(),
+                    new ClusterFacts(services, places, Map.of("n1", "n1", "n2", "n2"), this::ask, () -> copies),
+                    Map.of(),
                     new Findings(warnings::add), lines::add);
             specs.services().forEach(
                     service -> services.put(service.name(), Service.newBuilder().setSpec(service.spec()).build()));
@@ -102,9 +102,9 @@ class MountPlacesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ./site.conf:/a        | is uploaded: 1 file  | travels with the stack: 1 file
-            ./conf:/etc/app       | is uploaded: 2 files | travels with the stack: 2 files
-            ./db:/a:ro            | is uploaded: 1 file  | travels with the stack: 1 file
+            ./site.conf:/a        | is uploaded: 1 file  | is uploaded: 1 file
+            ./conf:/etc/app       | is uploaded: 2 files | is uploaded: 2 files
+            ./db:/a:ro            | is uploaded: 1 file  | is uploaded: 1 file
             ./conf:/a             | /shop/conf, found on n1         | further files stay in the new volume s_folder-conf
             ./conf:/etc/app:rw    | /shop/conf, found on n1         | further files stay
             ./db:/etc/app         | /shop/db, found on n1           | cannot be uploaded: it may hold data
@@ -153,7 +153,8 @@ class MountPlacesTest {
         enter("laptop");
         assertThat(mount("./db:/a")).contains("was in /shop/db on n1, and that project is gone");
         enter("moved");
-        assertThat(mount("./db:/a")).contains("has files in /moved/db on n1", "were in /shop/db", "config rm osmia.s_folder-db'");
+        assertThat(mount("./db:/a")).contains("has files in /moved/db on n1", "were in /shop/db",
+                "config rm osmia.s_folder-db'");
         places.remove("osmia.s_folder-db");
         assertThat(mount("./db:/a")).endsWith("/moved/db, found on n1");
     }
@@ -300,8 +301,9 @@ class MountPlacesTest {
                 new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8)), uploads, true), warnings::add);
         first = _ -> NOTHING;
 
-        assertThatThrownBy(() -> stack.placed(new ClusterFacts(services, places, Map.of(), this::ask, () -> copies), Map.of(),
-                new Findings(warnings::add), warnings::add))
+        assertThatThrownBy(
+                () -> stack.placed(new ClusterFacts(services, places, Map.of(), this::ask, () -> copies), Map.of(),
+                        new Findings(warnings::add), warnings::add))
                 .hasMessageContaining("/shop/conf was not uploaded; add it");
     }
 }

@@ -1,7 +1,6 @@
 package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -67,7 +66,8 @@ class ClientRightsTest {
             "osmia.v1.NodeNetworks/Follow", "osmia.v1.NodeNetworks/ReportPaths",
             "osmia.v1.ClientCertificates/IssueClientCertificate",
             "osmia.v1.Containers/Report", "osmia.v1.Machines/Report", "osmia.v1.Machines/CheckImages",
-            "osmia.v1.Shells/Open", "osmia.v1.Statistics/ListMachineLoads", "docker.swarmkit.v1.CA/GetUnlockKey", "docker.swarmkit.v1.Dispatcher/Session",
+            "osmia.v1.Shells/Open", "osmia.v1.Statistics/ListMachineLoads", "docker.swarmkit.v1.CA/GetUnlockKey",
+            "docker.swarmkit.v1.Dispatcher/Session",
             "docker.swarmkit.v1.Raft/ProcessRaftMessage", "docker.swarmkit.v1.RaftMembership/Join",
             "osmia.v1.Engines/Attend", "osmia.v1.Engines/Answer", "nowhere.Unknown/Method");
 

@@ -1,7 +1,6 @@
 package io.osmia.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.LoadAware;
 import io.osmia.api.scheduling.SchedulingStrategy;

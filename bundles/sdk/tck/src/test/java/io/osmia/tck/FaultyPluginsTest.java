@@ -1,7 +1,6 @@
 package io.osmia.tck;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.LoadAware;
@@ -86,7 +85,8 @@ class FaultyPluginsTest {
 
     @Test
     void anInputThatWasNotAskedForIsFound() {
-        assertThatThrownBy(strategy("mine", () -> BY_CPU)::asksForTheInputsThatItReads).hasMessageContaining("LoadAware");
+        assertThatThrownBy(strategy("mine", () -> BY_CPU)::asksForTheInputsThatItReads)
+                .hasMessageContaining("LoadAware");
         StrategyTck near = strategy("mine", () -> Comparator.comparing(node -> node.tasks().services().contains("db")));
         assertThatThrownBy(near::asksForTheInputsThatItReads).hasMessageContaining("TaskAware");
     }

@@ -35,7 +35,8 @@ public final class BackupTarget {
         }
         Secret secret = view.find(Table.SECRETS, By.name(name)).stream().findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no secret " + name + " with restic's environment variables; see 'osmia secret create'"));
+                        "there is no secret " + name
+                                + " with restic's environment variables; see 'osmia secret create'"));
         return ResticVariables.of(secret.getSpec());
     }
 }

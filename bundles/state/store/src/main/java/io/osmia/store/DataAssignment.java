@@ -66,7 +66,8 @@ public final class DataAssignment {
         if (!isAssigned() && findings.getCopiesCount() == 0) {
             return true;
         }
-        if (findings.getGeneration() != digest(use, use.names().stream().map(name -> new DataRecord(tx, name)).toList())) {
+        if (findings.getGeneration() != digest(use,
+                use.names().stream().map(name -> new DataRecord(tx, name)).toList())) {
             return false;
         }
         List<String> nodes = new ArrayList<>(DataChoice.nodeIds(use.homes(tx)));
@@ -81,7 +82,8 @@ public final class DataAssignment {
     /** A task that waits joins its copies too, so that the question about them outlives their nodes. */
     Task write(DataClaim findings) {
         if (use.isUser() && findings.getCopiesCount() > 0) {
-            use.written().forEach(name -> DataRecord.change(tx, name, record -> join(record, named(findings.getCopiesList(), name))));
+            use.written().forEach(
+                    name -> DataRecord.change(tx, name, record -> join(record, named(findings.getCopiesList(), name))));
             DataSlots.change(tx, use.task().getServiceId(), use.number(), _ -> {});
         }
         if (!isAssigned() || use.policy() == VolumePolicy.DISPOSABLE) {
@@ -121,19 +123,22 @@ public final class DataAssignment {
         if (record.on(nodeId).isEmpty() && runsWithoutEngine()) {
             target = target.toBuilder().clearEngine().build();
         }
-        record.start(record.usedBy(use.user()).map(own -> new DataUsers(tx, own).sharingWith(use)).orElse(List.of(use.user())), target);
+        record.start(record.usedBy(use.user()).map(own -> new DataUsers(tx, own).sharingWith(use))
+                .orElse(List.of(use.user())), target);
         LocalData copy = demanded(record.present(target));
         record.put(copy.toBuilder().setUsed(tx.now()).setAssignments(Math.min(2, copy.getAssignments() + 1)));
     }
 
     private boolean runsWithoutEngine() {
-        return tx.get(Table.NODES, nodeId) instanceof Node node && ImageReference.parse(use.task().getSpec().getContainer().getImage())
+        return tx.get(Table.NODES, nodeId) instanceof Node node && ImageReference
+                .parse(use.task().getSpec().getContainer().getImage())
                 .filter(image -> ExecutorClaims.isClaimed(node.getDescription().getEngine(), image)).isPresent();
     }
 
     /** To remove the services and then their volume is the usual way to begin anew, and no loss. */
     private LocalData demanded(LocalData copy) {
-        return copy.getState() == State.LOST || new DataUsers(tx, copy).isInUse() ? copy : copy.toBuilder().clearEvidence().build();
+        return copy.getState() == State.LOST || new DataUsers(tx, copy).isInUse() ? copy
+                : copy.toBuilder().clearEvidence().build();
     }
 
     private void noteSlot(boolean anew) {
@@ -150,14 +155,16 @@ public final class DataAssignment {
     private DataClaim claim(DataClaim findings) {
         List<LocalData> mounted = use.names().stream().flatMap(name -> new DataRecord(tx, name).on(nodeId).stream())
                 .filter(copy -> copy.getState() != State.STALE).toList();
-        DataClaim.Builder claim = DataClaim.newBuilder().setExclusive(use.isExclusive()).addAllAfterTaskIds(predecessors())
-                .setStay(use.stays() || anyUserStays(tx, mounted));
+        DataClaim.Builder claim =
+                DataClaim.newBuilder().setExclusive(use.isExclusive()).addAllAfterTaskIds(predecessors())
+                        .setStay(use.stays() || anyUserStays(tx, mounted));
         for (LocalData copy : mounted) {
             boolean own = copy.getUsersList().contains(use.user()) && use.isUser();
             claim.addCopies((own ? copy : demanded(copy)).toBuilder().clearUsers().clearMissedBy());
         }
         List<LocalData> wanted = use.isUser() ? use.missed(tx) : findings.getCopiesList();
-        DataChoice.nodeIds(wanted).stream().filter(node -> !node.equals(nodeId)).findFirst().ifPresent(claim::setMissedNodeId);
+        DataChoice.nodeIds(wanted).stream().filter(node -> !node.equals(nodeId)).findFirst()
+                .ifPresent(claim::setMissedNodeId);
         return claim.build();
     }
 
@@ -175,8 +182,9 @@ public final class DataAssignment {
         if (!other.getServiceId().equals(task.getServiceId()) || other.getSlot() != task.getSlot()) {
             return false;
         }
-        boolean asked = Stream.of(use.service(), use.service().toBuilder().setAnnotations(task.getServiceAnnotations()).build())
-                .anyMatch(spec -> StagingLabels.isStaged(spec) || VolumeWriters.areSeveral(spec));
+        boolean asked =
+                Stream.of(use.service(), use.service().toBuilder().setAnnotations(task.getServiceAnnotations()).build())
+                        .anyMatch(spec -> StagingLabels.isStaged(spec) || VolumeWriters.areSeveral(spec));
         StagedUpdate staged = RecordKind.STAGED_UPDATE.get(tx, task.getServiceId());
         return !asked && TaskRole.of(staged, other) == TaskRole.of(staged, task);
     }

@@ -62,14 +62,16 @@ final class DataChoice {
         }
         DataPlacement placement = homes.isEmpty() ? withoutData() : withData();
         if (placement instanceof OnNode(String node)
-                && waits.forOperation(List.of(node)).or(() -> waits.forUnknownWriter(node)).orElse(null) instanceof Wait wait) {
+                && waits.forOperation(List.of(node)).or(() -> waits.forUnknownWriter(node))
+                        .orElse(null) instanceof Wait wait) {
             return wait;
         }
         return placement;
     }
 
     private DataPlacement withoutData() {
-        return use.firstNode(view).filter(node -> nodes.meetsConstraints(use.task(), node) && !staleNodes().contains(node))
+        return use.firstNode(view)
+                .filter(node -> nodes.meetsConstraints(use.task(), node) && !staleNodes().contains(node))
                 .flatMap(node -> tryNode(node, use.stays())).orElseGet(this::withPartners);
     }
 
@@ -126,7 +128,8 @@ final class DataChoice {
     /** Empty if the node cannot take the task, and the task does not wait for it. */
     private Optional<DataPlacement> tryNode(String nodeId, boolean stays) {
         if (!(view.get(Table.NODES, nodeId) instanceof Node node)) {
-            return stays ? Optional.of(waits.forNode(nodeId, "restore a backup, or name a node with its files in a release"))
+            return stays
+                    ? Optional.of(waits.forNode(nodeId, "restore a backup, or name a node with its files in a release"))
                     : Optional.empty();
         }
         if (!(nodes.obstacle(use.task(), nodeId).orElse(null) instanceof DataScheduling.Obstacle obstacle)) {
@@ -136,23 +139,27 @@ final class DataChoice {
                 .anyMatch(slot -> slot.getOperation().getStep() == Step.STARTING);
         boolean worthWaiting = nodes.meetsConstraints(use.task(), nodeId)
                 && (partners.remainOn(use, nodeId) || isTemporary(node, obstacle));
-        return stays || arriving || worthWaiting ? Optional.of(waits.forNode(nodeId, obstacle.text())) : Optional.empty();
+        return stays || arriving || worthWaiting ? Optional.of(waits.forNode(nodeId, obstacle.text()))
+                : Optional.empty();
     }
 
     /** Whether the node is about to connect or to start its engine, or a task there is about to make room. */
     private boolean isTemporary(Node node, DataScheduling.Obstacle obstacle) {
         return !DataNodes.isAway(view, node.getId()) && (node.getStatus().getState() != NodeStatus.State.READY
-                || obstacle.temporary() || view.find(Table.TASKS, By.node(node.getId())).stream().anyMatch(this::makesRoom));
+                || obstacle.temporary()
+                || view.find(Table.TASKS, By.node(node.getId())).stream().anyMatch(this::makesRoom));
     }
 
     private boolean makesRoom(Task other) {
         Task task = use.task();
         String awaited = Succession.awaitedId(task);
-        if (!other.getServiceId().equals(task.getServiceId()) || !Rejections.isOnNode(other) || other.getId().equals(awaited)) {
+        if (!other.getServiceId().equals(task.getServiceId()) || !Rejections.isOnNode(other)
+                || other.getId().equals(awaited)) {
             return false;
         }
         return !TaskFacts.isAlive(other)
-                || (other.getSlot() == task.getSlot() && awaited.isEmpty() && task.getDesiredState() == TaskState.READY);
+                || (other.getSlot() == task.getSlot() && awaited.isEmpty()
+                        && task.getDesiredState() == TaskState.READY);
     }
 
     private boolean isReleased() {

@@ -57,13 +57,15 @@ public final class DataMigration {
     /** Each edit is complete in itself, so another leader can go on after any of them. */
     public static List<Edit> conversions(View view) {
         List<Edit> edits = new ArrayList<>();
-        unconverted(view, COPIES).forEach(key -> edits.add(Edit.of("old record of data", key, tx -> convertCopy(tx, key))));
+        unconverted(view, COPIES)
+                .forEach(key -> edits.add(Edit.of("old record of data", key, tx -> convertCopy(tx, key))));
         for (String node : ReportedVolumes.REPORTS.keys(view)) {
             if (ReportedVolumes.REPORTS.get(view, node).getVolumesList().stream().anyMatch(NodeVolume::getOutdated)) {
                 edits.add(Edit.of("old volumes of node", node, tx -> convertReport(tx, node)));
             }
         }
-        unconverted(view, SLOTS).forEach(key -> edits.add(Edit.of("old record of slot", key, tx -> convertSlot(tx, key))));
+        unconverted(view, SLOTS)
+                .forEach(key -> edits.add(Edit.of("old record of slot", key, tx -> convertSlot(tx, key))));
         return edits;
     }
 
@@ -103,12 +105,14 @@ public final class DataMigration {
         old.getVolumesList().forEach(name -> DataRecord.change(tx, name, record -> convertHome(record, old, user)));
         if (leavingTask(tx, old).orElse(null) instanceof Task task) {
             DataUse.of(tx, task).written()
-                    .forEach(name -> DataRecord.change(tx, name, record -> record.start(user, written(record, task.getNodeId()))));
+                    .forEach(name -> DataRecord.change(tx, name,
+                            record -> record.start(user, written(record, task.getNodeId()))));
         }
         DataSlots.change(tx, old.getServiceId(), old.getSlot(), slot -> {
             slot.clear().mergeFrom(old).clearNodeId().clearLeftOnNodeId().clearSourceNodeId().clearReplacedOnNodeIds();
             if (old.hasOperation()) {
-                slot.getOperationBuilder().setSourceNodeId(old.getSourceNodeId()).clearHomeNodeIds().addHomeNodeIds(old.getNodeId());
+                slot.getOperationBuilder().setSourceNodeId(old.getSourceNodeId()).clearHomeNodeIds()
+                        .addHomeNodeIds(old.getNodeId());
             }
         });
         mirror(tx, key, old);
@@ -130,7 +134,9 @@ public final class DataMigration {
             record.forget(user);
         } else {
             LocalData left = written(record, old.getLeftOnNodeId());
-            record.miss(left.getState() == State.STALE ? left.toBuilder().setState(State.CURRENT).clearId().build() : left, user);
+            record.miss(
+                    left.getState() == State.STALE ? left.toBuilder().setState(State.CURRENT).clearId().build() : left,
+                    user);
         }
         if (!old.getNodeId().isEmpty()) {
             record.start(user, written(record, old.getNodeId()));
@@ -145,7 +151,8 @@ public final class DataMigration {
         return record.copies().stream().filter(copy -> copy.getNodeId().equals(nodeId) && !copy.getFormer()).findFirst()
                 .or(() -> record.on(nodeId))
                 .orElseGet(() -> record.onOrNew(nodeId).toBuilder().clearEngine().setWritten(true)
-                        .setEvidence(NamedVolumes.isFolder(record.name()) ? Evidence.NOTHING : Evidence.EXISTS).build());
+                        .setEvidence(NamedVolumes.isFolder(record.name()) ? Evidence.NOTHING : Evidence.EXISTS)
+                        .build());
     }
 
     public static boolean hasOldManager(View view) {
@@ -160,13 +167,15 @@ public final class DataMigration {
         if (needed) {
             for (LocalData copy : DataRecord.allCopies(view)) {
                 copies.merge(copy.getNodeId() + DataRecord.term(copy.getName()),
-                        copy.toBuilder().clearState().clearEngine().clearUsers().clearMissedBy().clearKeepsReplaced().build(),
+                        copy.toBuilder().clearState().clearEngine().clearUsers().clearMissedBy().clearKeepsReplaced()
+                                .build(),
                         (one, other) -> one.getFormer() ? other : one);
             }
             for (SlotVolumes slot : DataSlots.all(view)) {
                 if (slot.getSlot() != 0) {
                     slots.put(DataSlots.key(slot.getServiceId(), slot.getSlot()),
-                            DataSlots.describe(view, slot.getServiceId(), slot.getSlot()).toBuilder().clearFormerNodeIds().build());
+                            DataSlots.describe(view, slot.getServiceId(), slot.getSlot()).toBuilder()
+                                    .clearFormerNodeIds().build());
                 }
             }
         }
@@ -175,7 +184,8 @@ public final class DataMigration {
         return edits;
     }
 
-    private static <T extends Message> List<Edit> differences(View view, RecordKind<T> kind, SortedMap<String, T> wanted) {
+    private static <T extends Message> List<Edit> differences(View view, RecordKind<T> kind,
+            SortedMap<String, T> wanted) {
         List<Edit> edits = new ArrayList<>();
         for (String key : kind.keys(view)) {
             if (!wanted.containsKey(key)) {
@@ -198,9 +208,11 @@ public final class DataMigration {
             SortedSet<String> terms = new TreeSet<>(DataSlots.terms(slot));
             terms.add(MIRROR);
             slot.getVolumesList().forEach(name -> terms.add("volume " + name));
-            for (String node : Stream.of(slot.getNodeId(), slot.getLeftOnNodeId()).filter(id -> !id.isEmpty()).toList()) {
+            for (String node : Stream.of(slot.getNodeId(), slot.getLeftOnNodeId()).filter(id -> !id.isEmpty())
+                    .toList()) {
                 terms.add("node " + node);
-                slot.getVolumesList().forEach(name -> terms.add(String.join(" ", "claim", slot.getServiceId(), node, name)));
+                slot.getVolumesList()
+                        .forEach(name -> terms.add(String.join(" ", "claim", slot.getServiceId(), node, name)));
             }
             SLOTS.put(tx, key, slot, List.copyOf(terms));
         }

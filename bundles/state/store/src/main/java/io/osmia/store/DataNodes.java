@@ -18,7 +18,8 @@ public final class DataNodes {
 
     /** Whether the node is removed or down. */
     public static boolean isDown(View view, String nodeId) {
-        return !(view.get(Table.NODES, nodeId) instanceof Node node) || node.getStatus().getState() == NodeStatus.State.DOWN;
+        return !(view.get(Table.NODES, nodeId) instanceof Node node)
+                || node.getStatus().getState() == NodeStatus.State.DOWN;
     }
 
     /** Whether the node is removed, down, drained or paused. */
@@ -30,7 +31,8 @@ public final class DataNodes {
     /** The engine that runs the node's containers, or has done so last; empty if there is none. */
     public static String engine(View view, String nodeId) {
         String described = view.get(Table.NODES, nodeId) instanceof Node node
-                ? node.getDescription().getEngine().getLabelsOrDefault(ContainerTasks.ENGINE_LABEL, "") : "";
+                ? node.getDescription().getEngine().getLabelsOrDefault(ContainerTasks.ENGINE_LABEL, "")
+                : "";
         return described.isEmpty() ? ReportedVolumes.REPORTS.get(view, nodeId).getEngine() : described;
     }
 
@@ -69,11 +71,13 @@ public final class DataNodes {
         if (!isInEngine(view, copy)) {
             return "in " + copy.getEngine();
         }
-        NodeVolume seen = ReportedVolumes.find(view, copy.getNodeId(), copy.getName()).orElse(NodeVolume.getDefaultInstance());
+        NodeVolume seen =
+                ReportedVolumes.find(view, copy.getNodeId(), copy.getName()).orElse(NodeVolume.getDefaultInstance());
         if (!seen.hasBytes()) {
             return "not measured yet";
         }
-        return seen.getEmpty() ? "empty" : String.format(Locale.ROOT, "%,d KiB, last write %s",
-                Math.ceilDiv(seen.getBytes(), 1024), Instant.ofEpochSecond(seen.getUsed().getSeconds()));
+        return seen.getEmpty() ? "empty"
+                : String.format(Locale.ROOT, "%,d KiB, last write %s",
+                        Math.ceilDiv(seen.getBytes(), 1024), Instant.ofEpochSecond(seen.getUsed().getSeconds()));
     }
 }

@@ -97,7 +97,8 @@ final class DataPartners {
         String service = partner.task().getServiceId();
         List<String> nodes = new ArrayList<>(Stream.ofNullable(nodeByService.get(service)).toList());
         for (Task task : view.find(Table.TASKS, By.service(service))) {
-            if (TaskFacts.isAlive(task) && !DataScheduling.isEvicted(view, task) && !DataNodes.isDown(view, task.getNodeId())
+            if (TaskFacts.isAlive(task) && !DataScheduling.isEvicted(view, task)
+                    && !DataNodes.isDown(view, task.getNodeId())
                     && view.get(Table.NODES, task.getNodeId()) instanceof Node node
                     && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN) {
                 nodes.add(node.getId());

@@ -34,7 +34,8 @@ public final class DataRecord {
 
     /** Each copy is a resource, so that a volume with a copy on each of many nodes causes small writes. */
     public static final RecordKind<LocalData> COPIES =
-            new RecordKind<>("osmia.data-copies", "copies of local volumes and folders", LocalData.getDefaultInstance());
+            new RecordKind<>("osmia.data-copies", "copies of local volumes and folders",
+                    LocalData.getDefaultInstance());
 
     private final View view;
     private final String name;
@@ -83,7 +84,8 @@ public final class DataRecord {
 
     /** The copy that a new task on the node would mount. */
     public Optional<LocalData> on(String nodeId) {
-        return copies.values().stream().filter(copy -> copy.getNodeId().equals(nodeId) && DataNodes.isInEngine(view, copy))
+        return copies.values().stream()
+                .filter(copy -> copy.getNodeId().equals(nodeId) && DataNodes.isInEngine(view, copy))
                 .max(Comparator.comparing(LocalData::getEngine));
     }
 
@@ -103,7 +105,8 @@ public final class DataRecord {
 
     /** The volumes of this name that nodes report, and that the record lacks. */
     public List<LocalData> unrecorded() {
-        return ReportedVolumes.nodesWith(view, name).stream().filter(node -> on(node).isEmpty()).map(this::onOrNew).toList();
+        return ReportedVolumes.nodesWith(view, name).stream().filter(node -> on(node).isEmpty()).map(this::onOrNew)
+                .toList();
     }
 
     /** The nodes on which a task would find a stale copy, by the record or by their own marks. */

@@ -72,13 +72,16 @@ public final class DataScheduling {
 
     /** Writes the decision into the records. Returns the changed task, with the claim that its node has to check. */
     public static Task record(Tx tx, Task decided, Task changed) {
-        return NamedVolumes.anyMounted(changed.getSpec()) ? new DataAssignment(tx, changed).write(DataClaims.of(decided))
+        return NamedVolumes.anyMounted(changed.getSpec())
+                ? new DataAssignment(tx, changed).write(DataClaims.of(decided))
                 : changed;
     }
 
     /** Whether a change of the resource can change an answer of this class. */
     public static boolean dependsOn(Resource resource) {
-        return Stream.of(DataRecord.COPIES, DataSlots.RECORDS, ReportedVolumes.REPORTS, DataMigration.SLOTS, DataMigration.COPIES)
+        return Stream
+                .of(DataRecord.COPIES, DataSlots.RECORDS, ReportedVolumes.REPORTS, DataMigration.SLOTS,
+                        DataMigration.COPIES)
                 .anyMatch(records -> records.kind().equals(resource.getKind()));
     }
 
@@ -110,7 +113,9 @@ public final class DataScheduling {
     public static Optional<String> missedData(View earlier, View view, Task task) {
         DataUse use = DataUse.of(view, task);
         String nodeId = DataClaims.of(task).getMissedNodeId();
-        return nodeId.isEmpty() ? Optional.empty() : Optional.of(
-                NamedVolumes.text(use.written().isEmpty() ? use.names() : use.written()) + " on " + DataNodes.name(earlier, nodeId));
+        return nodeId.isEmpty() ? Optional.empty()
+                : Optional.of(
+                        NamedVolumes.text(use.written().isEmpty() ? use.names() : use.written()) + " on "
+                                + DataNodes.name(earlier, nodeId));
     }
 }

@@ -75,7 +75,8 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         }
         Task task = use.task();
         return partners.isReserved(use, copy)
-                || Stream.concat(copy.getUsersList().stream(), copy.getMissedByList().stream()).map(DataUsers::serviceName)
+                || Stream.concat(copy.getUsersList().stream(), copy.getMissedByList().stream())
+                        .map(DataUsers::serviceName)
                         .anyMatch(use.service().getAnnotations().getName()::equals)
                 || tasksOn(copy).anyMatch(other -> other.getServiceId().equals(task.getServiceId())
                         && other.getSlot() != task.getSlot());
@@ -87,7 +88,8 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         if (copy.getId().isEmpty() && !use.written().contains(copy.getName())) {
             return nodes.obstacle(use.task(), node).isEmpty();
         }
-        return view.get(Table.NODES, node) == null || nodes.meetsConstraints(use.task(), node) || waitsForPartners(copy);
+        return view.get(Table.NODES, node) == null || nodes.meetsConstraints(use.task(), node)
+                || waitsForPartners(copy);
     }
 
     /** Whether other services write the copy, and the constraints of all have a node in common. */
@@ -95,7 +97,8 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         return use.stays() && !use.spreads()
                 && new DataUsers(view, copy).present().stream().anyMatch(other -> !other.spreads())
                 && view.find(Table.NODES, By.ALL).stream().map(Node::getId)
-                        .anyMatch(node -> nodes.meetsConstraints(use.task(), node) && partners.allFit(use, nodes, node));
+                        .anyMatch(
+                                node -> nodes.meetsConstraints(use.task(), node) && partners.allFit(use, nodes, node));
     }
 
     /** The order only decides where a task without stay runs until somebody has chosen. */
@@ -104,7 +107,8 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         for (DataRecord record : records) {
             record.usedBy(use.user()).filter(own -> !record.isVoid(own)).ifPresent(own -> ranking.add(own.getNodeId()));
         }
-        Map<String, Long> counts = candidates.stream().collect(Collectors.groupingBy(LocalData::getNodeId, Collectors.counting()));
+        Map<String, Long> counts =
+                candidates.stream().collect(Collectors.groupingBy(LocalData::getNodeId, Collectors.counting()));
         Comparator<LocalData> worstFirst = Comparator.comparing(this::isInUse)
                 .thenComparing(copy -> copy.getState() != State.LOST && copy.getWritten())
                 .thenComparing(copy -> !copy.getId().isEmpty())
@@ -127,7 +131,8 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         return copies.stream().filter(copy -> !use.spreads() && use.written().contains(copy.getName())
                 && (copy.getWritten() || copy.getAssignments() > 0) && !isInUse(copy)
                 && tasksOn(copy).allMatch(task -> view.get(Table.SERVICES, task.getServiceId()) == null
-                        || DataUse.of(view, task).binds())).toList();
+                        || DataUse.of(view, task).binds()))
+                .toList();
     }
 
     private Stream<Task> tasksOn(LocalData copy) {

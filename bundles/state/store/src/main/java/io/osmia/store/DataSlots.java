@@ -25,7 +25,8 @@ public final class DataSlots {
 
     /** The keys are the id of the service and the slot. */
     public static final RecordKind<SlotVolumes> RECORDS =
-            new RecordKind<>("osmia.data-slots", "moves, backups and restores of slots", SlotVolumes.getDefaultInstance());
+            new RecordKind<>("osmia.data-slots", "moves, backups and restores of slots",
+                    SlotVolumes.getDefaultInstance());
 
     private static final String BUSY = "busy";
     static final String EVICTING = "evicting";
@@ -74,7 +75,8 @@ public final class DataSlots {
         for (String name : names) {
             DataRecord record = new DataRecord(view, name);
             LocalData current = record.usedBy(user).orElseGet(() -> record.onOrNew(slot.getNodeId()));
-            boolean alone = record.copies().stream().allMatch(copy -> copy.equals(current) || copy.getState() == State.STALE);
+            boolean alone =
+                    record.copies().stream().allMatch(copy -> copy.equals(current) || copy.getState() == State.STALE);
             for (LocalData copy : record.copies()) {
                 if (alone || copy.getId().equals(current.getId()) || copy.getGivenUpBy().equals(user)) {
                     own.add(copy);
@@ -139,6 +141,7 @@ public final class DataSlots {
     /** Such as {@code db.1}. */
     public static String name(View view, String serviceId, long slot) {
         return key(view.get(Table.SERVICES, serviceId) instanceof Service service
-                ? service.getSpec().getAnnotations().getName() : serviceId, slot);
+                ? service.getSpec().getAnnotations().getName()
+                : serviceId, slot);
     }
 }

@@ -57,7 +57,8 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
     /** The tasks of the node that mount one of the names under any policy, including the ended ones. */
     public static Stream<Task> tasks(View view, String nodeId, Collection<String> names) {
         return nodeId.isEmpty() ? Stream.empty()
-                : view.find(Table.TASKS, By.node(nodeId)).stream().filter(task -> NamedVolumes.mayMount(task.getSpec(), names)
+                : view.find(Table.TASKS, By.node(nodeId)).stream().filter(task -> NamedVolumes.mayMount(task.getSpec(),
+                        names)
                         && !Collections.disjoint(names, NamedVolumes.names(NamedVolumes.mounts(task, true).stream())));
     }
 

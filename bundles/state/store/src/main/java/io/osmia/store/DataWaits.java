@@ -28,11 +28,13 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         SlotVolumes own = use.slot(view);
         boolean second = own.getOperation().getStep() == Step.STARTING
                 && !List.of("", use.task().getId()).contains(own.getOperation().getTaskId());
-        for (SlotVolumes slot : Stream.concat(Stream.of(own), DataSlots.operations(view, nodeIds, use.names()).stream()).toList()) {
+        for (SlotVolumes slot : Stream.concat(Stream.of(own), DataSlots.operations(view, nodeIds, use.names()).stream())
+                .toList()) {
             if (second || slot.getOperation().getStep() == Step.STOPPED) {
-                return Optional.of(everywhere("it is stopped for a %s of its volumes; 'osmia volume return %s' cancels that"
-                        .formatted(slot.getOperation().getKind().name().toLowerCase(Locale.ROOT),
-                                DataSlots.name(view, slot.getServiceId(), slot.getSlot()))));
+                return Optional
+                        .of(everywhere("it is stopped for a %s of its volumes; 'osmia volume return %s' cancels that"
+                                .formatted(slot.getOperation().getKind().name().toLowerCase(Locale.ROOT),
+                                        DataSlots.name(view, slot.getServiceId(), slot.getSlot()))));
             }
         }
         return Optional.empty();
@@ -45,8 +47,9 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
             if (!DataNodes.isInEngine(view, home) && !DataNodes.isAway(view, node)) {
                 return Optional.of(everywhere("its " + text(home) + " is in " + home.getEngine() + " on "
                         + DataNodes.name(view, node) + ", which now uses " + DataNodes.engine(view, node)
-                        + "; start that node with --executor " + home.getEngine() + writer(home).map(slot ->
-                        ", or copy the files with 'osmia volume move " + slot + " " + DataNodes.argument(view, node) + "'").orElse("")));
+                        + "; start that node with --executor " + home.getEngine()
+                        + writer(home).map(slot -> ", or copy the files with 'osmia volume move " + slot + " "
+                                + DataNodes.argument(view, node) + "'").orElse("")));
             }
         }
         return Optional.empty();
@@ -61,7 +64,8 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
             for (DataUse other : use.hasUsed(view, name) ? List.<DataUse>of() : activeWriters(name, nodeId)) {
                 if (VolumeWriters.isUnknown(use.service(), other.service())) {
                     return Optional.of(everywhere(("service %s, which is not in its Compose file, writes %s;"
-                            + " 'osmia service rm %1$s' lets it start; %s").formatted(other.service().getAnnotations().getName(),
+                            + " 'osmia service rm %1$s' lets it start; %s")
+                            .formatted(other.service().getAnnotations().getName(),
                                     NamedVolumes.text(List.of(name)), VolumeWriters.REMEDY)));
                 }
             }
@@ -71,9 +75,11 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
 
     /** Also those that are between two tasks. */
     private List<DataUse> activeWriters(String name, String nodeId) {
-        List<DataUse> writers = new ArrayList<>(new DataUsers(view, new DataRecord(view, name).onOrNew(nodeId)).present());
+        List<DataUse> writers =
+                new ArrayList<>(new DataUsers(view, new DataRecord(view, name).onOrNew(nodeId)).present());
         writers.removeIf(other -> !other.hasUsed(view, name)
-                || view.find(Table.TASKS, By.service(other.task().getServiceId())).stream().noneMatch(TaskFacts::isAlive));
+                || view.find(Table.TASKS, By.service(other.task().getServiceId())).stream()
+                        .noneMatch(TaskFacts::isAlive));
         for (Task task : DataUse.tasks(view, nodeId, List.of(name)).toList()) {
             if (TaskFacts.isAlive(task) && view.get(Table.SERVICES, task.getServiceId()) != null
                     && VolumeWriters.written(task.getSpec().getContainer(), true).contains(name)) {
@@ -86,7 +92,8 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
     Wait forChoice(List<LocalData> missed) {
         String name = missed.getFirst().getName();
         List<LocalData> copies = DataAssignment.named(Stream.concat(homes.stream(), missed.stream()).toList(), name);
-        String places = copies.stream().map(copy -> DataNodes.describe(view, copy)).collect(Collectors.joining(" and "));
+        String places =
+                copies.stream().map(copy -> DataNodes.describe(view, copy)).collect(Collectors.joining(" and "));
         return everywhere("its " + text(copies.getFirst()) + " has different copies on " + places + "; "
                 + writer(copies.getFirst()).map(slot -> "choose one with 'osmia volume release " + slot + " NODE'")
                         .orElse("the label osmia.volumes=disposable lets it start on any"));
@@ -99,19 +106,25 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
             }
         }
         LocalData first = homes.getFirst();
-        LocalData apart = homes.stream().filter(home -> !home.getNodeId().equals(first.getNodeId())).findFirst().orElseThrow();
+        LocalData apart =
+                homes.stream().filter(home -> !home.getNodeId().equals(first.getNodeId())).findFirst().orElseThrow();
         return everywhere("its " + text(apart) + " is on " + DataNodes.name(view, apart.getNodeId())
                 + ", and its other data are on " + DataNodes.name(view, first.getNodeId()) + "; "
-                + writer(first).map(slot -> "'osmia volume move " + slot + " " + DataNodes.argument(view, apart.getNodeId())
-                        + "' brings them together").orElse("the label osmia.volumes=disposable lets it start without them"));
+                + writer(first)
+                        .map(slot -> "'osmia volume move " + slot + " " + DataNodes.argument(view, apart.getNodeId())
+                                + "' brings them together")
+                        .orElse("the label osmia.volumes=disposable lets it start without them"));
     }
 
     Wait forNode(String nodeId, String obstacle) {
         String move = DataNodes.isAway(view, nodeId) || !use.hasHome() || homes.isEmpty() ? ""
                 : "; 'osmia volume move " + use.user() + "' takes the data elsewhere";
-        String release = use.isUser() ? "'osmia volume release " + use.user() + "'" : "the label osmia.volumes=disposable";
-        return new Wait("it waits for its " + NamedVolumes.text(use.names()) + " on " + DataNodes.name(view, nodeId) + ": "
-                + obstacle + move + "; " + release + " lets it start elsewhere without its data", List.of(nodeId));
+        String release =
+                use.isUser() ? "'osmia volume release " + use.user() + "'" : "the label osmia.volumes=disposable";
+        return new Wait(
+                "it waits for its " + NamedVolumes.text(use.names()) + " on " + DataNodes.name(view, nodeId) + ": "
+                        + obstacle + move + "; " + release + " lets it start elsewhere without its data",
+                List.of(nodeId));
     }
 
     /** The slot that a command about the copy has to name. */

@@ -115,7 +115,8 @@ public record RecordKind<T extends Message>(String kind, String description, T e
                     .setKind(kind)
                     .setPayload(payload)
                     .build());
-        } else if (!stored.getPayload().equals(payload) || !stored.getAnnotations().getIndicesList().equals(annotations.getIndicesList())) {
+        } else if (!stored.getPayload().equals(payload)
+                || !stored.getAnnotations().getIndicesList().equals(annotations.getIndicesList())) {
             tx.update(Table.RESOURCES, stored.toBuilder().setAnnotations(annotations).setPayload(payload).build());
         }
     }

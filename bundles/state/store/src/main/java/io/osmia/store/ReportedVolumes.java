@@ -17,14 +17,16 @@ public final class ReportedVolumes {
     /** Empty also if the report is of an engine that the node no longer uses. */
     public static Optional<NodeVolume> find(View view, String nodeId, String name) {
         NodeVolumeList report = REPORTS.get(view, nodeId);
-        if (view.get(Table.NODES, nodeId) == null || !List.of("", DataNodes.engine(view, nodeId)).contains(report.getEngine())) {
+        if (view.get(Table.NODES, nodeId) == null
+                || !List.of("", DataNodes.engine(view, nodeId)).contains(report.getEngine())) {
             return Optional.empty();
         }
         return report.getVolumesList().stream().filter(volume -> volume.getName().equals(name)).findFirst();
     }
 
     public static List<String> nodesWith(View view, String name) {
-        return REPORTS.withTerm(view, name).keySet().stream().filter(node -> find(view, node, name).isPresent()).toList();
+        return REPORTS.withTerm(view, name).keySet().stream().filter(node -> find(view, node, name).isPresent())
+                .toList();
     }
 
     public static void put(Tx tx, String nodeId, NodeVolumeList list) {

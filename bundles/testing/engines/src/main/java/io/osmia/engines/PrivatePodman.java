@@ -64,7 +64,8 @@ public final class PrivatePodman extends PrivateEngine {
                 [network]
                 network_backend = "netavark"
                 network_config_dir = "%2$s"
-                """.formatted(Programs.exists(init) ? "init_path = \"" + init + "\"" : "", dir().resolve("net"), hosts));
+                """.formatted(Programs.exists(init) ? "init_path = \"" + init + "\"" : "", dir().resolve("net"),
+                hosts));
         // For a PrivateRegistry. Docker allows loopback addresses without TLS by itself. Images with short names
         // such as redis are built by tests, and must not be pulled.
         Files.writeString(dir().resolve("registries.conf"), """

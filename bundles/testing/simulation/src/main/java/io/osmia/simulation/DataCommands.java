@@ -46,7 +46,8 @@ final class DataCommands {
         cluster.history().add("volume %s", line);
         List<String> words = List.of(line.split(" "));
         String[] name = words.get(1).split("\\.", 2);
-        VolumeSlot slot = new VolumeSlot(cluster.view().find(Table.SERVICES, By.name(name[0])).getFirst().getId(), Long.parseLong(name[1]));
+        VolumeSlot slot = new VolumeSlot(cluster.view().find(Table.SERVICES, By.name(name[0])).getFirst().getId(),
+                Long.parseLong(name[1]));
         String node = words.size() > 2 ? words.get(2) : "";
         switch (words.getFirst()) {
             case "release" -> release(slot, node);
@@ -62,10 +63,12 @@ final class DataCommands {
 
     private void release(VolumeSlot slot, String node) {
         String before = slot.read(cluster.view()).getNodeId();
-        SlotVolumes answer = write(tx -> node.isEmpty() ? new SlotRelease(tx, slot).release() : new SlotRelease(tx, slot).release(node));
+        SlotVolumes answer = write(
+                tx -> node.isEmpty() ? new SlotRelease(tx, slot).release() : new SlotRelease(tx, slot).release(node));
         for (String volume : answer.getVolumesList()) {
             boolean usedElsewhere = cluster.view().find(Table.TASKS, By.ALL).stream()
-                    .anyMatch(task -> Rejections.isOnNode(task) && !task.getNodeId().equals(before) && Disk.names(task).contains(volume));
+                    .anyMatch(task -> Rejections.isOnNode(task) && !task.getNodeId().equals(before)
+                            && Disk.names(task).contains(volume));
             if (!answer.getNodeId().equals(before) || usedElsewhere || answer.getVolumesCount() > 1) {
                 oracle.part(volume);
             }
@@ -98,7 +101,8 @@ final class DataCommands {
     private void later(VolumeSlot slot, SlotVolumes begun) {
         cluster.after(cluster.chance().millis(0, 2_000), () -> {
             if (cluster.leader() != null && cluster.term() == begun.getOperation().getLeadership()) {
-                users.attempt(() -> advance(slot, begun)).ifPresent(refusal -> write(tx -> new SlotEdits(tx, slot).end(begun, refusal)));
+                users.attempt(() -> advance(slot, begun))
+                        .ifPresent(refusal -> write(tx -> new SlotEdits(tx, slot).end(begun, refusal)));
             }
         });
     }
@@ -128,8 +132,10 @@ final class DataCommands {
     /** As the nodes check it, with --overwrite. */
     private boolean canCopy(VolumeOperation operation) {
         return machine(operation.getNodeId()).filter(Agent::isReachable).isPresent()
-                && (operation.getKind() == Kind.RESTORE || machine(operation.getSourceNodeId()).filter(Agent::isReachable)
-                        .filter(source -> source.disk.files.keySet().containsAll(operation.getVolumesList())).isPresent());
+                && (operation.getKind() == Kind.RESTORE
+                        || machine(operation.getSourceNodeId()).filter(Agent::isReachable)
+                                .filter(source -> source.disk.files.keySet().containsAll(operation.getVolumesList()))
+                                .isPresent());
     }
 
     private void copy(SlotVolumes begun, String volume) {

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 /** A user who moves, saves, restores, releases and loses local data, and deploys their services again, in any state and order. */
 final class DataOperator {
 
-    private static final Pattern ADVICE = Pattern.compile("osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+)");
+    private static final Pattern ADVICE =
+            Pattern.compile("osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+)");
 
     private final SimulatedCluster cluster;
     private final Users users;
@@ -56,14 +57,17 @@ final class DataOperator {
         List<String> names = new ArrayList<>(List.of("app", "cron", "reader"));
         Collections.rotate(names, chance.below(3));
         for (String name : names) {
-            deploy(name, "order=start-first " + shared + (name.equals("reader") ? ":ro" : name.equals("app") && chance.in(3) ? ",queue" : ""));
+            deploy(name, "order=start-first " + shared
+                    + (name.equals("reader") ? ":ro" : name.equals("app") && chance.in(3) ? ",queue" : ""));
             cluster.run(chance.millis(0, 20));
         }
     }
 
     void step() {
         List<Task> writers = cluster.view().find(Table.TASKS, By.ALL).stream()
-                .filter(task -> TaskFacts.isWanted(task) && task.getSlot() != 0 && users.hasService(task.getServiceId()) && !Disk.written(task).isEmpty()).toList();
+                .filter(task -> TaskFacts.isWanted(task) && task.getSlot() != 0 && users.hasService(task.getServiceId())
+                        && !Disk.written(task).isEmpty())
+                .toList();
         if (writers.isEmpty()) {
             return;
         }
@@ -115,7 +119,8 @@ final class DataOperator {
     private void delete(Agent machine, String volume) {
         List<Task> tasks = cluster.view().find(Table.TASKS, By.node(machine.id())).stream()
                 .filter(task -> WriteOracle.isWanted(cluster, task) && Disk.written(task).contains(volume)).toList();
-        boolean established = !tasks.isEmpty() && tasks.stream().allMatch(TaskFacts::isRunning) && machine.disk.reported.contains(volume);
+        boolean established = !tasks.isEmpty() && tasks.stream().allMatch(TaskFacts::isRunning)
+                && machine.disk.reported.contains(volume);
         cluster.history().add("%s starts anew without its volume %s", machine.id(), volume);
         machine.killMachine();
         machine.disk.delete(volume);
@@ -131,7 +136,8 @@ final class DataOperator {
         if (chance.in(2)) {
             old.disk.files.keySet().forEach(name -> next.disk.copy(old.disk, name));
         }
-        cluster.history().add("node %s is removed, and %s joins with %s", old.id(), next.id(), next.disk.files.toString());
+        cluster.history().add("node %s is removed, and %s joins with %s", old.id(), next.id(),
+                next.disk.files.toString());
         next.describe(machine -> machine.setResources(old.resources()));
         users.join(next.id());
         next.reportVolumes();
@@ -143,11 +149,13 @@ final class DataOperator {
             return;
         }
         for (int quiet = 0, rounds = 0; quiet < 2 && rounds < 40; rounds++) {
-            ids.values().stream().filter(this::isPaused).forEach(service -> users.set(service, "image=steady-last", "on-failure=continue"));
+            ids.values().stream().filter(this::isPaused)
+                    .forEach(service -> users.set(service, "image=steady-last", "on-failure=continue"));
             cluster.run(Duration.ofSeconds(30));
             cluster.rules().data.oracle.requireProblems(cluster);
             List<String> messages = Stream.concat(cluster.view().find(Table.TASKS, By.ALL).stream()
-                    .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task)).map(task -> task.getStatus().getErr()),
+                    .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task))
+                    .map(task -> task.getStatus().getErr()),
                     problems().stream()).toList();
             followAdvice(messages);
             quiet = messages.isEmpty() ? quiet + 1 : 0;
@@ -171,12 +179,14 @@ final class DataOperator {
         SortedMap<String, List<String>> advised = new TreeMap<>();
         for (String message : messages) {
             for (String command : ADVICE.matcher(message).results().map(match -> match.group(1)).toList()) {
-                advised.computeIfAbsent(command.split(" ", 3)[1].replace("cron", "app"), _ -> new ArrayList<>()).add(command);
+                advised.computeIfAbsent(command.split(" ", 3)[1].replace("cron", "app"), _ -> new ArrayList<>())
+                        .add(command);
             }
             if (message.contains("osmia service restart reader")) {
                 users.set(id("reader"), "image=steady-" + ++serial);
             }
         }
-        advised.values().forEach(lines -> users.attempt(() -> commands.run(chance.of(lines).replace("NODE", anyMachine().id()))));
+        advised.values().forEach(
+                lines -> users.attempt(() -> commands.run(chance.of(lines).replace("NODE", anyMachine().id()))));
     }
 }

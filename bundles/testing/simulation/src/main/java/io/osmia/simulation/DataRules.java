@@ -1,7 +1,6 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
-
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
@@ -67,7 +66,8 @@ final class DataRules {
             if (!other.getServiceId().equals(task.getServiceId()) && !other.getNodeId().equals(task.getNodeId())
                     && Disk.names(other).contains(volume) && sharesData(cluster, task) && sharesData(cluster, other)) {
                 require((oracle.isParted(volume) || !DataUse.of(cluster.view(), task).stays())
-                        && new DataProblems(cluster.view()).all().stream().anyMatch(problem -> problem.code().equals("volume-split")),
+                        && new DataProblems(cluster.view()).all().stream()
+                                .anyMatch(problem -> problem.code().equals("volume-split")),
                         "the users of a volume see one copy", what(task) + " and " + what(other));
             }
         }
@@ -75,7 +75,8 @@ final class DataRules {
 
     private static boolean sharesData(SimulatedCluster cluster, Task task) {
         DataUse use = DataUse.of(cluster.view(), task);
-        return WriteOracle.isWanted(cluster, task) && use.binds() && !use.spreads() && !DataScheduling.isEvicted(cluster.view(), task);
+        return WriteOracle.isWanted(cluster, task) && use.binds() && !use.spreads()
+                && !DataScheduling.isEvicted(cluster.view(), task);
     }
 
     /** Notes what the users have asked for, and checks each placement. */
@@ -112,7 +113,8 @@ final class DataRules {
         require(DataSlots.operations(view, List.of(task.getNodeId()), Disk.names(task)).stream()
                 .noneMatch(slot -> slot.getOperation().getStep() == Step.STOPPED),
                 "no task starts during the last pass of a copy", what(task));
-        List<String> homes = DataUse.of(view, task).homes(commit.before()).stream().filter(LocalData::getWritten).map(LocalData::getNodeId).toList();
+        List<String> homes = DataUse.of(view, task).homes(commit.before()).stream().filter(LocalData::getWritten)
+                .map(LocalData::getNodeId).toList();
         String left = homes.isEmpty() || homes.contains(task.getNodeId()) ? "" : homes.getFirst();
         require(!(view.get(Table.NODES, left) instanceof Node node) || !Rules.isWell(node)
                 || !Outcome.suits(cluster, node, task),

@@ -1,7 +1,6 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
-
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;

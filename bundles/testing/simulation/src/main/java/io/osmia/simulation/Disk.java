@@ -74,7 +74,8 @@ final class Disk implements DataChecks.Disk {
     NodeVolumeList list() {
         NodeVolumeList.Builder list = NodeVolumeList.newBuilder();
         for (String name : files.keySet()) {
-            NodeVolume.Builder volume = list.addVolumesBuilder().setName(name).setEmpty(!marks.containsKey(name) && volume(name).isEmpty());
+            NodeVolume.Builder volume =
+                    list.addVolumesBuilder().setName(name).setEmpty(!marks.containsKey(name) && volume(name).isEmpty());
             reported.add(name);
             Optional.ofNullable(marks.get(name)).ifPresent(mark -> volume.setMark(mark.toBuilder().clearFilled()));
         }

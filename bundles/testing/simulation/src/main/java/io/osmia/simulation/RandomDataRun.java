@@ -17,15 +17,18 @@ final class RandomDataRun extends SeededRun {
     void play() {
         FaultInjector.NODES.forEach(users::join);
         cluster.run(Duration.ofSeconds(3));
-        operator.deploy("db", "replicas=2 local-volume=db-{{.Task.Slot}} " + oneOf("volume-policy=stay", "on-node-lost=keep", "label=loose"));
-        operator.deploy("cache", "replicas=2 local-volume=cache " + oneOf("port=80", "max-per-node=1", "order=start-first"));
+        operator.deploy("db", "replicas=2 local-volume=db-{{.Task.Slot}} "
+                + oneOf("volume-policy=stay", "on-node-lost=keep", "label=loose"));
+        operator.deploy("cache",
+                "replicas=2 local-volume=cache " + oneOf("port=80", "max-per-node=1", "order=start-first"));
         operator.deploySharing();
         cluster.run(Duration.ofSeconds(20));
         injector.begin();
         steps(10 + chance.below(20), 3, Duration.ofSeconds(60));
         injector.heal();
         injector.activateNodes();
-        List.of("db", "cache").forEach(service -> users.set(operator.id(service), "image=steady-last", "constraint=", "on-failure=continue"));
+        List.of("db", "cache").forEach(
+                service -> users.set(operator.id(service), "image=steady-last", "constraint=", "on-failure=continue"));
         operator.resolve();
         Outcome.await(cluster);
     }
@@ -38,7 +41,8 @@ final class RandomDataRun extends SeededRun {
                 users.set(service,
                         "image=" + oneOf("steady-", "steady-", "slow-", "flaky-", "broken-", "missing-") + ++version);
             case 2 -> users.set(service, "replicas=" + chance.below(3));
-            case 20 -> users.set(operator.id("db"), oneOf("volume-policy=stay", "constraint=node.id!=" + injector.anyNode()));
+            case 20 ->
+                users.set(operator.id("db"), oneOf("volume-policy=stay", "constraint=node.id!=" + injector.anyNode()));
             case 3 -> users.attempt(() -> users.rebalance(List.of(), 0));
             case 4, 5, 6, 7, 16, 17, 18, 19 -> operator.step();
             case 8, 9 -> injector.node();

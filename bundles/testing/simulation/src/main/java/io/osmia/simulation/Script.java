@@ -1,7 +1,6 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.RecordKind.JOB_RUNS;
-
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskRole;
@@ -134,7 +133,8 @@ public final class Script {
             case "update" -> users.update(name, spec -> Settings.set(spec, more));
             case "load" -> cluster.load().set(name, Long.parseLong(more.getFirst()));
             case "statistics" -> cluster.load().silence(name, more.equals(List.of("fails")));
-            case "move", "restore", "release", "return" -> new DataCommands(cluster, users).run(String.join(" ", words));
+            case "move", "restore", "release", "return" ->
+                new DataCommands(cluster, users).run(String.join(" ", words));
             case "write" -> {
                 cluster.agent(more.getFirst()).disk.volume(name).add("by hand");
                 cluster.agent(more.getFirst()).reportVolumes();

@@ -75,12 +75,15 @@ final class Settings {
             case "replicas" -> spec.getReplicatedBuilder().setReplicas(Long.parseLong(value));
             case "local-volume" -> {
                 ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder().clearMounts();
-                Stream.of(value.split(",")).forEach(volume -> container.addMountsBuilder().setType(volume.startsWith("/") ? Mount.Type.BIND : Mount.Type.VOLUME)
-                        .setSource(volume.replace(":ro", "")).setReadonly(volume.endsWith(":ro"))
-                        .setTarget("/data" + container.getMountsCount()));
+                Stream.of(value.split(","))
+                        .forEach(volume -> container.addMountsBuilder()
+                                .setType(volume.startsWith("/") ? Mount.Type.BIND : Mount.Type.VOLUME)
+                                .setSource(volume.replace(":ro", "")).setReadonly(volume.endsWith(":ro"))
+                                .setTarget("/data" + container.getMountsCount()));
             }
             case "name" -> spec.getAnnotationsBuilder().setName(value);
-            case "compose" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.COMPOSE.key(), "true").putLabels(Ownership.STACK_LABEL, value);
+            case "compose" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.COMPOSE.key(), "true")
+                    .putLabels(Ownership.STACK_LABEL, value);
             case "former-writers" -> ServiceSettings.FORMER_WRITERS.set(spec, value);
             case "writers" -> ServiceSettings.VOLUME_WRITERS.set(spec, value);
             case "volume-policy" -> ServiceSettings.VOLUMES.set(spec, value);

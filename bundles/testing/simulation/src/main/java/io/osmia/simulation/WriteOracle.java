@@ -103,9 +103,12 @@ final class WriteOracle {
             Disk.written(task).forEach(volume -> open.addAll(writes(writer(task, volume))));
             open.retainAll(lacked.getOrDefault(task.getId(), Set.of()));
             if (!open.isEmpty() && reportedStarts.contains(task.getId()) && isWanted(cluster, task)) {
-                Rules.require(new DataProblems(cluster.view()).all().stream().anyMatch(problem ->
-                        problem.code().equals("task-without-data") && problem.toString().contains(TaskFacts.name(task, "") + " ")),
-                        "a start without the data is a problem until a command accepts it", DataRules.what(task) + " lacks " + open);
+                Rules.require(
+                        new DataProblems(cluster.view()).all().stream()
+                                .anyMatch(problem -> problem.code().equals("task-without-data")
+                                        && problem.toString().contains(TaskFacts.name(task, "") + " ")),
+                        "a start without the data is a problem until a command accepts it",
+                        DataRules.what(task) + " lacks " + open);
             }
         }
     }

@@ -2,7 +2,6 @@ package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-
 import io.osmia.api.notification.Problem;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.localdata.internal.VolumeSlot;
@@ -55,7 +54,8 @@ class LocalDataTest {
             removeAll(tx, DataRecord.COPIES);
             removeAll(tx, DataSlots.RECORDS);
             DataMigration.SLOTS.put(tx, "db.1", oldSlot().setNodeId("b").setSourceNodeId("a").build());
-            ReportedVolumes.put(tx, "a", NodeVolumeList.newBuilder().addVolumes(NodeVolume.newBuilder().setName("data").setOutdated(true)).build());
+            ReportedVolumes.put(tx, "a", NodeVolumeList.newBuilder()
+                    .addVolumes(NodeVolume.newBuilder().setName("data").setOutdated(true)).build());
         });
         settle();
 
@@ -76,7 +76,8 @@ class LocalDataTest {
         write(tx -> {
             removeAll(tx, DataRecord.COPIES);
             removeAll(tx, ReportedVolumes.REPORTS);
-            DataRecord.allCopies(backup).forEach(copy -> DataRecord.change(tx, "data", record -> record.put(copy.toBuilder())));
+            DataRecord.allCopies(backup)
+                    .forEach(copy -> DataRecord.change(tx, "data", record -> record.put(copy.toBuilder())));
         });
         users.set("db", "replicas=1");
         settle();
@@ -127,14 +128,16 @@ class LocalDataTest {
     @Test
     void anOldManagerHasAMirrorWhoseChangesAreConverted() {
         users.role("b", NodeRole.MANAGER);
-        cluster.agent("b").describe(node -> node.setEngine(node.getEngine().toBuilder().setEngineVersion("1.0.0").putLabels(FeatureLevel.LABEL, "5")));
+        cluster.agent("b").describe(node -> node
+                .setEngine(node.getEngine().toBuilder().setEngineVersion("1.0.0").putLabels(FeatureLevel.LABEL, "5")));
         settle();
         assertThat(DataMigration.SLOTS.get(cluster.view(), "db.1").getNodeId()).isEqualTo("a");
 
         cluster.leaderFails();
         write(tx -> DataMigration.SLOTS.put(tx, "db.1", oldSlot().setNodeId("a").setLeftOnNodeId("b").build()));
         settle();
-        assertThat(DataRecord.allCopies(cluster.view())).extracting(LocalData::getState).containsExactly(State.CURRENT, State.UNRESOLVED);
+        assertThat(DataRecord.allCopies(cluster.view())).extracting(LocalData::getState).containsExactly(State.CURRENT,
+                State.UNRESOLVED);
 
         users.role("b", NodeRole.WORKER);
         settle();

@@ -2,7 +2,6 @@ package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.protobuf.ByteString;
 import io.osmia.store.Table;
 import io.osmia.wire.osmia.AddedNodes;

@@ -36,17 +36,20 @@ public record EngineMounts(Path socket) {
     /** The containers whose processes exist, or are about to return. */
     public List<JsonElement> running() throws IOException {
         return get("/containers/json?all=1") instanceof JsonArray all
-                ? all.asList().stream().filter(container -> ALIVE.contains(GoJson.text(container, "State"))).toList() : List.of();
+                ? all.asList().stream().filter(container -> ALIVE.contains(GoJson.text(container, "State"))).toList()
+                : List.of();
     }
 
     /** The names of the container's volumes, and the paths of all its mounts on the machine. */
     public static Stream<String> mounted(JsonElement container, boolean writableOnly) {
         return GoJson.list(container, "Mounts").stream().filter(mount -> !writableOnly || GoJson.flag(mount, "RW"))
-                .flatMap(mount -> Stream.of(GoJson.text(mount, "Name"), NamedVolumes.normalized(GoJson.text(mount, "Source"))));
+                .flatMap(mount -> Stream.of(GoJson.text(mount, "Name"),
+                        NamedVolumes.normalized(GoJson.text(mount, "Source"))));
     }
 
     public static String name(JsonElement container) {
-        return GoJson.texts(container, "Names").stream().findFirst().orElse(GoJson.text(container, "Id")).replaceFirst("^/", "");
+        return GoJson.texts(container, "Names").stream().findFirst().orElse(GoJson.text(container, "Id"))
+                .replaceFirst("^/", "");
     }
 
     private JsonElement get(String path) throws IOException {

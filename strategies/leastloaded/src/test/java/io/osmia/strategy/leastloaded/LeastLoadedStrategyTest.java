@@ -1,7 +1,6 @@
 package io.osmia.strategy.leastloaded;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;

@@ -1,7 +1,6 @@
 package io.osmia.addon.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.osmia.client.plugin.FileTree;
 import java.time.Duration;
 import java.util.Collections;

@@ -46,19 +46,25 @@ public final class GitCommand implements Command {
                         .option("--path", "FOLDER", "The project's folder in the repository. Default: its root.")
                         .option("--file", "NAME",
                                 "A stack file in that folder, as for 'stack deploy -c'. Repeatable. Default: compose.yaml, as for 'stack up'.")
-                        .option("--secret", "SECRET", "The secret with a token, USER:PASSWORD, or the private key for SSH.")
+                        .option("--secret", "SECRET",
+                                "The secret with a token, USER:PASSWORD, or the private key for SSH.")
                         .option("--host-key", "KEY", "The public key of the SSH server, such as 'ssh-ed25519 AAAA...'.")
                         .file("--ca", "The certificate of the HTTPS server's private CA.")
-                        .option("--variables", "SECRET", "The secret with variables for the files, as lines NAME=VALUE.")
-                        .option("--team", "TEAM", "Deploy with this team's rights and policies, not with an operator's.")
+                        .option("--variables", "SECRET",
+                                "The secret with variables for the files, as lines NAME=VALUE.")
+                        .option("--team", "TEAM",
+                                "Deploy with this team's rights and policies, not with an operator's.")
                         .flag("--prune", "Remove services that a commit no longer has.")
                         .flag("--paused", "Deploy nothing before 'git sync' or 'git resume'."),
-                Syntax.command("ls", "List the stacks with their commits, differences and problems.", this::list).listing(),
+                Syntax.command("ls", "List the stacks with their commits, differences and problems.", this::list)
+                        .listing(),
                 Syntax.command("sync", "Deploy the newest commit now, also a failed one. Undoes changes made by hand.",
                         GitCommand::sync).argument(STACK, STACK_HELP)
                         .flag("--plan", "Only show the changes; exit with 6 if there are any."),
-                Syntax.command("pause", "Deploy no new commits.", call -> pause(call, true)).argument(STACK, STACK_HELP),
-                Syntax.command("resume", "Deploy new commits again.", call -> pause(call, false)).argument(STACK, STACK_HELP),
+                Syntax.command("pause", "Deploy no new commits.", call -> pause(call, true)).argument(STACK,
+                        STACK_HELP),
+                Syntax.command("resume", "Deploy new commits again.", call -> pause(call, false)).argument(STACK,
+                        STACK_HELP),
                 Syntax.command("rm", "Stop following git. The stack keeps running.", GitCommand::remove)
                         .argument(STACK, STACK_HELP));
     }
@@ -76,7 +82,8 @@ public final class GitCommand implements Command {
         boolean paused = call.isSet("--paused");
         Request first = paused ? Request.NONE : newRequest(call);
         records.put(source.stack(), new Followed(source, paused, first, Deployment.NONE, Outage.NONE));
-        call.println("stack " + source.stack() + " follows " + source.remote().branch() + " of " + source.remote().url());
+        call.println(
+                "stack " + source.stack() + " follows " + source.remote().branch() + " of " + source.remote().url());
         if (!paused) {
             print(call, await(call, first));
         }
@@ -155,8 +162,9 @@ public final class GitCommand implements Command {
 
     private void list(Invocation call) {
         OsmiaClient reader = Objects.requireNonNullElse(plugin, call.client());
-        List<Followed> visible = Followed.in(reader).all().stream().filter(stack -> call.seesTeam(stack.source().team()))
-                .sorted(Comparator.comparing(Followed::name)).toList();
+        List<Followed> visible =
+                Followed.in(reader).all().stream().filter(stack -> call.seesTeam(stack.source().team()))
+                        .sorted(Comparator.comparing(Followed::name)).toList();
         call.table(List.of("Stack", "Repository", "Branch", "Commit", "State", "Difference", "Problem"),
                 visible.stream().map(stack -> row(reader, stack)).toList());
     }
@@ -168,6 +176,7 @@ public final class GitCommand implements Command {
                 : last.specs().differences(Fingerprints.stored(client, stack.name()));
         return List.of(stack.name(), remote.url(), remote.branch(), Deployment.abbreviated(last.commit()),
                 last.state().name().toLowerCase(Locale.ROOT) + (stack.paused() ? ", paused" : ""),
-                String.join("; ", differences), stack.outage().failures() > 0 ? stack.outage().reason() : last.reason());
+                String.join("; ", differences),
+                stack.outage().failures() > 0 ? stack.outage().reason() : last.reason());
     }
 }

@@ -1,7 +1,6 @@
 package io.osmia.addon.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,7 +97,8 @@ final class GitProgram implements AutoCloseable {
     }
 
     private Process start(int mostMib, String... words) throws IOException {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", LIMITED, Long.toString((long) mostMib * BLOCKS_PER_MIB)));
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", LIMITED, Long.toString((long) mostMib * BLOCKS_PER_MIB)));
         command.addAll(List.of(words));
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
                 .redirectInput(new File("/dev/null")).redirectOutput(folder.resolve("out").toFile())

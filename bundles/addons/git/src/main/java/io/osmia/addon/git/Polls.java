@@ -50,7 +50,8 @@ final class Polls implements AutoCloseable {
         long now = System.nanoTime();
         Optional<Remote> oldest =
                 remotes.keySet().stream().filter(this::isIdle).max(Comparator.comparing(remote -> age(remote, now)));
-        if (oldest.isPresent() && now - nextTurn >= 0 && age(oldest.get(), now) >= TimeUnit.SECONDS.toNanos(config.seconds())) {
+        if (oldest.isPresent() && now - nextTurn >= 0
+                && age(oldest.get(), now) >= TimeUnit.SECONDS.toNanos(config.seconds())) {
             nextTurn = now + TimeUnit.MINUTES.toNanos(1) / config.polls();
             start(oldest.get(), remotes.getOrDefault(oldest.get(), List.of()));
         }

@@ -23,7 +23,8 @@ final class Secrets {
     static String read(ControllerContext context, String name) {
         return name.isEmpty() ? ""
                 : context.secret(name).orElseThrow(() -> new GitException(
-                        "secret " + name + " does not exist, or has a driver; 'osmia secret create' makes one")).strip();
+                        "secret " + name + " does not exist, or has a driver; 'osmia secret create' makes one"))
+                        .strip();
     }
 
     static Map<String, String> variables(ControllerContext context, String name) {

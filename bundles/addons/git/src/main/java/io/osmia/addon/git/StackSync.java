@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /** Brings one stack to a commit, or plans that. */
 final class StackSync {
 
-    private static final Set<Status.Code> REFUSALS = Set.of(Status.Code.PERMISSION_DENIED, Status.Code.INVALID_ARGUMENT);
+    private static final Set<Status.Code> REFUSALS =
+            Set.of(Status.Code.PERMISSION_DENIED, Status.Code.INVALID_ARGUMENT);
     private static final int MOST_LINES = 200;
 
     private final ControllerContext context;
@@ -51,15 +52,17 @@ final class StackSync {
 
     private void deploy(Commit commit, Deployment deployment, Map<String, String> variables) {
         Source source = stack.source();
-        StackRequest request = new StackRequest(source.stack(), commit.open(), source.folder(), source.files(), variables,
-                source.prune(), source.teams(), Deployment.abbreviated(commit.id()),
-                Instant.ofEpochMilli(deployment.began()));
+        StackRequest request =
+                new StackRequest(source.stack(), commit.open(), source.folder(), source.files(), variables,
+                        source.prune(), source.teams(), Deployment.abbreviated(commit.id()),
+                        Instant.ofEpochMilli(deployment.began()));
         try (StackPlan plan = context.plan(request)) {
             if (!plan.refusals().isEmpty()) {
                 throw new GitException(String.join("; ", plan.refusals()), true);
             }
             Answer answer =
-                    new Answer(request.version(), lines(plan.changes(), variables), lines(plan.warnings(), variables), "");
+                    new Answer(request.version(), lines(plan.changes(), variables), lines(plan.warnings(), variables),
+                            "");
             if (onlyPlans) {
                 finish(deployment, answer);
             } else if (begin(deployment)) {
@@ -72,7 +75,8 @@ final class StackSync {
     private static List<String> lines(List<String> lines, Map<String, String> variables) {
         Stream<String> rest = lines.size() > MOST_LINES ? Stream.of("and " + (lines.size() - MOST_LINES) + " more")
                 : Stream.empty();
-        return Stream.concat(lines.stream().limit(MOST_LINES).map(line -> Secrets.hidden(line, variables.values())), rest)
+        return Stream
+                .concat(lines.stream().limit(MOST_LINES).map(line -> Secrets.hidden(line, variables.values())), rest)
                 .toList();
     }
 
@@ -93,7 +97,8 @@ final class StackSync {
     }
 
     private void finish(Deployment result, Answer answer) {
-        update(stored -> (onlyPlans ? stored : stored.with(result)).with(Outage.NONE).answering(stack.request(), answer));
+        update(stored -> (onlyPlans ? stored : stored.with(result)).with(Outage.NONE).answering(stack.request(),
+                answer));
     }
 
     /** Leaves the commit to the next poll. */

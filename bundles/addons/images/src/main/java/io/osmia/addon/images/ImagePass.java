@@ -44,7 +44,8 @@ final class ImagePass {
 
     List<Problem> run(TagChecks checks) {
         List<Service> watched = services.stream()
-                .filter(service -> policy(service).action() != Policy.Action.OFF || attempt(service).isActive()).toList();
+                .filter(service -> policy(service).action() != Policy.Action.OFF || attempt(service).isActive())
+                .toList();
         TagChecks.Known known = checks.check(client, watched, services);
         Set<String> obsolete = new HashSet<>(attempts.keySet());
         services.stream().filter(service -> PinnedImage.of(service.getSpec()).isPresent())
@@ -98,8 +99,10 @@ final class ImagePass {
     private boolean isDue(Service service, TagState tag) {
         Attempt last = attempt(service);
         return tag.failures() == 0 && !last.rejects(tag.latest())
-                && policy(service).window(Instant.now()).filter(start -> start.toEpochMilli() > last.began()).isPresent()
-                && services.stream().noneMatch(other -> stack(other).equals(stack(service)) && hasItsTurn(attempt(other)));
+                && policy(service).window(Instant.now()).filter(start -> start.toEpochMilli() > last.began())
+                        .isPresent()
+                && services.stream()
+                        .noneMatch(other -> stack(other).equals(stack(service)) && hasItsTurn(attempt(other)));
     }
 
     private void report(Service service, PinnedImage image, TagState tag) {

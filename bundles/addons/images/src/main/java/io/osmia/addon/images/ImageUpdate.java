@@ -43,8 +43,10 @@ record ImageUpdate(OsmiaClient client, Service service, PinnedImage image) {
     }
 
     private Attempt prepare(Attempt attempt, Policy policy) {
-        List<ServiceRevision> since = revisions().stream().filter(each -> each.getNumber() > attempt.revision()).toList();
-        if (image.digest().equals(attempt.digest()) || since.stream().anyMatch(each -> each.getAuthor().equals(AUTHOR))) {
+        List<ServiceRevision> since =
+                revisions().stream().filter(each -> each.getNumber() > attempt.revision()).toList();
+        if (image.digest().equals(attempt.digest())
+                || since.stream().anyMatch(each -> each.getAuthor().equals(AUTHOR))) {
             return attempt.at(Step.UPDATING, ""); // a former leader has written it
         }
         if (!since.isEmpty() || policy.action() != Policy.Action.DEPLOY) {
@@ -78,7 +80,8 @@ record ImageUpdate(OsmiaClient client, Service service, PinnedImage image) {
         LocalVolumesGrpc.LocalVolumesBlockingStub volumes =
                 LocalVolumesGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT);
         List<SlotVolumes> slots = volumes
-                .listSlotVolumes(ListSlotVolumesRequest.newBuilder().setServiceId(service.getId()).build()).getSlotsList();
+                .listSlotVolumes(ListSlotVolumesRequest.newBuilder().setServiceId(service.getId()).build())
+                .getSlotsList();
         for (SlotVolumes slot : slots) {
             if (slot.getOperation().getStep() != VolumeOperation.Step.ENDED) {
                 return new UpdateOutcome.Pending();

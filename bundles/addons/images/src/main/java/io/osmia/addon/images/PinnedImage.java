@@ -1,7 +1,6 @@
 package io.osmia.addon.images;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.osmia.client.OsmiaClient;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ResolveImageRequest;

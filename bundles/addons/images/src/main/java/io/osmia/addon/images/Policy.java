@@ -38,7 +38,8 @@ record Policy(Action action, String schedule) {
     /** A rollback undoes neither a new version's changes to data nor the run of a job. */
     private static boolean needsOwnLabel(ServiceSpec spec) {
         Annotations labels = spec.getAnnotations();
-        boolean runsAtUpdate = (spec.hasReplicatedJob() || spec.hasGlobalJob()) && !labels.containsLabels("osmia.schedule");
+        boolean runsAtUpdate =
+                (spec.hasReplicatedJob() || spec.hasGlobalJob()) && !labels.containsLabels("osmia.schedule");
         return runsAtUpdate || (!labels.getLabelsOrDefault("osmia.volumes", "").equals("disposable")
                 && spec.getTask().getContainer().getMountsList().stream().anyMatch(Policy::holdsData));
     }

@@ -87,7 +87,8 @@ final class TagChecks {
         for (String digest : running) {
             if (!digest.equals(answer.getDigest())) {
                 older.put(digest, before.older().get(digest) instanceof Long known ? known
-                        : tag.resolve(client, "@" + digest, ResolveImageRequest.newBuilder().setCreatedOnly(true)).getCreated());
+                        : tag.resolve(client, "@" + digest, ResolveImageRequest.newBuilder().setCreatedOnly(true))
+                                .getCreated());
             }
         }
         return new TagState(tag.key(), answer.getDigest(), older, 0, "");

@@ -1,7 +1,6 @@
 package io.osmia.addon.images;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Instant;
 import java.util.Map;
@@ -19,7 +18,8 @@ class PolicyTest {
         Policy policy = Policy.of(spec.build(), DEPLOY);
 
         assertThat(policy.window(Instant.parse("2026-05-02T03:59:59Z"))).isEmpty();
-        assertThat(policy.window(Instant.parse("2026-05-02T04:59:00Z"))).contains(Instant.parse("2026-05-02T04:00:00Z"));
+        assertThat(policy.window(Instant.parse("2026-05-02T04:59:00Z")))
+                .contains(Instant.parse("2026-05-02T04:00:00Z"));
         assertThat(policy.window(Instant.parse("2026-05-02T05:00:00Z"))).isEmpty();
     }
 

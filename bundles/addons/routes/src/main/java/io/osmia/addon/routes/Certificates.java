@@ -54,8 +54,9 @@ final class Certificates implements AutoCloseable {
             BooleanSupplier isRehearsal) {
 
         static Storage in(OsmiaClient client) {
-            Records<StoredCertificate> records = new Records<>(client, "routes.certificate", StoredCertificate.class, true)
-                    .register("certificates with their keys");
+            Records<StoredCertificate> records =
+                    new Records<>(client, "routes.certificate", StoredCertificate.class, true)
+                            .register("certificates with their keys");
             return new Storage(records.all(), records::put, records::remove,
                     () -> client.clusters().list().getFirst().getSpec().getAnnotations()
                             .containsLabels("osmia.rehearsal"));

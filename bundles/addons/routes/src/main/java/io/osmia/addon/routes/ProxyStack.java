@@ -29,7 +29,8 @@ final class ProxyStack {
     }
 
     static List<Service> services(Invocation call) {
-        List<Service> services = call.client().linearizable().services().list().stream().filter(ProxyStack::has).toList();
+        List<Service> services =
+                call.client().linearizable().services().list().stream().filter(ProxyStack::has).toList();
         if (services.isEmpty()) {
             throw new CommandException("the stack routes is not deployed; run 'osmia route enable'");
         }

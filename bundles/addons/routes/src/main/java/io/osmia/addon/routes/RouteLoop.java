@@ -128,7 +128,8 @@ final class RouteLoop {
                     .next("This adds the missing flag, and replaces the proxies one by one.", "osmia route enable"));
         } else if (table.stackOutdated()) {
             problems.add(Problem
-                    .warning(PROXY_OUTDATED, "plugin", "", "routes", "This version of Osmia ships a newer stack for the proxy.")
+                    .warning(PROXY_OUTDATED, "plugin", "", "routes",
+                            "This version of Osmia ships a newer stack for the proxy.")
                     .next("This deploys it. If you have changed the stack, repeat your changes in 'osmia route stack' instead.",
                             "osmia route upgrade --shipped-stack"));
         }

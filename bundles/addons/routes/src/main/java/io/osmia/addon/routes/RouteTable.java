@@ -54,7 +54,8 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
         Map<Integer, Integer> ports = new HashMap<>();
         services.stream().filter(RouteTable::isProxy).flatMap(service -> service.getEndpoint().getPortsList().stream())
                 .forEach(port -> ports.put(port.getTargetPort(), port.getPublishedPort()));
-        return new RouteTable(routes, backends, secrets, ports, ProxyFlags.of(services), ProxyStack.isOutdated(services));
+        return new RouteTable(routes, backends, secrets, ports, ProxyFlags.of(services),
+                ProxyStack.isOutdated(services));
     }
 
     static List<ServiceRoute> routes(List<Service> services) {

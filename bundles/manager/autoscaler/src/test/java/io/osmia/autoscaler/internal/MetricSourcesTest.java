@@ -1,7 +1,6 @@
 package io.osmia.autoscaler.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scaling.MetricSource;
 import io.osmia.api.scaling.Reading;

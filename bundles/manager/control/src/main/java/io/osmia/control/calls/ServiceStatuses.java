@@ -70,7 +70,8 @@ final class ServiceStatuses {
     }
 
     private static long observed(List<Task> tasks, TaskState state) {
-        return tasks.stream().map(Task::getStatus).filter(status -> status.getState() == state && !Unobserved.is(status)).count();
+        return tasks.stream().map(Task::getStatus)
+                .filter(status -> status.getState() == state && !Unobserved.is(status)).count();
     }
 
     private static boolean isCurrent(Task task, Service service) {

@@ -71,7 +71,8 @@ public final class PlacementReasons extends UnaryService {
                 .setNodeId(node)
                 .addAllReasons(found.stream().map(Objection::text).toList()));
         if (request.getRanks()) {
-            placement.ranks(view, task, node -> byNode.getOrDefault(node, List.of()).isEmpty()).ifPresent(answer::setRanks);
+            placement.ranks(view, task, node -> byNode.getOrDefault(node, List.of()).isEmpty())
+                    .ifPresent(answer::setRanks);
         }
         return answer.build();
     }

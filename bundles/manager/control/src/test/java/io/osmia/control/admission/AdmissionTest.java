@@ -3,7 +3,6 @@ package io.osmia.control.admission;
 import static io.osmia.control.internal.TestCluster.refusalOf;
 import static io.osmia.control.internal.TestCluster.spec;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.admission.AdmissionPolicy;
 import io.osmia.api.admission.AdmissionRequest;
@@ -194,7 +193,7 @@ class AdmissionTest {
                 assertThat(set.review(each)).allMatch(PolicyFinding::getRefuses).extracting(PolicyFinding::getPolicy)
                         .containsExactly("broken", "sound");
             }
-            assertThat(set.statuses().getFirst().getTrouble()).contains("broken@", 
+            assertThat(set.statuses().getFirst().getTrouble()).contains("broken@",
                     fault.equals("hangs") ? "until it is replaced" : "no call has succeeded since");
             assertThat(set.review(request.by(new Requester("", Requester.ADMINISTRATOR, List.of()))))
                     .extracting(PolicyFinding::getRefuses).containsExactly(false, true);

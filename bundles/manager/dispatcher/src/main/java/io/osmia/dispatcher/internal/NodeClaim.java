@@ -81,7 +81,8 @@ final class NodeClaim {
 
     /** Another instance at the same address is no proof: a restored cluster knows only the instance before the last reboot. */
     private boolean isApartFromHolder(NodeMachine machine) {
-        return !machine.instance().isEmpty() && !holder.instance().isEmpty() && !machine.address().equals(holder.address());
+        return !machine.instance().isEmpty() && !holder.instance().isEmpty()
+                && !machine.address().equals(holder.address());
     }
 
     /** A clone that has rebooted is known by its address, unless it shares that with the original. */

@@ -1,7 +1,6 @@
 package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.model.NodeMachine;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;

@@ -73,12 +73,16 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
         }
         runs.removeIf(run -> run.size() < slots.size());
         if (runs.isEmpty() || (!id.isEmpty() && runs.size() > 1)) {
-            throw Refusal.precondition("no single run" + (id.isEmpty() ? "" : " '" + id + "'") + " has saved " + String.join(", ", slots)
-                    + "; restore each slot by itself, or choose a run of 'osmia volume backups' with --from").exception();
+            throw Refusal
+                    .precondition("no single run" + (id.isEmpty() ? "" : " '" + id + "'") + " has saved "
+                            + String.join(", ", slots)
+                            + "; restore each slot by itself, or choose a run of 'osmia volume backups' with --from")
+                    .exception();
         }
         for (VolumeBackup part : id.isEmpty() ? runs.getLast() : List.<VolumeBackup>of()) {
             if (!part.equals(inherited(part.getSlot()).getLast())) {
-                throw refusal(part.getSlot() + " has a newer backup than the last run of its stack, " + runOf(part.getId()));
+                throw refusal(
+                        part.getSlot() + " has a newer backup than the last run of its stack, " + runOf(part.getId()));
             }
             requireUndisputed(part);
         }
@@ -86,7 +90,8 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
     }
 
     private Optional<VolumeBackup> partOf(String run, String slot) {
-        return complete().stream().filter(backup -> backup.getSlot().equals(slot) && runOf(backup.getId()).equals(run)).findFirst();
+        return complete().stream().filter(backup -> backup.getSlot().equals(slot) && runOf(backup.getId()).equals(run))
+                .findFirst();
     }
 
     /** The backups of a run have its id, a dot and a number. */

@@ -47,7 +47,8 @@ final class BackupRun {
         slot.refuseIf(view, Set.copyOf(begun.getOperation().getHomeNodeIdsList()).size() > 1,
                 "has its volumes on several nodes; move them together first");
         volumes.addAll(run.copyable());
-        slot.refuseIf(view, volumes.isEmpty(), "has no volume or folder that its node can save" + (gap().isEmpty() ? "" : ": " + gap()));
+        slot.refuseIf(view, volumes.isEmpty(),
+                "has no volume or folder that its node can save" + (gap().isEmpty() ? "" : ": " + gap()));
         repository.prepare();
         run.onSource(repository.open(volumes.getFirst()));
     }
@@ -62,35 +63,42 @@ final class BackupRun {
             return;
         }
         View view = orders.access().view();
-        List<Task> running = slot.tasks(view, task -> TaskFacts.isRunning(task) && task.getNodeId().equals(begun.getNodeId()));
+        List<Task> running =
+                slot.tasks(view, task -> TaskFacts.isRunning(task) && task.getNodeId().equals(begun.getNodeId()));
         slot.refuseIf(view, running.isEmpty(), "has no running task for its backup command");
         String container = running.getFirst().getStatus().getContainer().getContainerId();
         run.check();
-        orders.run(begun.getNodeId(), VolumeNodes.order(Action.EXEC, "", container, PIPEFAIL + ServiceSettings.BACKUP_COMMAND.of(spec))
-                .setEngine(run.engineOf(volumes.getLast())), () -> {
-            run.check();
-            duringCommand.run();
-        });
+        orders.run(begun.getNodeId(),
+                VolumeNodes.order(Action.EXEC, "", container, PIPEFAIL + ServiceSettings.BACKUP_COMMAND.of(spec))
+                        .setEngine(run.engineOf(volumes.getLast())),
+                () -> {
+                    run.check();
+                    duringCommand.run();
+                });
     }
 
     /** @param urgent whether some task is stopped meanwhile */
     void save(boolean urgent) {
         String name = slot.name(orders.access().view());
-        volumes.forEach(volume -> run.onSource(repository.save(name, volume, begun.getOperation().getId()).setUrgent(urgent)));
+        volumes.forEach(
+                volume -> run.onSource(repository.save(name, volume, begun.getOperation().getId()).setUrgent(urgent)));
     }
 
     /** @param accepted whether the user vouches for the present files */
     void complete(boolean accepted) {
         BackupHistory history = repository.history();
         VolumeBackup saved = history.all().stream()
-                .filter(backup -> backup.getId().equals(begun.getOperation().getId()) && backup.getSnapshotsCount() == volumes.size())
+                .filter(backup -> backup.getId().equals(begun.getOperation().getId())
+                        && backup.getSnapshotsCount() == volumes.size())
                 .findFirst().map(repository::withSizes)
                 .orElseThrow(() -> Refusal.precondition(
-                        "the leader does not find the node's snapshots; give all machines the same repository").exception());
+                        "the leader does not find the node's snapshots; give all machines the same repository")
+                        .exception());
         String doubt = accepted ? "" : history.doubt(saved, begun.getBeganAnew(), repository::withSizes);
         VolumeBackup made = saved.toBuilder().setSuspect(!doubt.isEmpty()).build();
         repository.markComplete(made);
-        run.note(record -> record.setBackupBytes(BackupHistory.bytes(made)).setBackupDoubt(doubt.isEmpty() ? gap() : doubt)
+        run.note(record -> record.setBackupBytes(BackupHistory.bytes(made))
+                .setBackupDoubt(doubt.isEmpty() ? gap() : doubt)
                 .setBeganAnew(record.getBeganAnew() && made.getSuspect()));
         repository.forget(history.displacedBy(made, ServiceSettings.BACKUP_KEEP.of(spec)));
     }

@@ -81,7 +81,8 @@ public record DataGroup(View view, List<LocalData> copies) {
     /** The tasks that an operation has to stop. Readers run on during a backup. */
     public List<Task> tasksAgainst(Kind kind) {
         return tasks().filter(task -> kind != Kind.BACKUP || !Collections.disjoint(names(),
-                NamedVolumes.names(NamedVolumes.mounts(task, true).stream().filter(mount -> !mount.getReadonly())))).toList();
+                NamedVolumes.names(NamedVolumes.mounts(task, true).stream().filter(mount -> !mount.getReadonly()))))
+                .toList();
     }
 
     /** One task for each slot that uses the copies, also for a stopped one. */

@@ -52,7 +52,8 @@ public record DataProblems(View view) {
         }
         byName.forEach((name, users) -> split(name, users).ifPresent(problems::add));
         for (String node : ReportedVolumes.REPORTS.keys(view)) {
-            ReportedVolumes.REPORTS.get(view, node).getUnnamedList().forEach(volume -> unnamed(volume).ifPresent(problems::add));
+            ReportedVolumes.REPORTS.get(view, node).getUnnamedList()
+                    .forEach(volume -> unnamed(volume).ifPresent(problems::add));
         }
         return problems.stream().distinct().toList();
     }
@@ -61,11 +62,13 @@ public record DataProblems(View view) {
         String nodeId = use.task().getNodeId();
         String missed = DataClaims.of(use.task()).getMissedNodeId();
         if (missed.isEmpty() || !use.binds() || !Rejections.isOnNode(use.task())
-                || use.names().stream().anyMatch(name -> new DataRecord(view, name).onOrNew(nodeId).getUsersCount() > 0)) {
+                || use.names().stream()
+                        .anyMatch(name -> new DataRecord(view, name).onOrNew(nodeId).getUsersCount() > 0)) {
             return Optional.empty();
         }
         return Optional.of(critical(TASK_WITHOUT_DATA, use, " runs on " + DataNodes.name(view, nodeId)
-                + " without its data, which are in " + NamedVolumes.text(use.names()) + " on " + DataNodes.name(view, missed) + ".")
+                + " without its data, which are in " + NamedVolumes.text(use.names()) + " on "
+                + DataNodes.name(view, missed) + ".")
                 .next("Restart it when that node can take it.", restart(use)));
     }
 
@@ -76,7 +79,8 @@ public record DataProblems(View view) {
         }
         String home = use.homes(view).stream().filter(copy -> copy.getName().equals(missed.getFirst().getName()))
                 .map(copy -> DataNodes.describe(view, copy)).findFirst().orElse("no node");
-        String others = missed.stream().map(copy -> NamedVolumes.text(List.of(copy.getName())) + " on " + DataNodes.describe(view, copy))
+        String others = missed.stream()
+                .map(copy -> NamedVolumes.text(List.of(copy.getName())) + " on " + DataNodes.describe(view, copy))
                 .collect(Collectors.joining(" and "));
         boolean runs = !VolumeSlot.of(use.task()).tasks(view, Rejections::isOnNode).isEmpty();
         Problem problem = critical(TASK_WITHOUT_DATA, use,
@@ -85,7 +89,8 @@ public record DataProblems(View view) {
         boolean oneWayBack = missed.stream().allMatch(copy -> copy.getState() != State.LOST
                 && DataGroup.isAt(view, copy, missed.getFirst().getNodeId()));
         return Optional.of(oneWayBack
-                ? problem.next(choice + ", or bring the task back when that node can take it.", "osmia volume return " + use.user())
+                ? problem.next(choice + ", or bring the task back when that node can take it.",
+                        "osmia volume return " + use.user())
                 : problem.next(choice + "; no file is deleted.", "osmia volume local"));
     }
 
@@ -94,8 +99,10 @@ public record DataProblems(View view) {
         if (lost.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(critical(TASK_WITHOUT_DATA, use, " is without its data: " + DataNodes.name(view, lost.getFirst().getNodeId())
-                + " had lost the files of " + NamedVolumes.text(lost.stream().map(LocalData::getName).toList()) + ".")
+        return Optional.of(critical(TASK_WITHOUT_DATA, use,
+                " is without its data: " + DataNodes.name(view, lost.getFirst().getNodeId())
+                        + " had lost the files of " + NamedVolumes.text(lost.stream().map(LocalData::getName).toList())
+                        + ".")
                 .next("Restore a backup, or accept that.", "osmia volume release " + use.user()));
     }
 
@@ -105,7 +112,8 @@ public record DataProblems(View view) {
         for (DataUse writer : users.stream().filter(use -> use.written().contains(name)).toList()) {
             for (DataUse other : users) {
                 if (!other.task().getServiceId().equals(writer.task().getServiceId())
-                        && !other.task().getNodeId().equals(writer.task().getNodeId()) && !arePinnedApart(writer, other)) {
+                        && !other.task().getNodeId().equals(writer.task().getNodeId())
+                        && !arePinnedApart(writer, other)) {
                     return Optional.of(split(name, writer.task(), other));
                 }
             }

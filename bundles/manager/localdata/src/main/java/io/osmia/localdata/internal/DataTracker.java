@@ -82,7 +82,8 @@ public final class DataTracker implements Reconciler {
         hasOldManager = DataMigration.hasOldManager(view);
         touch(DataSlots.all(view));
         view.find(Table.SERVICES, By.ALL).forEach(service -> touchTasks(view, service));
-        Stream.concat(ReportedVolumes.REPORTS.keys(view).stream(), DataRecord.allCopies(view).stream().map(LocalData::getNodeId))
+        Stream.concat(ReportedVolumes.REPORTS.keys(view).stream(),
+                DataRecord.allCopies(view).stream().map(LocalData::getNodeId))
                 .filter(id -> view.get(Table.NODES, id) == null)
                 .forEach(removedNodes::add);
     }
@@ -109,7 +110,8 @@ public final class DataTracker implements Reconciler {
                 }
                 case Resource resource when DataRecord.COPIES.key(resource).orElse(null) instanceof String key ->
                     copyChanged(view, DataRecord.COPIES.get(view, key));
-                case Resource resource when List.of(DataMigration.SLOTS.kind(), DataMigration.COPIES.kind()).contains(resource.getKind()) ->
+                case Resource resource when List.of(DataMigration.SLOTS.kind(), DataMigration.COPIES.kind())
+                        .contains(resource.getKind()) ->
                     converting = true;
                 case Resource resource -> DataSlots.RECORDS.key(resource)
                         .ifPresent(key -> touched.add(VolumeSlot.of(DataSlots.RECORDS.get(view, key))));
@@ -219,8 +221,9 @@ public final class DataTracker implements Reconciler {
 
     @Override
     public @Nullable Instant deadline() {
-        return !converting && !mirrorDue && touched.isEmpty() && tasks.isEmpty() && nodesToTell.isEmpty() && removedNodes.isEmpty()
-                ? unplaced.values().stream().min(Instant::compareTo).orElse(null)
-                : Instant.EPOCH;
+        return !converting && !mirrorDue && touched.isEmpty() && tasks.isEmpty() && nodesToTell.isEmpty()
+                && removedNodes.isEmpty()
+                        ? unplaced.values().stream().min(Instant::compareTo).orElse(null)
+                        : Instant.EPOCH;
     }
 }

@@ -60,7 +60,8 @@ public record DataUpkeep(Tx tx) {
 
     private void present(DataRecord record, LocalData known, NodeVolume seen) {
         LocalData.Builder next = known.toBuilder();
-        boolean marked = seen.getMark().getId().equals(known.getId()) && seen.getMark().getGeneration() == known.getGeneration();
+        boolean marked =
+                seen.getMark().getId().equals(known.getId()) && seen.getMark().getGeneration() == known.getGeneration();
         if (marked || (known.getWritten() && known.getEvidence() == Evidence.NOTHING)) {
             next.setWritten(true).setEvidence(marked ? Evidence.MARKED : Evidence.EXISTS);
         }
@@ -97,9 +98,12 @@ public record DataUpkeep(Tx tx) {
      * cluster's state went back to a backup from before a move.
      */
     private void recognize(DataRecord record, String nodeId) {
-        DataMark mark = ReportedVolumes.find(tx, nodeId, record.name()).map(NodeVolume::getMark).orElse(DataMark.getDefaultInstance());
+        DataMark mark = ReportedVolumes.find(tx, nodeId, record.name()).map(NodeVolume::getMark)
+                .orElse(DataMark.getDefaultInstance());
         Optional<LocalData> own = record.on(nodeId);
-        if (mark.getFormer() || own.filter(copy -> copy.getState() != State.STALE || copy.getGeneration() >= mark.getGeneration()).isPresent()) {
+        if (mark.getFormer()
+                || own.filter(copy -> copy.getState() != State.STALE || copy.getGeneration() >= mark.getGeneration())
+                        .isPresent()) {
             return;
         }
         for (LocalData copy : record.copies()) {
@@ -108,7 +112,8 @@ public record DataUpkeep(Tx tx) {
             }
             if (mark.getGeneration() > copy.getGeneration()) {
                 DataGroup outdated = new DataGroup(tx, List.of(copy));
-                outdated.slots().stream().findFirst().ifPresent(user -> new SlotEdits(tx, user).evict(outdated.tasks()));
+                outdated.slots().stream().findFirst()
+                        .ifPresent(user -> new SlotEdits(tx, user).evict(outdated.tasks()));
                 // The generation stays that of the mark, so that a still newer copy on a third node wins later.
                 record.transfer(copy, record.onOrNew(nodeId), mark.getGeneration());
             } else if (mark.getGeneration() == copy.getGeneration() && tx.get(Table.NODES, copy.getNodeId()) == null) {

@@ -31,13 +31,17 @@ record JointRun(VolumeNodes orders, List<OperationRun> runs) {
             if (stack.equals(service.getSpec().getAnnotations().getLabelsMap().get(Ownership.STACK_LABEL))) {
                 List<VolumeSlot> wanted = view.find(Table.TASKS, By.service(service.getId())).stream()
                         .filter(TaskFacts::isWanted).map(VolumeSlot::of).distinct().toList();
-                slots.addAll(wanted.isEmpty() ? DataSlots.ofService(view, service.getId()).stream().map(VolumeSlot::of).toList() : wanted);
+                slots.addAll(wanted.isEmpty()
+                        ? DataSlots.ofService(view, service.getId()).stream().map(VolumeSlot::of).toList()
+                        : wanted);
             }
         }
         slots.removeIf(slot -> !slot.use(view).hasHome());
         if (slots.isEmpty()) {
-            throw Refusal.precondition("no stack " + stack + " has local volumes; give a stack, or a slot such as db.1, as"
-                    + " 'osmia volume local' lists them").exception();
+            throw Refusal
+                    .precondition("no stack " + stack + " has local volumes; give a stack, or a slot such as db.1, as"
+                            + " 'osmia volume local' lists them")
+                    .exception();
         }
         slots.sort(Comparator.comparing(slot -> slot.name(view)));
         return slots;

@@ -94,7 +94,8 @@ public final class LocalVolumeService extends UnaryService {
         serve(LocalVolumesGrpc.getListVolumeBackupsMethod(), _ -> listBackups());
         VolumeProblems problems = new VolumeProblems();
         BackupTimer timer = new BackupTimer(access.clock(), threads, access.store()::view,
-                (slot, duringCommand) -> JointRun.of(orders, beginBackup(List.of(slot), "")).backUp(false, duringCommand));
+                (slot, duringCommand) -> JointRun.of(orders, beginBackup(List.of(slot), "")).backUp(false,
+                        duringCommand));
         overdue = new Ticker("overdue-backups", Duration.ofMinutes(1),
                 () -> reports.report("overdue-backups",
                         SlotBackupProblems.overdue(access.store().view(), timer.overdue())));
@@ -181,7 +182,8 @@ public final class LocalVolumeService extends UnaryService {
         for (VolumeSlot slot : slots) {
             String home = slot.require(view).getNodeId();
             boolean atHome = request.getNodeId().isEmpty() && !DataNodes.isAway(view, home)
-                    && view.get(Table.NODES, home) instanceof Node node && node.getStatus().getState() == NodeStatus.State.READY;
+                    && view.get(Table.NODES, home) instanceof Node node
+                    && node.getStatus().getState() == NodeStatus.State.READY;
             String target = new Targets(view, slot, objections)
                     .choose(atHome ? home : targetByHome.getOrDefault(home, request.getNodeId()), _ -> true);
             targetByHome.put(home, target);
@@ -190,9 +192,11 @@ public final class LocalVolumeService extends UnaryService {
         BackupRepository repository = BackupRepository.of(access);
         List<String> names = slots.stream().map(slot -> slot.name(view)).toList();
         List<VolumeBackup> backups = request.getStack().isEmpty()
-                ? List.of(repository.history().toRestore(names.getFirst(), slots.getFirst().read(view).getVolumesList(), request.getBackupId()))
+                ? List.of(repository.history().toRestore(names.getFirst(), slots.getFirst().read(view).getVolumesList(),
+                        request.getBackupId()))
                 : repository.history().runToRestore(names, request.getBackupId());
-        return start(begin(targets, Kind.RESTORE, request.getStack()), run -> run.restore(backups, repository, request.getOverwrite()));
+        return start(begin(targets, Kind.RESTORE, request.getStack()),
+                run -> run.restore(backups, repository, request.getOverwrite()));
     }
 
     private SlotVolumes backUp(SlotVolumesRequest request) {
@@ -202,7 +206,8 @@ public final class LocalVolumeService extends UnaryService {
                 throw Refusal.notFound("service", slot.serviceId()).exception();
             }
         }
-        return asCluster(() -> start(beginBackup(slots, request.getStack()), run -> run.backUp(request.getAccept(), () -> {})));
+        return asCluster(
+                () -> start(beginBackup(slots, request.getStack()), run -> run.backUp(request.getAccept(), () -> {})));
     }
 
     /** A team gets the backups of its present services. */
@@ -245,7 +250,8 @@ public final class LocalVolumeService extends UnaryService {
             List<SlotVolumes> begun = new ArrayList<>();
             targets.forEach((slot, target) -> {
                 VolumeOperation.Builder operation =
-                        VolumeOperation.newBuilder().setId(id).setKind(kind).setNodeId(target).setLeadership(leadership);
+                        VolumeOperation.newBuilder().setId(id).setKind(kind).setNodeId(target)
+                                .setLeadership(leadership);
                 if (!stack.isEmpty()) {
                     operation.setRunId(id).setId(String.format(Locale.ROOT, "%s.%03d", id, begun.size() + 1));
                 }

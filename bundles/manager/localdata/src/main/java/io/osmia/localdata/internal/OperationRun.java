@@ -1,7 +1,6 @@
 package io.osmia.localdata.internal;
 
 import static io.osmia.localdata.internal.VolumeNodes.order;
-
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.FeatureLevel;
@@ -89,7 +88,8 @@ final class OperationRun {
 
     /** The task may be stopped, so this is repeated until it is stored or the leadership ends. */
     void fail(String error) {
-        LOG.warn("{} of the volumes of {} has failed: {}", begun.getOperation().getKind(), slot.name(access.view()), error);
+        LOG.warn("{} of the volumes of {} has failed: {}", begun.getOperation().getKind(), slot.name(access.view()),
+                error);
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 edit(edits -> edits.end(begun, error));
@@ -140,7 +140,9 @@ final class OperationRun {
             copies.forEach(copy -> onSource(order(Action.PROBE, copy.getName()).addCopies(copy)));
         }
         boolean binds = begun.getOperation().getKind() != Kind.BACKUP || !isOld(target);
-        return names.stream().filter(name -> !NamedVolumes.isFolder(name) || (binds && !isInside(name, names) && isCopyablePath(name))).toList();
+        return names.stream().filter(
+                name -> !NamedVolumes.isFolder(name) || (binds && !isInside(name, names) && isCopyablePath(name)))
+                .toList();
     }
 
     private boolean isCopyablePath(String name) {
@@ -149,7 +151,8 @@ final class OperationRun {
         if (kind.equals("regular")) {
             singleFiles.add(name);
         }
-        if (begun.getOperation().getKind() == Kind.BACKUP && (kind.equals("fixed") || (kind.equals("file") && !files))) {
+        if (begun.getOperation().getKind() == Kind.BACKUP
+                && (kind.equals("fixed") || (kind.equals("file") && !files))) {
             unsaved.add(name);
             return false;
         }
@@ -172,7 +175,8 @@ final class OperationRun {
 
     /** 0 for a node that is too old to tell. */
     private long size(List<String> volumes) {
-        return isOld(source) ? 0 : volumes.stream().mapToLong(volume -> Long.parseLong(onSource(order(Action.MEASURE, volume)))).sum();
+        return isOld(source) ? 0
+                : volumes.stream().mapToLong(volume -> Long.parseLong(onSource(order(Action.MEASURE, volume)))).sum();
     }
 
     /**
@@ -190,7 +194,9 @@ final class OperationRun {
         requireNothingLeftBehind(saved);
         arriving.addAll(saved);
         List<String> own = saved.stream()
-                .filter(name -> earlier.stream().noneMatch(run -> run.target.equals(target) && run.arriving.contains(name))).toList();
+                .filter(name -> earlier.stream()
+                        .noneMatch(run -> run.target.equals(target) && run.arriving.contains(name)))
+                .toList();
         prepare(own, overwrite, own.stream().mapToLong(repository.withSizes(backup)::getBytesOrThrow).sum());
         own.forEach(
                 volume -> onTarget(repository.withRestic(incoming(Action.RESTORE, volume))
@@ -272,12 +278,14 @@ final class OperationRun {
     void arrive(Tx tx) {
         new SlotEdits(tx, slot).arrive(begun, arriving);
         for (String name : kept) {
-            DataRecord.change(tx, name, record -> record.put(record.onOrNew(target).toBuilder().setKeepsReplaced(true)));
+            DataRecord.change(tx, name,
+                    record -> record.put(record.onOrNew(target).toBuilder().setKeepsReplaced(true)));
         }
     }
 
     String engineOf(String volume) {
-        return copies.stream().filter(copy -> copy.getName().equals(volume)).map(LocalData::getEngine).findFirst().orElse("");
+        return copies.stream().filter(copy -> copy.getName().equals(volume)).map(LocalData::getEngine).findFirst()
+                .orElse("");
     }
 
     String onSource(VolumeOrder.Builder order) {

@@ -36,7 +36,8 @@ import java.util.stream.Stream;
  */
 public record SlotEdits(Tx tx, VolumeSlot slot) {
 
-    private static final String BUSY = "is being moved, saved or restored; wait, or cancel that with 'osmia volume return %s'";
+    private static final String BUSY =
+            "is being moved, saved or restored; wait, or cancel that with 'osmia volume return %s'";
 
     /** @param operation with its id, kind, target and leadership */
     public SlotVolumes begin(VolumeOperation.Builder operation) {
@@ -49,7 +50,8 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         slot.refuseIf(tx, operation.getKind() == Kind.MOVE && apart.isEmpty(), "is on that node already");
         operation.setSourceNodeId(apart.map(LocalData::getNodeId).orElse(target)).addAllHomeNodeIds(nodeIds(homes));
         operation.addAllVolumes(operation.getKind() == Kind.MOVE
-                ? DataGroup.of(tx, record.toBuilder().setOperation(operation).build()).names() : record.getVolumesList());
+                ? DataGroup.of(tx, record.toBuilder().setOperation(operation).build()).names()
+                : record.getVolumesList());
         requireIdle(target, operation.getVolumesList(), operation.getRunId());
         requirePossible(record.toBuilder().setOperation(operation).build());
         return slot.change(tx, stored -> stored.setOperation(operation.setStep(Step.COPYING).setBegan(tx.now())));
@@ -79,13 +81,15 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
             slot.refuseIf(tx, !group.names().equals(operation.getVolumesList()), "has got other volumes meanwhile");
             slot.refuseIf(tx, group.copies().stream().anyMatch(copy -> copy.getState() == State.LOST),
                     "has lost files; restore or release them first");
-        } else if (operation.getKind() == Kind.RESTORE && !source.equals(operation.getNodeId()) && !DataNodes.isDown(tx, source)) {
+        } else if (operation.getKind() == Kind.RESTORE && !source.equals(operation.getNodeId())
+                && !DataNodes.isDown(tx, source)) {
             List<String> names = DataGroup.around(tx, slot, source).names();
             slot.refuseIf(tx, !begun.getVolumesList().containsAll(names),
                     "has to be on one node with " + NamedVolumes.text(names) + "; restore it there, or move it first");
         }
         if (operation.getKind() != Kind.BACKUP) {
-            operation.getVolumesList().forEach(name -> requireFree(new DataRecord(tx, name).onOrNew(operation.getNodeId()), group));
+            operation.getVolumesList()
+                    .forEach(name -> requireFree(new DataRecord(tx, name).onOrNew(operation.getNodeId()), group));
         }
     }
 
@@ -101,7 +105,8 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         slot.requireNone(tx, new DataGroup(tx, List.of(target)).tasks().filter(task -> !stopping.contains(task)));
         for (String other : Stream.concat(target.getUsersList().stream(), target.getMissedByList().stream()).toList()) {
             slot.refuseIf(tx, !arriving.contains(other) && new DataUsers(tx, target).find(other).isPresent(),
-                    "would replace the data of " + other + " there; choose another node, or give those up with 'osmia volume release "
+                    "would replace the data of " + other
+                            + " there; choose another node, or give those up with 'osmia volume release "
                             + other + "'");
         }
     }
@@ -125,13 +130,15 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         requireUnderWay(tx, begun);
         Kind kind = begun.getOperation().getKind();
         List<Task> users = DataGroup.of(tx, begun).tasksAgainst(kind);
-        slot.requireNone(tx, users.stream().filter(task -> TaskFacts.isWanted(task) && !isLost(task) && (task.hasJobIteration()
-                || Collections.disjoint(DataUse.of(tx, task).names(), begun.getOperation().getVolumesList()))));
+        slot.requireNone(tx,
+                users.stream().filter(task -> TaskFacts.isWanted(task) && !isLost(task) && (task.hasJobIteration()
+                        || Collections.disjoint(DataUse.of(tx, task).names(), begun.getOperation().getVolumesList()))));
         for (Task task : kind == Kind.RESTORE ? List.<Task>of() : users) {
             slot.refuseIf(tx, isLost(task), "has a task on a node that is down");
             // The new task of an update may never get its image. Only a move may give it the node that it waits for.
             VolumeSlot user = VolumeSlot.of(task);
-            List<Task> alive = user.tasks(tx, one -> TaskFacts.isAlive(one) && (kind == Kind.BACKUP || Rejections.isOnNode(one)));
+            List<Task> alive =
+                    user.tasks(tx, one -> TaskFacts.isAlive(one) && (kind == Kind.BACKUP || Rejections.isOnNode(one)));
             user.refuseIf(tx, alive.size() > 1, "has two tasks; try again when its update has ended");
         }
         evict(Stream.concat(users.stream(), slot.tasks(tx, TaskFacts::isAlive).stream()));
@@ -170,7 +177,8 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                         record -> record.transfer(source, record.onOrNew(target), record.nextGeneration(tx.now())));
             }
         } else {
-            begun.getVolumesList().forEach(name -> DataRecord.change(tx, name, record -> restored(record, target, arrived)));
+            begun.getVolumesList()
+                    .forEach(name -> DataRecord.change(tx, name, record -> restored(record, target, arrived)));
         }
         return goTo(Step.STARTING);
     }
@@ -198,7 +206,8 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
             return present;
         }
         VolumeOperation operation = present.getOperation();
-        if (operation.getKind() == Kind.MOVE && operation.getStep() == Step.STARTING && !error.isEmpty() && isUntouched(present)) {
+        if (operation.getKind() == Kind.MOVE && operation.getStep() == Step.STARTING && !error.isEmpty()
+                && isUntouched(present)) {
             undoMove(operation);
         }
         return slot.change(tx, stored -> {
@@ -230,8 +239,10 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         for (DataRecord record : records) {
             LocalData target = record.onOrNew(move.getNodeId());
             Optional<LocalData> source = record.copies().stream().filter(copy -> copy.getState() == State.STALE
-                    && copy.getNodeId().equals(move.getSourceNodeId()) && copy.getId().equals(target.getId())).findFirst();
-            if (source.isEmpty() || target.getState() == State.STALE || tx.get(Table.NODES, move.getSourceNodeId()) == null) {
+                    && copy.getNodeId().equals(move.getSourceNodeId()) && copy.getId().equals(target.getId()))
+                    .findFirst();
+            if (source.isEmpty() || target.getState() == State.STALE
+                    || tx.get(Table.NODES, move.getSourceNodeId()) == null) {
                 return false;
             }
             record.transfer(target, source.get(), record.nextGeneration(tx.now()));

@@ -26,13 +26,16 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         slot.require(tx);
         DataUse use = slot.use(tx);
         List<LocalData> homes = use.homes(tx);
-        boolean waits = !slot.tasks(tx, task -> TaskFacts.isAlive(task) && (task.getNodeId().isEmpty() || edits().isLost(task))).isEmpty();
+        boolean waits =
+                !slot.tasks(tx, task -> TaskFacts.isAlive(task) && (task.getNodeId().isEmpty() || edits().isLost(task)))
+                        .isEmpty();
         boolean runs = !slot.tasks(tx, TaskFacts::isRunning).isEmpty();
         boolean misses = !use.missed(tx).isEmpty();
         if (homes.isEmpty() || DataNodes.isDown(tx, homes.getFirst().getNodeId())) {
             return releaseToAnyNode(use);
         }
-        slot.refuseIf(tx, misses && waits && !runs, "has several copies; choose one with 'osmia volume release " + use.user() + " NODE'");
+        slot.refuseIf(tx, misses && waits && !runs,
+                "has several copies; choose one with 'osmia volume release " + use.user() + " NODE'");
         boolean partlyDown = DataNodes.isDown(tx, homes.getLast().getNodeId());
         return misses || partlyDown || (!waits && (runs || isHeldBack(homes))) ? release(homes.getFirst().getNodeId())
                 : releaseToAnyNode(use);
@@ -44,7 +47,8 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         DataUse use = slot.use(tx);
         List<LocalData> homes = use.homes(tx);
         boolean whole = use.missed(tx).isEmpty() && !isHeldBack(homes)
-                && homes.stream().allMatch(home -> home.getState() == State.CURRENT && DataGroup.isAt(tx, home, nodeId));
+                && homes.stream()
+                        .allMatch(home -> home.getState() == State.CURRENT && DataGroup.isAt(tx, home, nodeId));
         slot.refuseIf(tx, whole && TaskFacts.isRunning(use.task()) && use.task().getNodeId().equals(nodeId),
                 "runs with its data, so there is nothing to release");
         choose(use, nodeId, _ -> Evidence.NOTHING);
@@ -59,14 +63,17 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         SlotVolumes record = slot.require(view);
         List<String> missed = slot.use(view).missed(view).stream().map(LocalData::getNodeId).distinct().toList();
         slot.refuseIf(view, missed.size() > 1,
-                "has left copies on several nodes; choose one with 'osmia volume release " + slot.name(view) + " NODE'");
+                "has left copies on several nodes; choose one with 'osmia volume release " + slot.name(view)
+                        + " NODE'");
         if (!missed.isEmpty()) {
             return missed.getFirst();
         }
         // A cancellation that comes too late must not drop what the task has written since its move.
         VolumeOperation last = record.getOperation();
-        slot.refuseIf(view, record.getSourceNodeId().isEmpty() || last.getTaskId().isEmpty() || last.getError().isEmpty()
-                || !record.getNodeId().equals(last.getNodeId()) || !slot.tasks(view, TaskFacts::isRunning).isEmpty(),
+        slot.refuseIf(view,
+                record.getSourceNodeId().isEmpty() || last.getTaskId().isEmpty() || last.getError().isEmpty()
+                        || !record.getNodeId().equals(last.getNodeId())
+                        || !slot.tasks(view, TaskFacts::isRunning).isEmpty(),
                 "is with its data already");
         return record.getSourceNodeId();
     }
@@ -81,9 +88,11 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
             slot.refuseIf(tx, !edits().undoMove(record.getOperation()), "no longer has the source of its last move");
             return slot.read(tx);
         }
-        slot.refuseIf(tx, missed.stream().anyMatch(copy -> copy.getState() == State.LOST || !DataNodes.isInEngine(tx, copy)),
+        slot.refuseIf(tx,
+                missed.stream().anyMatch(copy -> copy.getState() == State.LOST || !DataNodes.isInEngine(tx, copy)),
                 "would not find its files on " + DataNodes.name(tx, nodeId) + "; restore or release it");
-        List<VolumeSlot> partners = slot.use(tx).spreads() ? List.of() : DataGroup.around(tx, slot, record.getNodeId()).slots();
+        List<VolumeSlot> partners =
+                slot.use(tx).spreads() ? List.of() : DataGroup.around(tx, slot, record.getNodeId()).slots();
         choose(slot.use(tx), nodeId, LocalData::getEvidence);
         for (VolumeSlot partner : partners) {
             DataUse use = partner.use(tx);
@@ -148,7 +157,8 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
 
     private boolean runsOn(String user, LocalData copy) {
         return new DataGroup(tx, List.of(copy)).tasks()
-                .anyMatch(task -> TaskFacts.isAlive(task) && !edits().isLost(task) && DataUse.of(tx, task).user().equals(user));
+                .anyMatch(task -> TaskFacts.isAlive(task) && !edits().isLost(task)
+                        && DataUse.of(tx, task).user().equals(user));
     }
 
     /** Replaces the writers that run apart from their data without an open question, and the readers of stale copies. */
@@ -157,8 +167,10 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         edits().evict(new DataGroup(tx, record.copies()).tasks().filter(task -> {
             DataUse use = DataUse.of(tx, task);
             LocalData mounted = record.onOrNew(task.getNodeId());
-            boolean apart = record.usedBy(use.user()).filter(home -> !home.getNodeId().equals(task.getNodeId())).isPresent();
-            return use.binds() && (mounted.getState() == State.STALE || (apart && !mounted.getMissedByList().contains(use.user())));
+            boolean apart =
+                    record.usedBy(use.user()).filter(home -> !home.getNodeId().equals(task.getNodeId())).isPresent();
+            return use.binds() && (mounted.getState() == State.STALE
+                    || (apart && !mounted.getMissedByList().contains(use.user())));
         }));
     }
 

@@ -54,7 +54,8 @@ final class SlotUpkeep {
             if (new DataRecord(view, claimed.getName()).on(task.getNodeId()).orElse(null) instanceof LocalData copy) {
                 LocalData.Builder next = copy.toBuilder().setWritten(true);
                 if (hasRun && copy.getEvidence() == Evidence.NOTHING && !NamedVolumes.isFolder(copy.getName())
-                        && claimed.getGeneration() == copy.getGeneration() && view.get(Table.SERVICES, task.getServiceId()) != null) {
+                        && claimed.getGeneration() == copy.getGeneration()
+                        && view.get(Table.SERVICES, task.getServiceId()) != null) {
                     next.setEvidence(Evidence.EXISTS);
                 }
                 if (!next.build().equals(copy)) {
@@ -67,7 +68,8 @@ final class SlotUpkeep {
 
     /** The data that did not count when the task got its node. */
     private static List<String> unrecorded(View view, String taskId) {
-        if (!(view.get(Table.TASKS, taskId) instanceof Task task) || !TaskFacts.isAlive(task) || !Rejections.isOnNode(task)
+        if (!(view.get(Table.TASKS, taskId) instanceof Task task) || !TaskFacts.isAlive(task)
+                || !Rejections.isOnNode(task)
                 || DataScheduling.isEvicted(view, task)) {
             return List.of();
         }
@@ -85,7 +87,8 @@ final class SlotUpkeep {
         }
         return List.of(Edit.of("data of slot", key, tx -> {
             List<String> unbound = unbound(tx, slot);
-            List<String> kept = slot.stored(tx).getVolumesList().stream().filter(name -> !unbound.contains(name)).toList();
+            List<String> kept =
+                    slot.stored(tx).getVolumesList().stream().filter(name -> !unbound.contains(name)).toList();
             unbound.forEach(name -> DataRecord.change(tx, name, record -> record.forget(List.of(slot.name(tx)))));
             if (hasEndedEvictions(tx, slot)) {
                 slot.change(tx, stored -> stored.clearEvictedTaskIds().clearLostTaskIds());
@@ -99,7 +102,8 @@ final class SlotUpkeep {
 
     /** The record may have evicted the tasks of other services, so it outlives its own until they have ended. */
     private static boolean isOver(View view, VolumeSlot slot) {
-        return DataUse.policy(view, slot.serviceId()) == VolumePolicy.DISPOSABLE && slot.stored(view).getEvictedTaskIdsCount() == 0;
+        return DataUse.policy(view, slot.serviceId()) == VolumePolicy.DISPOSABLE
+                && slot.stored(view).getEvictedTaskIdsCount() == 0;
     }
 
     /** The data that the slot has used, and that the service's present policy no longer keeps. */
@@ -115,6 +119,7 @@ final class SlotUpkeep {
     private static boolean hasEndedEvictions(View view, VolumeSlot slot) {
         List<String> evicted = slot.stored(view).getEvictedTaskIdsList();
         return !evicted.isEmpty()
-                && evicted.stream().noneMatch(id -> view.get(Table.TASKS, id) instanceof Task task && Rejections.isOnNode(task));
+                && evicted.stream()
+                        .noneMatch(id -> view.get(Table.TASKS, id) instanceof Task task && Rejections.isOnNode(task));
     }
 }

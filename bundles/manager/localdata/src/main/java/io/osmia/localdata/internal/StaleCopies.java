@@ -23,8 +23,10 @@ record StaleCopies(VolumeNodes orders, VolumeSlot slot) {
     SlotVolumes discard() {
         View view = orders.access().view();
         SlotVolumes record = slot.require(view);
-        slot.refuseIf(view, slot.tasks(view, TaskFacts::isRunning).isEmpty() || record.getOperation().getStep() != Step.ENDED
-                || DataNodes.isAway(view, record.getNodeId()), "has to run on an active node before its stale copies are deleted");
+        slot.refuseIf(view,
+                slot.tasks(view, TaskFacts::isRunning).isEmpty() || record.getOperation().getStep() != Step.ENDED
+                        || DataNodes.isAway(view, record.getNodeId()),
+                "has to run on an active node before its stale copies are deleted");
         List<LocalData> copies = new ArrayList<>(DataSlots.ownCopies(view, slot.name(view), record));
         record.getVolumesList().forEach(name -> copies.addAll(new DataRecord(view, name).unrecorded()));
         for (LocalData copy : copies) {
@@ -32,7 +34,8 @@ record StaleCopies(VolumeNodes orders, VolumeSlot slot) {
                 run(copy, VolumeNodes.order(Action.PURGE, copy.getName()));
                 change(copy, data -> data.put(data.present(copy).toBuilder().clearKeepsReplaced()));
             }
-            if (new DataRecord(view, copy.getName()).on(record.getNodeId()).filter(home -> home.getState() == State.CURRENT).isPresent()) {
+            if (new DataRecord(view, copy.getName()).on(record.getNodeId())
+                    .filter(home -> home.getState() == State.CURRENT).isPresent()) {
                 delete(copy);
             }
         }

@@ -65,7 +65,8 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
     /** By node, the first reason against the slot or another user of its data. */
     private Map<String, String> obstacles(DataGroup group) {
         Map<String, String> obstacles = new HashMap<>();
-        Stream.concat(Stream.of(slot.sample(view)), group.samples().stream().filter(task -> !task.getId().isEmpty())).distinct()
+        Stream.concat(Stream.of(slot.sample(view)), group.samples().stream().filter(task -> !task.getId().isEmpty()))
+                .distinct()
                 .forEach(task -> objections.byNode(view, task)
                         .forEach((node, found) -> obstacle(group, task, node, found)
                                 .ifPresent(text -> obstacles.putIfAbsent(node, slot.equals(VolumeSlot.of(task)) ? text

@@ -136,13 +136,16 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     }
 
     boolean knowsEnginesAndFiles(String nodeId) {
-        return access.view().get(Table.NODES, nodeId) instanceof Node node && !FeatureLevel.isBelow(node, ENGINES_LEVEL);
+        return access.view().get(Table.NODES, nodeId) instanceof Node node
+                && !FeatureLevel.isBelow(node, ENGINES_LEVEL);
     }
 
     private ConnectedNode connected(String nodeId, VolumeOrder.Builder order) {
         requireUp(nodeId);
-        if (!knowsEnginesAndFiles(nodeId) && !List.of("", DataNodes.engine(access.view(), nodeId)).contains(order.getEngine())) {
-            throw failure(nodeId, "it does not use " + order.getEngine() + " now, and is too old to reach its volumes; upgrade it");
+        if (!knowsEnginesAndFiles(nodeId)
+                && !List.of("", DataNodes.engine(access.view(), nodeId)).contains(order.getEngine())) {
+            throw failure(nodeId,
+                    "it does not use " + order.getEngine() + " now, and is too old to reach its volumes; upgrade it");
         }
         return nodes.await(nodeId, CONNECTING).orElseThrow(() -> failure(nodeId, "it does not answer"));
     }
@@ -223,7 +226,8 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
 
         private void store(NodeVolumeList list) {
             try {
-                if (!ReportedVolumes.isBlank(list) || !ReportedVolumes.isBlank(ReportedVolumes.REPORTS.get(access.store().view(), nodeId()))) {
+                if (!ReportedVolumes.isBlank(list)
+                        || !ReportedVolumes.isBlank(ReportedVolumes.REPORTS.get(access.store().view(), nodeId()))) {
                     access.store().update(access.term(), tx -> {
                         new DataUpkeep(tx).report(nodeId(), list);
                         return true;

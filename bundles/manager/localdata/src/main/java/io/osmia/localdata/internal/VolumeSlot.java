@@ -66,7 +66,8 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
     /** The slot's task, or the one that it would get. A change of constraints replaces no task, so those are the service's. */
     Task sample(View view) {
         TaskSpec wanted = spec(view).getTask();
-        if (tasks(view, TaskFacts::isAlive).stream().min(Comparator.comparing(Rejections::isOnNode)).orElse(null) instanceof Task task) {
+        if (tasks(view, TaskFacts::isAlive).stream().min(Comparator.comparing(Rejections::isOnNode))
+                .orElse(null) instanceof Task task) {
             return task.toBuilder().setSpec(task.getSpec().toBuilder().setPlacement(wanted.getPlacement())).build();
         }
         return Task.newBuilder().setServiceId(serviceId).setSlot(number).setSpec(wanted)
@@ -98,7 +99,8 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
     void requireNone(View view, Stream<Task> others) {
         if (others.findFirst().orElse(null) instanceof Task other) {
             refuseIf(view, true, "shares a volume with " + TaskFacts.name(other, "") + " on "
-                    + DataNodes.name(view, other.getNodeId()) + "; wait for the end of that task, or scale it away meanwhile");
+                    + DataNodes.name(view, other.getNodeId())
+                    + "; wait for the end of that task, or scale it away meanwhile");
         }
     }
 

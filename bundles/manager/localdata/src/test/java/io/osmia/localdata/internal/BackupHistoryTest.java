@@ -2,7 +2,6 @@ package io.osmia.localdata.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.store.BackupOrigin;
 import io.osmia.transport.ResticSnapshot;
 import io.osmia.wire.osmia.VolumeBackup;
@@ -125,10 +124,12 @@ class BackupHistoryTest {
         List<VolumeBackup> all = new ArrayList<>();
         BackupHistory history = new BackupHistory(new BackupOrigin("prod"), all);
         for (String id : List.of("a.001", "a.002", "b.001")) {
-            all.add(backup("prod", id, 1).setSlot(slots.get(all.size() % 2)).putSnapshots(BackupTags.END_MARKER, id).build());
+            all.add(backup("prod", id, 1).setSlot(slots.get(all.size() % 2)).putSnapshots(BackupTags.END_MARKER, id)
+                    .build());
         }
 
-        assertThat(history.runToRestore(slots, "a.002")).extracting(VolumeBackup::getId).containsExactly("a.001", "a.002");
+        assertThat(history.runToRestore(slots, "a.002")).extracting(VolumeBackup::getId).containsExactly("a.001",
+                "a.002");
         assertThatThrownBy(() -> history.runToRestore(slots, "")).hasMessageContaining("db.1 has a newer backup");
         assertThatThrownBy(() -> history.runToRestore(slots, "b")).hasMessageContaining("no single run 'b'");
     }

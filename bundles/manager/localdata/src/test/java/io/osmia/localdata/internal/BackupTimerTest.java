@@ -2,7 +2,6 @@ package io.osmia.localdata.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
-
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -84,7 +83,8 @@ class BackupTimerTest {
     @Test
     void aLastBackupInTheFutureDelaysNothing() {
         VolumeSlot slot = createService("db").getFirst();
-        store.update(1, tx -> slot.change(tx, stored -> stored.setBackupTried(Times.of(CREATED.plus(Duration.ofDays(365))))));
+        store.update(1,
+                tx -> slot.change(tx, stored -> stored.setBackupTried(Times.of(CREATED.plus(Duration.ofDays(365))))));
 
         assertTimeoutPreemptively(Duration.ofMinutes(1),
                 () -> new BackupTimer(() -> CREATED, Runnable::run, store::view, (_, _) -> {

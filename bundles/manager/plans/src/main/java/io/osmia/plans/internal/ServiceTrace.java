@@ -1,7 +1,6 @@
 package io.osmia.plans.internal;
 
 import static io.osmia.model.TaskFacts.isAlive;
-
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.StagingLabels;

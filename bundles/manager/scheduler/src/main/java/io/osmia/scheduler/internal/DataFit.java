@@ -31,6 +31,7 @@ record DataFit(ConstraintCompiler plugins, CallTracker tracker, Function<String,
     @Override
     public boolean meetsConstraints(Task task, String nodeId) {
         return nodes.apply(nodeId).orElse(null) instanceof NodeState node
-                && plugins.compile(task.getSpec().getPlacement().getConstraintsList(), tracker).check(node, tracker) == Match.YES;
+                && plugins.compile(task.getSpec().getPlacement().getConstraintsList(), tracker).check(node,
+                        tracker) == Match.YES;
     }
 }

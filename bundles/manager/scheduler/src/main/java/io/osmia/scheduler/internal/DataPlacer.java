@@ -45,7 +45,8 @@ record DataPlacer(DataScheduling data, DataFit fit, BiFunction<Task, String, Opt
         Set<String> decided = new HashSet<>();
         for (Set<String> excluded : exclusions) {
             List<Task> rest = tasks.stream().filter(task -> !decided.contains(task.getId())).toList();
-            for (Decision decision : rest.isEmpty() ? List.<Decision>of() : strategy.apply(rest, new DataFilter(excluded))) {
+            for (Decision decision : rest.isEmpty() ? List.<Decision>of()
+                    : strategy.apply(rest, new DataFilter(excluded))) {
                 if (decision instanceof Decision.Assign || excluded.equals(exclusions.getLast())) {
                     decided.add(decision.task().getId());
                     decisions.add(decision);

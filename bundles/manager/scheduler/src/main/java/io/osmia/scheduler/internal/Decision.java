@@ -99,6 +99,7 @@ sealed interface Decision {
         public boolean holds(Tx tx) {
             return DataScheduling.holds(tx, task);
         }
+
         @Override
         public boolean written(Task stored) {
             return stored.getStatus().getErr().equals(task.getStatus().getErr())

@@ -87,7 +87,8 @@ public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
 
     @Override
     public Optional<StrategyRanks> ranks(View view, Task task, Predicate<String> suitable) {
-        PluginCalls calls = new PluginCalls(containment, this::current, attempts, "see the log of this manager", measuredOnce());
+        PluginCalls calls =
+                new PluginCalls(containment, this::current, attempts, "see the log of this manager", measuredOnce());
         return new RankExplainer(calls, running::now).ranks(view, task, suitable);
     }
 

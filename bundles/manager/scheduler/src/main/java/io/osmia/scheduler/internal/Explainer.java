@@ -47,8 +47,9 @@ final class Explainer {
         Group group = Group.of(view, List.of(task));
         // Only the running scheduler knows recent failures; the filters of plugins see none here.
         FailureMemory failures = new FailureMemory();
-        Pipeline common = Pipeline.of(task, ExecutorNeed.of(task.getSpec()), group.forPlugins(), plugins, containment::setAside,
-                node -> group.candidate(node, failures, Instant.EPOCH), tracker);
+        Pipeline common =
+                Pipeline.of(task, ExecutorNeed.of(task.getSpec()), group.forPlugins(), plugins, containment::setAside,
+                        node -> group.candidate(node, failures, Instant.EPOCH), tracker);
         Pipeline pipeline = VolumeUse.of(view).filter(task).map(common::and).orElse(common);
 
         SortedMap<String, List<Objection>> objections = new TreeMap<>();

@@ -53,11 +53,13 @@ record GroupOutcome(
 
     /** The outcome for a group that waits for a measurement. */
     static GroupOutcome postponed(Group group) {
-        return new GroupOutcome(group.serviceId(), group.serviceName(), Strategies.BUILT_IN, List.of(), List.of(), false);
+        return new GroupOutcome(group.serviceId(), group.serviceName(), Strategies.BUILT_IN, List.of(), List.of(),
+                false);
     }
 
     /** The outcome for a group whose placement a plugin's fault has ended. */
     static GroupOutcome again(Group group) {
-        return new GroupOutcome(group.serviceId(), group.serviceName(), Strategies.BUILT_IN, List.of(), List.of(), true);
+        return new GroupOutcome(group.serviceId(), group.serviceName(), Strategies.BUILT_IN, List.of(), List.of(),
+                true);
     }
 }

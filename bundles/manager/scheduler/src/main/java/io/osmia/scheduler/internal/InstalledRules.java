@@ -98,7 +98,8 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
             var strategy = plugins.get().plugins().strategy(part.name()).orElse(null);
             if (strategy != null && strategy.plugin() instanceof SpecValidator validator) {
                 watched(tracker -> blocked.setAside(strategy) ? Optional.<String>empty()
-                        : tracker.call(strategy, () -> validate(strategy, validator, group))).ifPresent(objections::add);
+                        : tracker.call(strategy, () -> validate(strategy, validator, group)))
+                        .ifPresent(objections::add);
             }
         }
         return objections;
@@ -113,7 +114,8 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
             return Optional.of("strategy " + strategy.name() + " refuses the service: "
                     + ServiceFaults.shortened(refused.getMessage()));
         } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            LOG.warn("strategy {} failed to check service {}, which is accepted", strategy.label(), group.serviceName(), e);
+            LOG.warn("strategy {} failed to check service {}, which is accepted", strategy.label(), group.serviceName(),
+                    e);
         }
         return Optional.empty();
     }

@@ -161,7 +161,8 @@ final class Placer {
                 (task, node) -> pipeline.at(view, task, node).objections(node,
                         view.find(Table.TASKS, By.node(node.id())).stream().filter(Rejections::isOnNode).toList()));
         List<Decision> decisions =
-                new DataPlacer(Objects.requireNonNull(localData), fit, (task, id) -> confirm(view, tentative, task, id, tracker, now),
+                new DataPlacer(Objects.requireNonNull(localData), fit,
+                        (task, id) -> confirm(view, tentative, task, id, tracker, now),
                         (tasks, data) -> placeWith(view, tentative, group.only(tasks), data, strategy, tracker, now)
                                 .decisions())
                         .place(group.tasks());

@@ -70,7 +70,8 @@ final class PluginCalls {
     Pipeline pipeline(Group group, Function<NodeState, Candidate> candidates, CallTracker tracker) {
         Task task = group.sample();
         return Pipeline.of(
-                task, needs.of(task.getSpec()), group.forPlugins(), plugins.get(), filter -> isSkipped(filter, group), candidates, tracker);
+                task, needs.of(task.getSpec()), group.forPlugins(), plugins.get(), filter -> isSkipped(filter, group),
+                candidates, tracker);
     }
 
     ServiceFaults faults() {
@@ -118,7 +119,8 @@ final class PluginCalls {
     private Strategies unusable(InstalledPlugin<SchedulingStrategy> strategy, Group group) {
         return new Strategies.Unusable("strategy " + (containment.setAside(strategy)
                 ? strategy.label() + " failed too often; " + reasons
-                : faults.suspension(strategy, group).orElseThrow() + "; correct the service's labels, or update the plugin"));
+                : faults.suspension(strategy, group).orElseThrow()
+                        + "; correct the service's labels, or update the plugin"));
     }
 
     /** Resets the fault counts of the strategies and the filters after a successful placement. */

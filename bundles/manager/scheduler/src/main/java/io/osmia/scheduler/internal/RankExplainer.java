@@ -50,7 +50,8 @@ record RankExplainer(PluginCalls plugins, Supplier<Instant> time) {
             case Strategies.Unusable(String reason) -> ranks.setProblem(reason);
             case Strategies.Measuring() -> ranks.setProblem("the load of the nodes is being measured");
             case Strategies.Ready ready -> ranks.addAllNodes(
-                    WeightedQueue.ranks(ready.orders(group, tracker, time), nodes, ready.informed(group::withoutFailures)));
+                    WeightedQueue.ranks(ready.orders(group, tracker, time), nodes,
+                            ready.informed(group::withoutFailures)));
         }
         return ranks.build();
     }

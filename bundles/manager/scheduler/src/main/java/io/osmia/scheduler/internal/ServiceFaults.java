@@ -54,7 +54,8 @@ final class ServiceFaults {
         boolean skipped = count >= Containment.MAX_FAULTS
                 && (fault.plugin().plugin() instanceof NodeFilter || !group.strategy().insists());
         byPlugin.put(fault.plugin().serviceId(),
-                new Faults(count, message, skipped ? message + "; " + group.describe() + " is placed without it" : null));
+                new Faults(count, message,
+                        skipped ? message + "; " + group.describe() + " is placed without it" : null));
         return before == null;
     }
 
@@ -84,7 +85,8 @@ final class ServiceFaults {
     }
 
     /** When {@link #expire} has something to do. */
-    @Nullable Instant retryAt() {
+    @Nullable
+    Instant retryAt() {
         return retryAt;
     }
 
@@ -94,7 +96,8 @@ final class ServiceFaults {
         if (due) {
             for (Map<Long, Faults> byPlugin : bySubject.values()) {
                 byPlugin.values().removeIf(faults -> !faults.suspend());
-                byPlugin.replaceAll((_, last) -> new Faults(Containment.MAX_FAULTS - 1, last.message(), last.trouble()));
+                byPlugin.replaceAll(
+                        (_, last) -> new Faults(Containment.MAX_FAULTS - 1, last.message(), last.trouble()));
             }
             bySubject.values().removeIf(Map::isEmpty);
         }

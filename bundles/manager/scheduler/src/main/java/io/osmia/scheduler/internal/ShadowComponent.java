@@ -36,7 +36,8 @@ public final class ShadowComponent implements ShadowDecisions {
             @Reference Clock clock,
             @Reference PlacementPlugins plugins,
             @Reference LoadCache loads) {
-        Shadow shadow = new Shadow(decisions, plugins::current, attempts, clock.running()::now, () -> Optional.of(loads.await()));
+        Shadow shadow = new Shadow(decisions, plugins::current, attempts, clock.running()::now,
+                () -> Optional.of(loads.await()));
         loop = new StoreLoop("shadow", store, clock, shadow).start();
     }
 

@@ -135,7 +135,8 @@ final class ShadowPlacer {
     /** Ids of the nodes that may get a task of the group, in the order of its strategy; none if that fails. */
     private List<String> order(Group group, Instant now) {
         return plugins.inTurn(
-                List.of(group), tentative, (each, tracker) -> order(each, tracker, now), Function.identity(), _ -> List.<String>of())
+                List.of(group), tentative, (each, tracker) -> order(each, tracker, now), Function.identity(),
+                _ -> List.<String>of())
                 .getFirst();
     }
 

@@ -35,7 +35,8 @@ sealed interface Strategies {
     record Ready(List<Part> parts, boolean readsTasks, Map<String, NodeLoad> loads) implements Strategies {
 
         /** The first strategy; null for the built-in order. */
-        @Nullable InstalledPlugin<SchedulingStrategy> first() {
+        @Nullable
+        InstalledPlugin<SchedulingStrategy> first() {
             return parts.isEmpty() ? null : parts.getFirst().strategy();
         }
 

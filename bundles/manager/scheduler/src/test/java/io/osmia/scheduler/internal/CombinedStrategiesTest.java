@@ -2,7 +2,6 @@ package io.osmia.scheduler.internal;
 
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.LoadAware;
 import io.osmia.api.scheduling.NodeLoad;

@@ -3,7 +3,6 @@ package io.osmia.scheduler.internal;
 import static io.osmia.scheduler.internal.Scene.SPREAD;
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter;

@@ -2,7 +2,6 @@ package io.osmia.scheduler.internal;
 
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter;
@@ -106,7 +105,8 @@ class ServiceFaultsTest {
         scene.install(scene.builtIn().filter(filter));
         assertThat(scene.nodeOf(submit("bad", "", "0,5"))).isNotEmpty();
         assertThat(scene.error(submit("dear", "", "2"))).contains("too dear");
-        assertThat(scene.scheduler.trouble(filter.serviceId()).orElseThrow()).endsWith("service name-bad is placed without it");
+        assertThat(scene.scheduler.trouble(filter.serviceId()).orElseThrow())
+                .endsWith("service name-bad is placed without it");
     }
 
     @Test
@@ -126,8 +126,10 @@ class ServiceFaultsTest {
             }
         };
         scene.install(scene.builtIn().evaluator("cost", new InstalledPlugin<>(evaluator, "costs", acme.version(), 99)));
-        List<String> bad = scene.tasks("bad", 5, task -> task.getSpecBuilder().getPlacementBuilder().addConstraints("cost==x"));
-        String good = scene.run().task("good", task -> task.getSpecBuilder().getPlacementBuilder().addConstraints("cost==low"));
+        List<String> bad =
+                scene.tasks("bad", 5, task -> task.getSpecBuilder().getPlacementBuilder().addConstraints("cost==x"));
+        String good = scene.run().task("good",
+                task -> task.getSpecBuilder().getPlacementBuilder().addConstraints("cost==low"));
         assertThat(scene.run().nodeOf(good)).isNotEmpty();
         assertThat(bad).extracting(scene::nodeOf).containsOnly("");
     }

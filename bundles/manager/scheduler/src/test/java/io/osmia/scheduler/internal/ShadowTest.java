@@ -153,7 +153,8 @@ class ShadowTest {
             scene.tasks("s", 3, spec(1));
             run();
         }
-        assertThat(total().getProblem()).startsWith("strategy last@1.0.0 failed: java.lang.IllegalStateException: broken");
+        assertThat(total().getProblem())
+                .startsWith("strategy last@1.0.0 failed: java.lang.IllegalStateException: broken");
         assertThat(scene.spread("s")).isEqualTo(Map.of("n1", 4L, "n2", 4L, "n3", 4L));
     }
 

@@ -31,7 +31,8 @@ public final class CallWarnings<Q, A> extends SimpleForwardingServerCall<Q, A> {
         }
         return method.withServerCallHandler((call, headers) -> {
             CallWarnings<Q, A> warning = new CallWarnings<>(call);
-            return new SimpleForwardingServerCallListener<Q>(method.getServerCallHandler().startCall(warning, headers)) {
+            return new SimpleForwardingServerCallListener<Q>(
+                    method.getServerCallHandler().startCall(warning, headers)) {
                 @Override
                 public void onMessage(Q request) {
                     warning.check(request);

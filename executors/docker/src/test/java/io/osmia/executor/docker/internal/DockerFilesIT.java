@@ -2,7 +2,6 @@ package io.osmia.executor.docker.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExec.ExecRequest;

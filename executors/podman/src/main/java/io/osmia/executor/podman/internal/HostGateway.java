@@ -32,12 +32,14 @@ final class HostGateway {
     }
 
     static String resolve(String entry) throws ExecutorException {
-        return entry.endsWith(":" + WORD) ? entry.substring(0, entry.length() - WORD.length()) + requiredAddress() : entry;
+        return entry.endsWith(":" + WORD) ? entry.substring(0, entry.length() - WORD.length()) + requiredAddress()
+                : entry;
     }
 
     private static String requiredAddress() throws ExecutorException {
         return address().orElseThrow(
-                () -> Refusals.never(WORD + " needs an IPv4 address of this machine, and it has none; give an address instead"));
+                () -> Refusals.never(
+                        WORD + " needs an IPv4 address of this machine, and it has none; give an address instead"));
     }
 
     /**

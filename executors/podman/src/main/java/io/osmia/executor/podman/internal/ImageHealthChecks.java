@@ -31,15 +31,18 @@ final class ImageHealthChecks {
         }
         String id = Json.text(image, "Id");
         Path file = store().resolve(id)
-                .resolve("=" + Base64.getEncoder().encodeToString(("sha256:" + id).getBytes(StandardCharsets.US_ASCII)));
+                .resolve(
+                        "=" + Base64.getEncoder().encodeToString(("sha256:" + id).getBytes(StandardCharsets.US_ASCII)));
         try {
             if (Json.parse(Files.readString(file)).orElse(null) instanceof JsonObject configuration) {
                 return Json.object(Json.object(configuration, "config"), "Healthcheck");
             }
             throw new IOException(file + " is not JSON");
         } catch (IOException e) {
-            LOG.warn("podman: if image {} has a HEALTHCHECK, it does not run; give the service a health check, or let the node read"
-                    + " Podman's store: {}", name, e.toString());
+            LOG.warn(
+                    "podman: if image {} has a HEALTHCHECK, it does not run; give the service a health check, or let the node read"
+                            + " Podman's store: {}",
+                    name, e.toString());
             return reported;
         }
     }

@@ -1,7 +1,6 @@
 package io.osmia.executor.podman.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +11,8 @@ class PodmanSocketTest {
     @Test
     void aNodeWithoutRootTakesTheSocketOfItsUser() {
         assertThat(PodmanSocket.of(PodmanSocket.OF_ROOT, 1000, SESSION)).hasToString("/session/podman/podman.sock");
-        assertThat(PodmanSocket.of(PodmanSocket.OF_ROOT, 1000, Map.of())).hasToString("/run/user/1000/podman/podman.sock");
+        assertThat(PodmanSocket.of(PodmanSocket.OF_ROOT, 1000, Map.of()))
+                .hasToString("/run/user/1000/podman/podman.sock");
     }
 
     @Test

@@ -77,11 +77,12 @@ final class VolumePlacement {
     /** The cluster's records of local data, if one of the volumes exists or a node does not answer. */
     private static List<LocalData> records(Request request, List<String> names, Listing listing) throws HttpException {
         try {
-            return listing.unreachable().isEmpty() && names.stream().flatMap(name -> listing.named(name).stream()).allMatch(Copy::isPlaceholder)
-                    ? List.of()
-                    : LocalVolumesGrpc.newBlockingStub(request.client().channel())
-                            .withDeadlineAfter(30, TimeUnit.SECONDS)
-                            .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList();
+            return listing.unreachable().isEmpty()
+                    && names.stream().flatMap(name -> listing.named(name).stream()).allMatch(Copy::isPlaceholder)
+                            ? List.of()
+                            : LocalVolumesGrpc.newBlockingStub(request.client().channel())
+                                    .withDeadlineAfter(30, TimeUnit.SECONDS)
+                                    .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList();
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
                 return List.of(); // an older leader
@@ -107,13 +108,16 @@ final class VolumePlacement {
     private static void requireSettled(String name, Listing listing, List<LocalData> records) throws HttpException {
         for (LocalData copy : records.stream().filter(data -> data.getName().equals(name)).toList()) {
             if (copy.getState() == LocalData.State.UNRESOLVED && copy.getMissedByCount() > 0) {
-                throw new HttpException(409, "volume " + name + " has copies with different writes; see 'osmia volume local', and choose"
-                        + " one with 'osmia volume release " + copy.getMissedBy(0) + " NODE'");
+                throw new HttpException(409,
+                        "volume " + name + " has copies with different writes; see 'osmia volume local', and choose"
+                                + " one with 'osmia volume release " + copy.getMissedBy(0) + " NODE'");
             }
-            if (copy.getState() == LocalData.State.CURRENT && copy.getUsersCount() > 0 && !listing.unreachable().isEmpty()
+            if (copy.getState() == LocalData.State.CURRENT && copy.getUsersCount() > 0
+                    && !listing.unreachable().isEmpty()
                     && listing.named(name).stream().allMatch(Copy::isPlaceholder)) {
-                throw new HttpException(409, "volume " + name + " has the data of " + copy.getUsers(0) + " on node " + copy.getNodeId()
-                        + ", which does not answer; start that node, or use another name");
+                throw new HttpException(409,
+                        "volume " + name + " has the data of " + copy.getUsers(0) + " on node " + copy.getNodeId()
+                                + ", which does not answer; start that node, or use another name");
             }
         }
     }

@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
  * loads it without that bundle on the class path.
  */
 @Command(name = "import", description = "Create the networks, secrets, configs, services and node labels of a Docker swarm.", footer = {
-    "", "Objects that exist are kept, so the command can be repeated. Exits with 1 if an object is refused or differs."})
+    "",
+    "Objects that exist are kept, so the command can be repeated. Exits with 1 if an object is refused or differs."})
 final class ClusterImport extends SessionCommand {
 
     private static final int KEY_FILE_BYTES = 4096;

@@ -102,7 +102,8 @@ abstract class SlotCommand extends SessionCommand {
         @Override
         protected void run() {
             VolumeOperations operations = new VolumeOperations(session);
-            for (SlotVolumes slot : operations.awaitRun(session.localVolumes().backUpVolumes(slotOrStack("").setAccept(accept).build()))) {
+            for (SlotVolumes slot : operations
+                    .awaitRun(session.localVolumes().backUpVolumes(slotOrStack("").setAccept(accept).build()))) {
                 operations.print(slot, "is saved as backup " + slot.getOperation().getId());
                 if (!slot.getBackupDoubt().isEmpty()) {
                     session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()
@@ -133,7 +134,8 @@ abstract class SlotCommand extends SessionCommand {
             for (SlotVolumes slot : operations.awaitRun(session.volumeBackups()
                     .restoreVolumes(slotOrStack(node).setOverwrite(overwrite).setBackupId(backup).build()))) {
                 operations.print(slot, "is restored on " + NodeNames.ask(session).get(slot.getNodeId())
-                        + (slot.getReplacedOnNodeIdsCount() == 0 ? "" : "; the replaced files stay until 'osmia volume discard'"));
+                        + (slot.getReplacedOnNodeIdsCount() == 0 ? ""
+                                : "; the replaced files stay until 'osmia volume discard'"));
             }
         }
     }
@@ -171,7 +173,8 @@ abstract class SlotCommand extends SessionCommand {
     }
 
     final void requireLevel(int level, String feature) {
-        if (session.client().nodes().list().stream().anyMatch(one -> one.hasManagerStatus() && FeatureLevel.isBelow(one, level))) {
+        if (session.client().nodes().list().stream()
+                .anyMatch(one -> one.hasManagerStatus() && FeatureLevel.isBelow(one, level))) {
             throw Failure.refused(feature + " needs feature level " + level + " on all managers; upgrade them first");
         }
     }

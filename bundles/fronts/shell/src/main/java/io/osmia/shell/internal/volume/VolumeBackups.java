@@ -32,7 +32,9 @@ final class VolumeBackups extends SessionCommand {
         List<VolumeBackup> backups =
                 session.volumeBackups().listVolumeBackups(ListVolumeBackupsRequest.getDefaultInstance())
                         .getBackupsList().stream()
-                        .filter(backup -> name.isEmpty() || (backup.getSlot() + ".").startsWith(name + ".") || backup.getSlot().startsWith(name + "_")).toList();
+                        .filter(backup -> name.isEmpty() || (backup.getSlot() + ".").startsWith(name + ".")
+                                || backup.getSlot().startsWith(name + "_"))
+                        .toList();
         if (!output.printedJson(session.out(), backups)) {
             TextTable table = new TextTable("ID", "Slot", "Time", "Volumes", "Size", "Origin", "State");
             backups.forEach(backup -> table.row(backup.getId(), backup.getSlot(),

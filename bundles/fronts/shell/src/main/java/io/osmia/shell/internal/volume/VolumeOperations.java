@@ -55,7 +55,8 @@ public record VolumeOperations(NodeConnection session) {
         String run = begun.getOperation().getRunId();
         List<SlotVolumes> slots = run.isEmpty() ? List.of(begun)
                 : list("").stream().filter(slot -> slot.getOperation().getRunId().equals(run)).toList();
-        return slots.stream().sorted(Comparator.comparing(slot -> slot.getOperation().getId())).map(this::await).toList();
+        return slots.stream().sorted(Comparator.comparing(slot -> slot.getOperation().getId())).map(this::await)
+                .toList();
     }
 
     void print(SlotVolumes slot, String predicate) {

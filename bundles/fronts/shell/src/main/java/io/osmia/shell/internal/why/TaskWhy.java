@@ -40,7 +40,8 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
     protected ListObjectionsResponse find() {
         task = session.client().tasks().get(given);
         return session.placements()
-                .listObjections(ListObjectionsRequest.newBuilder().setTaskId(task.getId()).setRanks(isPlaced()).build());
+                .listObjections(
+                        ListObjectionsRequest.newBuilder().setTaskId(task.getId()).setRanks(isPlaced()).build());
     }
 
     @Override
@@ -83,8 +84,9 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
         }
         found.getNodesList().stream().filter(node -> node.getReasonsCount() > 0)
                 .sorted(Comparator.comparing(node -> names.get(node.getNodeId())))
-                .forEach(node -> table.row(cells(names.get(node.getNodeId()), Collections.nCopies(strategies.size(), "-"),
-                        "unsuitable: " + reasons(node))));
+                .forEach(node -> table
+                        .row(cells(names.get(node.getNodeId()), Collections.nCopies(strategies.size(), "-"),
+                                "unsuitable: " + reasons(node))));
         table.print(session.out());
     }
 

@@ -23,7 +23,8 @@ record OtherWriters(Map<String, Service> stored, boolean prune, Findings finding
 
     /** @param all asked only if the deployment adds a writer */
     void note(List<ServiceSpec.Builder> wanted, Supplier<List<Service>> all) {
-        List<ServiceSpec.Builder> writers = wanted.stream().filter(spec -> !newlyWritten(spec.build()).isEmpty()).toList();
+        List<ServiceSpec.Builder> writers =
+                wanted.stream().filter(spec -> !newlyWritten(spec.build()).isEmpty()).toList();
         if (writers.isEmpty()) {
             return;
         }
@@ -46,7 +47,8 @@ record OtherWriters(Map<String, Service> stored, boolean prune, Findings finding
                 continue;
             }
             findings.warn("service " + name + ", which the files do not have, also writes " + NamedVolumes.text(shared)
-                    + (compose ? ", so " + spec.getAnnotations().getName() + " does not start beside it" : ", which destroys a database")
+                    + (compose ? ", so " + spec.getAnnotations().getName() + " does not start beside it"
+                            : ", which destroys a database")
                     + "; remove it with 'osmia service rm " + name + "'; " + VolumeWriters.REMEDY);
             if (compose && stored.containsKey(name)) {
                 former.add(name);
@@ -59,7 +61,8 @@ record OtherWriters(Map<String, Service> stored, boolean prune, Findings finding
 
     /** Sharing that is deployed already goes on, unless the service still waits. */
     private List<String> newlyWritten(ServiceSpec spec) {
-        ServiceSpec present = stored.getOrDefault(spec.getAnnotations().getName(), Service.getDefaultInstance()).getSpec();
+        ServiceSpec present =
+                stored.getOrDefault(spec.getAnnotations().getName(), Service.getDefaultInstance()).getSpec();
         List<String> before = ServiceSettings.FORMER_WRITERS.isSet(present) ? List.of() : written(present);
         return VolumeWriters.of(spec, List::of).names().stream()
                 .filter(name -> !before.contains(name) && !name.contains(".Service.")).toList();

@@ -161,7 +161,8 @@ public final class StackDiff {
         new Images(client, options, findings).complete(wanted,
                 name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec());
         VolumePolicy.advice(wanted.stream().map(ServiceSpec.Builder::build)
-                .filter(spec -> !stored.containsKey(spec.getAnnotations().getName())).toList(), () -> client.clusters().list())
+                .filter(spec -> !stored.containsKey(spec.getAnnotations().getName())).toList(),
+                () -> client.clusters().list())
                 .ifPresent(findings::warn);
         new OtherWriters(stored, options.prune(), findings).note(wanted, () -> client.services().list());
         // A port or route that moves to another service has to be free first.

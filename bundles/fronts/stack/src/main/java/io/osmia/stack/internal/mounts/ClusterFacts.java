@@ -70,7 +70,8 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
             return place;
         }
         for (LocalData copy : copies.get()) {
-            if (copy.getName().equals(place.path()) && copy.getUsersList().stream().anyMatch(user -> user.startsWith(namespace.scoped("")))) {
+            if (copy.getName().equals(place.path())
+                    && copy.getUsersList().stream().anyMatch(user -> user.startsWith(namespace.scoped("")))) {
                 return new Place(place.kind(), copy.getNodeId(), place.path());
             }
         }

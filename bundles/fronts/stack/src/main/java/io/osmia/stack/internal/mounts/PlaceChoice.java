@@ -31,7 +31,8 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
         if (holders.isEmpty()) {
             if (path.mustExist() && !found.states().isEmpty() && found.silent().isEmpty()) {
                 throw path.at().problem(
-                        "no node has " + path + "; create it on one, or mount a file of the project, which is uploaded");
+                        "no node has " + path
+                                + "; create it on one, or mount a file of the project, which is uploaded");
             }
             warnOfEmptyStart(found);
             return anywhere(!path.mustExist());

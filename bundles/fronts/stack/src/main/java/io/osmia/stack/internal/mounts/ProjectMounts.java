@@ -114,21 +114,25 @@ public final class ProjectMounts {
                 : known.path() + " on " + cluster.nodeName(known.nodeId());
         PathState here = local(path).state();
         if (here.hasContent() && !known.hasFiles()) {
-            List<String> holders = cluster.paths().apply(path.source()).where(here::equals).stream().map(Node::getId).toList();
+            List<String> holders =
+                    cluster.paths().apply(path.source()).where(here::equals).stream().map(Node::getId).toList();
             boolean same = path.source().equals(known.path())
-                    && holders.stream().anyMatch(node -> node.equals(known.nodeId()) || cluster.hasRecord(node, known.path()));
+                    && holders.stream()
+                            .anyMatch(node -> node.equals(known.nodeId()) || cluster.hasRecord(node, known.path()));
             if (!holders.isEmpty() && !same) {
-                throw path.at().problem(path + " has files in " + path.source() + " on " + cluster.nodeName(holders.getFirst())
-                        + ", but the stack's data were in " + former + "; to use these files, run " + forget
-                        + " and deploy again; to keep the former data, rename " + path + " here");
+                throw path.at()
+                        .problem(path + " has files in " + path.source() + " on " + cluster.nodeName(holders.getFirst())
+                                + ", but the stack's data were in " + former + "; to use these files, run " + forget
+                                + " and deploy again; to keep the former data, rename " + path + " here");
             }
         }
         if (known.path().endsWith("/" + path.key()) && !path.source().equals(known.path())) {
             String project = known.path().substring(0, known.path().length() - path.key().length());
             if (cluster.paths().apply(project).where(state -> state.kind() == PathState.Kind.ABSENT).stream()
                     .anyMatch(node -> node.getId().equals(known.nodeId()))) {
-                throw path.at().problem(path + " was in " + former + ", and that project is gone; put it back, or run " + forget
-                        + " and deploy from its new folder");
+                throw path.at().problem(
+                        path + " was in " + former + ", and that project is gone; put it back, or run " + forget
+                                + " and deploy from its new folder");
             }
         }
     }

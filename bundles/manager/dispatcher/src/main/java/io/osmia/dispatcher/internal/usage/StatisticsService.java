@@ -112,7 +112,8 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
             }
         }
         ListMachineLoadsResponse.Builder loads = ListMachineLoadsResponse.newBuilder();
-        reports.forEach((id, report) -> MachineLoads.of(view, id, report.join(), clock.now()).ifPresent(loads::addLoads));
+        reports.forEach(
+                (id, report) -> MachineLoads.of(view, id, report.join(), clock.now()).ifPresent(loads::addLoads));
         return loads.build();
     }
 

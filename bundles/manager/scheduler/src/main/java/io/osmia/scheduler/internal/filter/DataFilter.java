@@ -23,7 +23,8 @@ public record DataFilter(Set<String> excludedNodeIds) implements Filter {
 
     @Override
     public String explain(List<NodeState> failing) {
-        return Filter.on("a stale or busy copy of its volumes", failing) + ", which 'osmia volume release SLOT NODE' accepts";
+        return Filter.on("a stale or busy copy of its volumes", failing)
+                + ", which 'osmia volume release SLOT NODE' accepts";
     }
 
     @Override

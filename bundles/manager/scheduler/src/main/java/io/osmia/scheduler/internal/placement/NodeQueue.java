@@ -9,5 +9,6 @@ interface NodeQueue {
     void add(Ranked node);
 
     /** Takes the best one; null when there is none. */
-    @Nullable Ranked poll();
+    @Nullable
+    Ranked poll();
 }

@@ -33,8 +33,7 @@ final class SortedQueue implements NodeQueue {
     }
 
     @Override
-    public @Nullable
-    Ranked poll() {
+    public @Nullable Ranked poll() {
         if (inOrder.isEmpty() || (!others.isEmpty() && order.compare(others.element(), inOrder.getFirst()) < 0)) {
             return others.poll();
         }

@@ -1,7 +1,6 @@
 package io.osmia.plugins.internal.commands;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.osmia.client.OsmiaClient;

@@ -119,7 +119,8 @@ public final class Controllers {
         }
         if (!closed) {
             wanted.forEach(plugin -> runs.computeIfAbsent(plugin.serviceId(),
-                    id -> new ControllerRun(plugin, new ControllerAccess(context, endpoints, store, plugin.name()), reports,
+                    id -> new ControllerRun(plugin, new ControllerAccess(context, endpoints, store, plugin.name()),
+                            reports,
                             configuration)));
             report(host);
         }

@@ -40,7 +40,8 @@ public final class PluginClients implements ServiceFactory<Object> {
 
     @Override
     public Object getService(Bundle bundle, ServiceRegistration<Object> service) {
-        return OsmiaClient.over(channels.computeIfAbsent(bundle, user -> open(endpoints, JarReader.name(user), List.of())));
+        return OsmiaClient
+                .over(channels.computeIfAbsent(bundle, user -> open(endpoints, JarReader.name(user), List.of())));
     }
 
     @Override

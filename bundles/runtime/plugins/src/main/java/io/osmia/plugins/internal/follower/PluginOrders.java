@@ -20,7 +20,8 @@ import org.osgi.service.component.annotations.Deactivate;
 public final class PluginOrders implements ManagerLink {
 
     /** The receivers of orders and of rules. */
-    private record Receivers(PluginsGrpc.PluginsImplBase plugins, SettingsOrders settings, Consumer<PluginRules> rules) {}
+    private record Receivers(PluginsGrpc.PluginsImplBase plugins, SettingsOrders settings,
+            Consumer<PluginRules> rules) {}
 
     // guarded by this
     private @Nullable Channel manager;

@@ -184,7 +184,8 @@ public final class BundleInstaller {
         Optional<Failure> refusal = created(bundle);
         if (refusal.isPresent()) {
             undo.run();
-            created(bundle).ifPresent(why -> LOG.error("plugin bundle {} cannot be restored: {}", bundle, why.failure()));
+            created(bundle)
+                    .ifPresent(why -> LOG.error("plugin bundle {} cannot be restored: {}", bundle, why.failure()));
         }
         return refusal;
     }

@@ -64,7 +64,8 @@ public final class LocalSettings implements SettingsOrders {
     private Optional<String> refusal(PluginValues values) {
         // A manager that is behind the leader would refuse good values for the lack of a new secret.
         boolean behind = !informed || values.getValuesMap().values().stream()
-                .anyMatch(value -> value.startsWith(PluginConfiguration.SECRET) && secretOfValue.apply(value).isEmpty());
+                .anyMatch(
+                        value -> value.startsWith(PluginConfiguration.SECRET) && secretOfValue.apply(value).isEmpty());
         if (isInUse(values)) {
             return Optional.empty();
         }

@@ -2,7 +2,6 @@ package io.osmia.plugins.internal.settings;
 
 import static io.osmia.roles.PluginConfiguration.SECRET;
 import static io.osmia.store.RecordKind.PLUGIN_SETTINGS;
-
 import io.osmia.plugins.internal.PluginWatch;
 import io.osmia.roles.Clock;
 import io.osmia.store.By;

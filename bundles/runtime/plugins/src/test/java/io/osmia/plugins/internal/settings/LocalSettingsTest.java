@@ -1,7 +1,6 @@
 package io.osmia.plugins.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.plugins.internal.install.PluginsInFelix;
 import io.osmia.plugins.internal.jar.TestJars;
 import io.osmia.roles.PluginConfiguration;

@@ -2,7 +2,6 @@ package io.osmia.plugins.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.model.FeatureLevel;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.swarmkit.Node;

@@ -60,7 +60,8 @@ public final class DataGuard {
         List<String> written = VolumeWriters.written(container, claim.getStay());
         try {
             if (claim.getExclusive() && !written.isEmpty()) {
-                requireNoOtherWriter(executor, written, id -> wanted.test(id) && !claim.getAfterTaskIdsList().contains(id));
+                requireNoOtherWriter(executor, written,
+                        id -> wanted.test(id) && !claim.getAfterTaskIdsList().contains(id));
             }
             Task checked = checkable(task, executor);
             checks.starting(checked, check(checked, executor));
@@ -92,7 +93,8 @@ public final class DataGuard {
         if (claim.getCopiesCount() == 0 || engine(executor).isPresent()) {
             return task;
         }
-        List<LocalData> folders = claim.getCopiesList().stream().filter(copy -> NamedVolumes.isFolder(copy.getName())).toList();
+        List<LocalData> folders =
+                claim.getCopiesList().stream().filter(copy -> NamedVolumes.isFolder(copy.getName())).toList();
         return DataClaims.with(task, claim.toBuilder().clearCopies().addAllCopies(folders).build());
     }
 
@@ -108,7 +110,8 @@ public final class DataGuard {
         MachineDisk disk = disk(copies, executor);
         if (copies.stream().anyMatch(copy -> disk.read(copy).isMissing(copy))) {
             // A running container may have emptied it, as the consumer of a queue does.
-            List<String> inUse = containers(executor).stream().flatMap(other -> EngineMounts.mounted(other, true)).toList();
+            List<String> inUse =
+                    containers(executor).stream().flatMap(other -> EngineMounts.mounted(other, true)).toList();
             checks.used(copies.stream().filter(copy -> inUse.contains(copy.getName())).toList(), disk);
         }
         if (checks.obstacle(task, disk).orElse(null) instanceof String obstacle) {
@@ -118,7 +121,8 @@ public final class DataGuard {
     }
 
     private static boolean isIn(InstalledExecutor executor, LocalData copy) {
-        return copy.getEngine().isEmpty() || executor.describe().filter(own -> !own.kind().equals(copy.getEngine())).isEmpty();
+        return copy.getEngine().isEmpty()
+                || executor.describe().filter(own -> !own.kind().equals(copy.getEngine())).isEmpty();
     }
 
     private static void requireNoOtherWriter(InstalledExecutor executor, List<String> names, Predicate<String> wanted)
@@ -135,7 +139,8 @@ public final class DataGuard {
     /** A Compose project at the cluster's socket is usually the predecessor of the stack. */
     private static boolean isAskedFor(JsonElement labels, Predicate<String> wanted) {
         return wanted.test(GoJson.text(labels, EngineLabels.TASK_ID))
-                || (!GoJson.text(labels, EngineLabels.CONTAINER).isEmpty() && GoJson.text(labels, COMPOSE_PROJECT).isEmpty());
+                || (!GoJson.text(labels, EngineLabels.CONTAINER).isEmpty()
+                        && GoJson.text(labels, COMPOSE_PROJECT).isEmpty());
     }
 
     private static List<JsonElement> containers(InstalledExecutor executor) throws IOException {
@@ -144,14 +149,17 @@ public final class DataGuard {
 
     private static MachineDisk disk(List<LocalData> copies, InstalledExecutor executor) throws IOException {
         boolean volumes = !copies.stream().map(LocalData::getName).allMatch(NamedVolumes::isFolder);
-        return volumes && engine(executor).orElse(null) instanceof EngineMounts engine ? engine.disk() : new MachineDisk(Map.of());
+        return volumes && engine(executor).orElse(null) instanceof EngineMounts engine ? engine.disk()
+                : new MachineDisk(Map.of());
     }
 
     private static Optional<EngineMounts> engine(InstalledExecutor executor) {
-        return executor.executor() instanceof EngineSocket engine ? engine.engineSocket().map(EngineMounts::new) : Optional.empty();
+        return executor.executor() instanceof EngineSocket engine ? engine.engineSocket().map(EngineMounts::new)
+                : Optional.empty();
     }
 
     private static ExecutorException unchecked(IOException cause) {
-        return new ExecutorException("its volumes cannot be checked with the engine: " + cause.getMessage(), true, cause);
+        return new ExecutorException("its volumes cannot be checked with the engine: " + cause.getMessage(), true,
+                cause);
     }
 }

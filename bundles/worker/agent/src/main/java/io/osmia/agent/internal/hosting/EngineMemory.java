@@ -33,7 +33,8 @@ public final class EngineMemory {
     private synchronized void apply() {
         executors.containersBy(configured.isEmpty() ? remembered : configured);
         if (configured.isEmpty() && !remembered.isEmpty()) {
-            LOG.info("containers run with {}, which has this node's volumes; --executor chooses another engine", remembered);
+            LOG.info("containers run with {}, which has this node's volumes; --executor chooses another engine",
+                    remembered);
         }
     }
 

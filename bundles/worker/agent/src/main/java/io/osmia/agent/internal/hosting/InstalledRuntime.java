@@ -43,7 +43,8 @@ public final class InstalledRuntime implements ContainerRuntime {
     @Override
     public void mark(List<LocalData> records) throws IOException {
         Optional<ExecutorRegistry.Offer> offer = executors.forTask(ANY_CONTAINER)
-                .or(() -> executors.offers().stream().filter(one -> !(one.executor() instanceof EngineSocket)).findFirst());
+                .or(() -> executors.offers().stream().filter(one -> !(one.executor() instanceof EngineSocket))
+                        .findFirst());
         if (offer.isPresent()) {
             executors.data().told(records, offer.get().installed());
         }

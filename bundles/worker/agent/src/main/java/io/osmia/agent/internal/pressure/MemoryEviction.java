@@ -43,7 +43,8 @@ public final class MemoryEviction {
      * @param tasks those that may be evicted, each with its current status
      * @param kill begins to kill the task with this id
      */
-    public MemoryEviction(long threshold, LongSupplier available, Path proc, Supplier<List<Task>> tasks, Consumer<String> kill) {
+    public MemoryEviction(long threshold, LongSupplier available, Path proc, Supplier<List<Task>> tasks,
+            Consumer<String> kill) {
         this.threshold = threshold;
         this.available = available;
         this.proc = proc;
@@ -70,7 +71,8 @@ public final class MemoryEviction {
     }
 
     private boolean isEnding(Task task) {
-        return last instanceof Eviction former && former.taskId().equals(task.getId()) && round - former.round() <= PATIENCE;
+        return last instanceof Eviction former && former.taskId().equals(task.getId())
+                && round - former.round() <= PATIENCE;
     }
 
     private void evictLargest(List<Task> running) {

@@ -161,7 +161,8 @@ public final class SpaceComponent implements TaskLeftovers {
     private NodeSpace.Builder measure() {
         NodeSpace.Builder space = meter.measure();
         probe.stall().ifPresent(text -> space.putConditions(NodeCondition.DISK_STALLED.label(), text));
-        eviction.condition().or(pressure::condition).ifPresent(text -> space.putConditions(NodeCondition.PRESSURE.label(), text));
+        eviction.condition().or(pressure::condition)
+                .ifPresent(text -> space.putConditions(NodeCondition.PRESSURE.label(), text));
         return space;
     }
 

@@ -172,7 +172,8 @@ final class RecoveryCheck {
         SecretMask mask = new SecretMask(worker.context().payloads());
         try {
             TaskController controller =
-                    HandleAndController.of(worker.context(), one.task(), offer, one.handle(), false, false).controller();
+                    HandleAndController.of(worker.context(), one.task(), offer, one.handle(), false, false)
+                            .controller();
             try {
                 controller.status();
             } finally {

@@ -303,7 +303,8 @@ final class TaskLifecycle {
                     binder.prepared();
                 }
                 if (NamedVolumes.anyMounted(known.task().getSpec())) {
-                    context.executors().data().beforeStart(known.task(), executor(), context.container(known.task(), false),
+                    context.executors().data().beforeStart(known.task(), executor(),
+                            context.container(known.task(), false),
                             context.wanted());
                 }
                 context.executors().volumes().prepare(known.task());
@@ -343,7 +344,8 @@ final class TaskLifecycle {
     }
 
     private InstalledExecutor executor() throws ExecutorException {
-        return lease.installed().orElseThrow(() -> ExecutorException.temporary("its executor has left, waiting for it"));
+        return lease.installed()
+                .orElseThrow(() -> ExecutorException.temporary("its executor has left, waiting for it"));
     }
 
     private NodeNetworks networks() {

@@ -61,7 +61,8 @@ final class TaskRecord {
         this.journalled = journalled;
         this.handle = entry.handle();
         TaskStatus stored = entry.status();
-        this.status = stored == null ? Unobserved.unmarked(Interruptions.notWithdrawn(entry.task().getStatus())) : stored;
+        this.status =
+                stored == null ? Unobserved.unmarked(Interruptions.notWithdrawn(entry.task().getStatus())) : stored;
         withdraw(Withdrawal.REBOOTED, status.getState() == TaskState.RUNNING
                 && context.journal().hasRebootedSince(Times.of(status.getTimestamp())));
     }

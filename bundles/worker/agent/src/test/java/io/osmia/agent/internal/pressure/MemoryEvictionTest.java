@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.pressure;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +26,8 @@ class MemoryEvictionTest {
 
     private void process(int pid, int parent, int mebibytes) throws IOException {
         Files.writeString(Files.createDirectory(proc.resolve(Integer.toString(pid))).resolve("status"),
-                "Name:\tPPid: 7\nPPid:\t%d\nRssAnon:\t  %d kB\nRssFile:\t 999999 kB\n".formatted(parent, mebibytes * 1024));
+                "Name:\tPPid: 7\nPPid:\t%d\nRssAnon:\t  %d kB\nRssFile:\t 999999 kB\n".formatted(parent,
+                        mebibytes * 1024));
     }
 
     private void task(String id, int pid, int mebibytes, long reserved) throws IOException {

@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.agent.internal.hosting.DescribedExecutor;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.task.FakeExecutor;

@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.Test;
 
 class MachineMeterTest {

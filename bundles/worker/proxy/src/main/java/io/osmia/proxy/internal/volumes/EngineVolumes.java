@@ -60,8 +60,9 @@ record EngineVolumes(LocalEngine engine) {
     void requireUnused(String name) throws IOException {
         for (JsonElement container : mounts().running()) {
             if (EngineMounts.mounted(container, false).anyMatch(used -> (used + "/").startsWith(name + "/"))) {
-                throw new IOException("container " + EngineMounts.name(container) + " uses " + NamedVolumes.text(List.of(name))
-                        + "; stop it first");
+                throw new IOException(
+                        "container " + EngineMounts.name(container) + " uses " + NamedVolumes.text(List.of(name))
+                                + "; stop it first");
             }
         }
     }
@@ -79,7 +80,8 @@ record EngineVolumes(LocalEngine engine) {
     }
 
     private List<JsonElement> users(String name) throws IOException {
-        return engine.containers("").stream().filter(container -> EngineMounts.mounted(container, false).anyMatch(name::equals))
+        return engine.containers("").stream()
+                .filter(container -> EngineMounts.mounted(container, false).anyMatch(name::equals))
                 .toList();
     }
 

@@ -135,14 +135,16 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
         boolean folder = NamedVolumes.isFolder(order.getVolume());
         // On the target of an operation, a bound path only appears with its files.
         boolean incoming = folder && !order.getOperationId().isEmpty();
-        Path files = incoming ? Path.of(order.getVolume()) : path().orElseThrow(() -> new IOException(
-                (folder ? "it has no folder " : "its engine has no local volume ") + order.getVolume()));
+        Path files = incoming ? Path.of(order.getVolume())
+                : path().orElseThrow(() -> new IOException(
+                        (folder ? "it has no folder " : "its engine has no local volume ") + order.getVolume()));
         if (folder && (Files.isSymbolicLink(files) || !files.equals(files.normalize())
                 || UNUSUAL.matcher(order.getVolume()).find())) {
             throw new IOException(
                     files + " is a link, or has dots, % or control characters; bind the folder by a plain path");
         }
-        if (!"root".equals(System.getProperty("user.name")) || !(folder || (files.endsWith(NamedVolumes.FOLDER) && Files.isDirectory(files)))) {
+        if (!"root".equals(System.getProperty("user.name"))
+                || !(folder || (files.endsWith(NamedVolumes.FOLDER) && Files.isDirectory(files)))) {
             throw new IOException(
                     "it cannot work on " + files + "; the node has to run as root, on the machine of its engine");
         }

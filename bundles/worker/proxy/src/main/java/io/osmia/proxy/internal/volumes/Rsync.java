@@ -101,10 +101,13 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
     /** @param source {@link #SENDER}, or a folder of this machine with a final slash */
     private void receive(String source, String links, Set<Integer> successes)
             throws IOException, InterruptedException, StatusException {
-        List<String> arguments = List.of("--archive", "--acls", "--xattrs", links, "--sparse", "--numeric-ids", "--delete",
-                "--inplace", "--modify-window=-1", source, (order.getFile() ? volume.staging() : volume.incoming()) + "/");
+        List<String> arguments =
+                List.of("--archive", "--acls", "--xattrs", links, "--sparse", "--numeric-ids", "--delete",
+                        "--inplace", "--modify-window=-1", source,
+                        (order.getFile() ? volume.staging() : volume.incoming()) + "/");
         if (source.equals(SENDER)) {
-            connect(Stream.concat(Stream.of("sh", "-c", CLIENT, "sh"), arguments.stream()).toList(), successes::contains);
+            connect(Stream.concat(Stream.of("sh", "-c", CLIENT, "sh"), arguments.stream()).toList(),
+                    successes::contains);
         } else {
             try (Program local = new Program(Stream.concat(Stream.of("rsync"), arguments.stream()).toList())) {
                 local.await(successes::contains);

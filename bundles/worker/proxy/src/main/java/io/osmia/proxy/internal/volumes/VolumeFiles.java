@@ -1,7 +1,6 @@
 package io.osmia.proxy.internal.volumes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.osmia.agent.MachineDisk;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.Times;
@@ -61,7 +60,8 @@ record VolumeFiles(String name, Path files, String operationId) {
 
                 @Override
                 public FileVisitResult visitFileFailed(Path file, IOException cause) throws IOException {
-                    return cause instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, cause);
+                    return cause instanceof NoSuchFileException ? FileVisitResult.CONTINUE
+                            : super.visitFileFailed(file, cause);
                 }
             });
         } catch (IOException unknown) {
@@ -140,7 +140,8 @@ record VolumeFiles(String name, Path files, String operationId) {
     }
 
     private boolean isEmpty(boolean overwrite) throws IOException {
-        boolean empty = Files.isDirectory(files) ? MachineDisk.isEmpty(files) : Files.notExists(files) || Files.size(files) == 0;
+        boolean empty = Files.isDirectory(files) ? MachineDisk.isEmpty(files)
+                : Files.notExists(files) || Files.size(files) == 0;
         if (!empty && !overwrite) {
             throw new IOException(NamedVolumes.text(List.of(name)) + " has files there; --overwrite replaces them");
         }

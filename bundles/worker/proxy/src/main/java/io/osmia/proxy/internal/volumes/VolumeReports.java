@@ -45,14 +45,16 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     private final AtomicReference<List<LocalData>> told;
     private final Map<String, Thread> threads = new ConcurrentHashMap<>();
 
-    private VolumeReports(Channel manager, NodeEngine engine, ContainerRuntime runtime, AtomicReference<List<LocalData>> told) {
+    private VolumeReports(Channel manager, NodeEngine engine, ContainerRuntime runtime,
+            AtomicReference<List<LocalData>> told) {
         this.runtime = runtime;
         this.told = told;
         this.manager = manager;
         this.engine = engine;
     }
 
-    public static StandingCall begin(Channel manager, NodeEngine engine, ContainerRuntime runtime, AtomicReference<List<LocalData>> told) {
+    public static StandingCall begin(Channel manager, NodeEngine engine, ContainerRuntime runtime,
+            AtomicReference<List<LocalData>> told) {
         return StandingCall.begin("volume-calls", Pauses.doubling(Duration.ofMillis(500), Duration.ofSeconds(15)),
                 () -> {
                     VolumeReports call = new VolumeReports(manager, engine, runtime, told);

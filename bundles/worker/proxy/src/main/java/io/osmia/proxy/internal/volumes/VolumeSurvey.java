@@ -50,9 +50,11 @@ final class VolumeSurvey {
         EngineVolumes engine = new EngineVolumes(node.engine());
         List<JsonElement> volumes = engine.volumes();
         Map<String, Path> found = new TreeMap<>(EngineVolumes.named(volumes));
-        records.stream().map(LocalData::getName).filter(name -> NamedVolumes.isFolder(name) && Files.exists(Path.of(name)))
+        records.stream().map(LocalData::getName)
+                .filter(name -> NamedVolumes.isFolder(name) && Files.exists(Path.of(name)))
                 .forEach(name -> found.put(name, Path.of(name)));
-        Set<String> disputed = records.stream().filter(LocalData::getDisputed).map(LocalData::getName).collect(Collectors.toSet());
+        Set<String> disputed =
+                records.stream().filter(LocalData::getDisputed).map(LocalData::getName).collect(Collectors.toSet());
         measured.keySet().retainAll(thorough && ++thoroughLists % MEASURING == 0 ? Set.of() : disputed);
         used.keySet().retainAll(found.keySet());
         NodeVolumeList.Builder list = NodeVolumeList.newBuilder().setEngine(node.kind());
