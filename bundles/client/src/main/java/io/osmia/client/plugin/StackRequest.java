@@ -17,9 +17,11 @@ import java.util.Map;
  * @param version of the files, such as a commit; histories and audit records show the author {@code CONTROLLER@VERSION}
  * @param began store it before {@link StackPlan#apply}: a request with the same version and time continues that deployment, and
  *     writes no service twice
+ * @param retry whether jobs run again and paused updates resume although no spec has changed
  */
 public record StackRequest(String stack, FileTree tree, String folder, List<String> files,
-        Map<String, String> variables, boolean prune, List<String> teams, String version, Instant began) {
+        Map<String, String> variables, boolean prune, List<String> teams, String version, Instant began,
+        boolean retry) {
 
     /** Copies the collections. */
     public StackRequest {

@@ -9,6 +9,7 @@ import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -61,7 +62,7 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
             return Optional.empty();
         }
         for (String name : use.written()) {
-            for (DataUse other : use.hasUsed(view, name) ? List.<DataUse>of() : activeWriters(name, nodeId)) {
+            for (DataUse other : sharesAlready(name, nodeId) ? List.<DataUse>of() : activeWriters(name, nodeId)) {
                 if (VolumeWriters.isUnknown(use.service(), other.service())) {
                     return Optional.of(everywhere(("service %s, which is not in its Compose file, writes %s;"
                             + " 'osmia service rm %1$s' lets it start; %s")
@@ -71,6 +72,13 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Also for a new replica, and for a job whose last run was under release 1.0.0, which kept no records of jobs. */
+    private boolean sharesAlready(String name, String nodeId) {
+        return use.hasUsed(view, name) || DataUse.tasks(view, nodeId, List.of(name))
+                .filter(task -> task.getServiceId().equals(use.task().getServiceId()))
+                .anyMatch(task -> TaskFacts.isRunning(task) || task.getStatus().getState() == TaskState.COMPLETE);
     }
 
     /** Also those that are between two tasks. */

@@ -52,10 +52,11 @@ final class StackSync {
 
     private void deploy(Commit commit, Deployment deployment, Map<String, String> variables) {
         Source source = stack.source();
+        boolean retry = stack.request().isOpen() && stack.deployment().state() == Deployment.State.FAILED;
         StackRequest request =
                 new StackRequest(source.stack(), commit.open(), source.folder(), source.files(), variables,
                         source.prune(), source.teams(), Deployment.abbreviated(commit.id()),
-                        Instant.ofEpochMilli(deployment.began()));
+                        Instant.ofEpochMilli(deployment.began()), retry);
         try (StackPlan plan = context.plan(request)) {
             if (!plan.refusals().isEmpty()) {
                 throw new GitException(String.join("; ", plan.refusals()), true);

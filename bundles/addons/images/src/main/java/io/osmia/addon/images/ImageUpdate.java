@@ -21,6 +21,7 @@ import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,8 @@ import java.util.Set;
 /** The steps of the automatic update of one service. Each can be repeated, and returns the attempt to store. */
 record ImageUpdate(OsmiaClient client, Service service, PinnedImage image) {
 
+    /** A later update would restart the service far from its schedule, and with an old backup. */
+    private static final Duration LONGEST_PREPARATION = Duration.ofHours(3);
     private static final String AUTHOR = "plugin:" + ImageController.NAME;
 
     /** Only a healthy service is updated, so that a failure is the new image's. */
@@ -48,6 +51,11 @@ record ImageUpdate(OsmiaClient client, Service service, PinnedImage image) {
         if (image.digest().equals(attempt.digest())
                 || since.stream().anyMatch(each -> each.getAuthor().equals(AUTHOR))) {
             return attempt.at(Step.UPDATING, ""); // a former leader has written it
+        }
+        boolean late = Instant.ofEpochMilli(attempt.began()).plus(LONGEST_PREPARATION).isBefore(Instant.now());
+        if (late) {
+            return attempt.at(Step.POSTPONED,
+                    "its backup was not ready within " + LONGEST_PREPARATION.toHours() + " hours");
         }
         if (!since.isEmpty() || policy.action() != Policy.Action.DEPLOY) {
             return attempt.at(Step.POSTPONED, "");

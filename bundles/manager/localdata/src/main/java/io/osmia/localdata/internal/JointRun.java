@@ -92,6 +92,7 @@ record JointRun(VolumeNodes orders, List<OperationRun> runs) {
     }
 
     private void arrive() {
+        runs.forEach(OperationRun::requireUnused);
         runs.forEach(OperationRun::commit);
         orders.access().write(tx -> {
             runs.forEach(run -> new SlotEdits(tx, VolumeSlot.of(run.begun())).requireStopped(run.begun()));

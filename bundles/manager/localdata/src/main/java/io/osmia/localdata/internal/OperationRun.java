@@ -156,7 +156,9 @@ final class OperationRun {
             unsaved.add(name);
             return false;
         }
-        return !kind.equals("file");
+        // A link to a file stays where it is, like a socket. A link to a folder stops the operation later.
+        boolean linkedFile = kind.equals("fixed") && onSource(order(Action.PROBE, name)).equals("file");
+        return !kind.equals("file") && !linkedFile;
     }
 
     /** The paths that {@link #copyable} has left out of a backup, since a restore could not replace them. */
@@ -268,6 +270,13 @@ final class OperationRun {
 
     private List<Task> users() {
         return DataGroup.of(access.view(), begun).tasksAgainst(begun.getOperation().getKind());
+    }
+
+    /** Each commit checks this too, but the volumes before it would be replaced by then. */
+    void requireUnused() {
+        if (!isOld(target)) {
+            prepared.keySet().forEach(volume -> onTarget(order(Action.PROBE, volume).setUnused(true)));
+        }
     }
 
     void commit() {

@@ -190,6 +190,9 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         home.ifPresent(copy -> users.addAll(new DataUsers(tx, copy).sharingWith(slot.use(tx))));
         if (arrived.contains(record.name())) {
             record.choose(List.copyOf(users), record.onOrNew(target), Evidence.EXISTS, tx.now());
+            // By this id a cluster whose state went back to a backup recognizes the successor of its copy.
+            home.filter(old -> record.present(old).getState() == LocalData.State.STALE)
+                    .ifPresent(old -> record.put(record.onOrNew(target).toBuilder().setId(old.getId())));
         } else if (home.filter(copy -> DataGroup.isAt(tx, copy, target)).isEmpty()) {
             record.choose(List.of(slot.name(tx)), record.onOrNew(target), Evidence.NOTHING, tx.now());
         }

@@ -15,7 +15,10 @@ final class PodmanSocket {
     static Path of(String setting) {
         try {
             int user = (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
-            return Files.isWritable(Path.of(setting)) ? Path.of(setting) : of(setting, user, System.getenv());
+            Path own = of(setting, user, System.getenv());
+            // A user without a runtime folder can only mean root's socket, which may appear later.
+            boolean hasRuntimeFolder = Files.isDirectory(own.resolve("../..").normalize());
+            return hasRuntimeFolder && !Files.isWritable(Path.of(setting)) ? own : Path.of(setting);
         } catch (IOException unknownUser) {
             return Path.of(setting);
         }

@@ -110,7 +110,8 @@ final class VolumePlacement {
             if (copy.getState() == LocalData.State.UNRESOLVED && copy.getMissedByCount() > 0) {
                 throw new HttpException(409,
                         "volume " + name + " has copies with different writes; see 'osmia volume local', and choose"
-                                + " one with 'osmia volume release " + copy.getMissedBy(0) + " NODE'");
+                                + " one with 'osmia volume release " + copy.getMissedBy(0)
+                                + " NODE'; if that service is removed, deploy it again first");
             }
             if (copy.getState() == LocalData.State.CURRENT && copy.getUsersCount() > 0
                     && !listing.unreachable().isEmpty()

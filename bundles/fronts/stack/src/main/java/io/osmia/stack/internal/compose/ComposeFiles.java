@@ -138,7 +138,7 @@ public final class ComposeFiles {
         boolean piped = file.toString().equals(STANDARD_INPUT);
         Value written = InputFiles.yaml(piped ? "standard input" : file.toString(),
                 piped ? standardInput() : InputFiles.bytes(input.source(), file, origin), findings).without("version");
-        if (input.source() instanceof TreeFiles && written.map().isEmpty()) {
+        if (input.source() instanceof TreeFiles && written.map().values().stream().noneMatch(Value::isSet)) {
             // Nobody confirms such a deployment, and it would prune the services of a file that was emptied by mistake.
             throw new StackException(origin + file + " is empty; restore it, or remove it from the project");
         }

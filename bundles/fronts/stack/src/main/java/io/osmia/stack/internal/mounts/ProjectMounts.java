@@ -101,6 +101,13 @@ public final class ProjectMounts {
             findings.warn(path.at(), "tasks do not see the files of " + path + " here, since it is a volume; after"
                     + " 'osmia config rm " + stored.name(path, place) + "' they take its place");
         }
+        if (input.source() instanceof TreeFiles tree && path.isOfProject() && !place.isVolume() && !place.hasFiles()
+                && !tree.list(Path.of(path.source())).stream().allMatch(PathState::isPlaceholder)) {
+            throw path.at()
+                    .problem("tasks would not see the files of " + path
+                            + ", since they mount a path of their node; after"
+                            + " 'osmia config rm " + stored.name(path, place) + "' these files take its place");
+        }
         chosen.put(path.key(), place);
         stored.config(path, place).ifPresent(config -> define("configs", config));
         path.uses().forEach(use -> change(use.service().key(), service -> mounted(service, use, path, place, local)));
@@ -209,7 +216,7 @@ public final class ProjectMounts {
                     + "; its tasks need all on one");
         }
         Value result = service.byDefault(FIRST_NODE, place.nodeId());
-        if (!path.isReadOnly()) {
+        if (!path.isReadOnly() && (place.kind() != Kind.FILE || followsItsData(service))) {
             return result;
         }
         if (!cluster.nodeNames().containsKey(place.nodeId())) {
@@ -221,6 +228,12 @@ public final class ProjectMounts {
         return result.change("deploy", deploy -> deploy.get("placement").get("constraints").texts().contains(constraint)
                 ? deploy
                 : deploy.put(deploy.get("placement").append("constraints", List.of(path.at().with(constraint)))));
+    }
+
+    private static boolean followsItsData(Value service) {
+        Value deploy = service.get("deploy");
+        return !deploy.get("mode").text("").startsWith("global")
+                && !deploy.get("labels").get(ServiceSettings.VOLUMES.key()).text("").equals("disposable");
     }
 
     private Value secret(Use use, MountedPath path, LocalFiles.Entry file) {

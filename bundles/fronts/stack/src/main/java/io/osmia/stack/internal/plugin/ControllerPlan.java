@@ -81,7 +81,7 @@ final class ControllerPlan implements StackPlan {
 
     private void select(List<StackChange> all) {
         Set<String> written = writtenServices();
-        if (written.isEmpty() && all.stream().noneMatch(ControllerPlan::changesASpec)) {
+        if (!request.retry() && written.isEmpty() && all.stream().noneMatch(ControllerPlan::changesASpec)) {
             return;
         }
         changedServices.addAll(written);

@@ -120,11 +120,13 @@ public final class BundleInstaller {
     /**
      * Makes the jar's bundle the only active one of its name.
      *
-     * @param isNew whether it has to pass the checks of its classes and of the test kit first
+     * @param isNew whether it has to pass the checks of the test kit first
+     * @param replaces whether a former version can stay. Without one, a jar may lack classes: it may never use them
      * @param objection is asked after these checks, while the bundle runs unseen by others
      * @return why it was refused; the former bundle then is as it was
      */
-    public Optional<Failure> install(PluginJar jar, boolean isNew, Supplier<Optional<String>> objection) {
+    public Optional<Failure> install(PluginJar jar, boolean isNew, boolean replaces,
+            Supplier<Optional<String>> objection) {
         List<Bundle> former = sameName(jar);
         @Nullable Bundle present = context.getBundle(jar.location());
         if (present != null && stuck.contains(present)) {
@@ -147,7 +149,8 @@ public final class BundleInstaller {
                     e.getCause() instanceof IOException));
         }
         Optional<Failure> refusal = resolve(candidate)
-                .or(() -> isNew ? MissingClasses.objection(jar.file(), candidate).flatMap(BundleInstaller::definite)
+                .or(() -> isNew && replaces
+                        ? MissingClasses.objection(jar.file(), candidate).flatMap(BundleInstaller::definite)
                         : Optional.empty())
                 .or(() -> isNew && jar.hasChecks() ? check(candidate, objection) : Optional.empty())
                 .or(() -> exchange(jar, former, candidate));
@@ -180,8 +183,10 @@ public final class BundleInstaller {
                 return flaw.or(() -> starting(bundle)).or(() -> created(bundle));
             }, undo);
         }
+        // A plugin may need several settings before it starts, and get them one at a time.
+        boolean served = created(bundle).isEmpty();
         apply.run();
-        Optional<Failure> refusal = created(bundle);
+        Optional<Failure> refusal = created(bundle).filter(_ -> served);
         if (refusal.isPresent()) {
             undo.run();
             created(bundle)

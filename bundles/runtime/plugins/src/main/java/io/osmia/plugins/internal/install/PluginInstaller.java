@@ -263,7 +263,7 @@ public final class PluginInstaller {
         demanded.add(jar.symbolicName());
         Optional<Failure> refusal = gate.objection(jar)
                 .map(why -> new Failure(why, false))
-                .or(() -> installer.install(jar, isNew(jar), () -> takesUsedName(jar, former)));
+                .or(() -> installer.install(jar, isNew(jar), former != null, () -> takesUsedName(jar, former)));
         if (refusal.isEmpty()) {
             activated(jar, former);
             return new Installed();
