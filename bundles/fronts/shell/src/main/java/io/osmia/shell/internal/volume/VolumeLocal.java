@@ -41,7 +41,7 @@ final class VolumeLocal extends SessionCommand {
                 .collect(Collectors.toMap(Service::getId, service -> service.getSpec().getAnnotations().getName()));
         Function<SlotVolumes, String> service = slot -> services.getOrDefault(slot.getServiceId(), slot.getServiceId());
         NodeNames nodes = NodeNames.ask(session);
-        TextTable table = new TextTable("Slot", "Volumes", "Node", "Stale copy", "Backup", "State");
+        TextTable table = new TextTable("Slot", "Volumes", "Node", "Former copy", "Backup", "State");
         slots.stream().sorted(Comparator.comparing(service).thenComparingLong(SlotVolumes::getSlot))
                 .forEach(slot -> table.row(service.apply(slot) + "." + slot.getSlot(),
                         String.join(",", slot.getVolumesList()),
