@@ -42,7 +42,7 @@ class StateDirectoryIT {
     @BeforeAll
     static void makeAState() throws Exception {
         good = dir.resolve("good");
-        try (Node node = new Node(good).start()) {
+        try (Node node = new Node(good).by(aloneOnItsMachine()).start()) {
             for (String name : KEPT) {
                 Services.create(node, name, 0, "true");
             }
@@ -52,6 +52,14 @@ class StateDirectoryIT {
             }
             node.awaitLog("raft: snapshot at entry");
         }
+    }
+
+    /** Only the first node of a machine has networks and their files, and other tests run nodes at the same time. */
+    private static List<String> aloneOnItsMachine() {
+        return Wanted.isRoot()
+                ? List.of("unshare", "--net", "--mount", "sh", "-ec",
+                        "mount -t tmpfs tmpfs /run; ip link set lo up; exec \"$@\"", "sh")
+                : List.of();
     }
 
     @Test
