@@ -1,6 +1,7 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.StatusRuntimeException;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.engines.PrivateRegistry;
@@ -221,6 +222,12 @@ public final class HostCluster implements AutoCloseable {
         Distribution.Result result = manager().cli(words);
         assertThat(result.err()).isEmpty();
         return result.out().strip();
+    }
+
+    Distribution.Result doctor(int host) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(hosts.node(host));
+        command.addAll(List.of(Distribution.launcher(), "node", "doctor", "--state-dir", on(host).stateDir().toString()));
+        return Distribution.run(Map.of(), command);
     }
 
     /** Stores the credentials for the registry in the cluster. */

@@ -1,6 +1,7 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.engines.Programs;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Wanted;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Test machines: network namespaces that a bridge connects. Changes that nodes make stay in the namespaces, and are
@@ -37,7 +39,9 @@ public final class Hosts implements AutoCloseable {
             echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6
             """;
 
-    private final String prefix = "oi" + ProcessHandle.current().pid() + "-";
+    private static final AtomicInteger LANS = new AtomicInteger();
+
+    private final String prefix = "oi" + ProcessHandle.current().pid() + "-" + LANS.incrementAndGet() + "-";
     private final int count;
     private String subnet = "10.0.5.";
     private final List<Process> keepers = new ArrayList<>();
@@ -84,6 +88,23 @@ public final class Hosts implements AutoCloseable {
     void harden(int host) throws IOException, InterruptedException {
         sh(host, FIREWALL);
         dnsmasq(host, "--server=" + ROUTER);
+    }
+
+    /** Gives each machine the address 2001:db8::NUMBER. */
+    public void addIpv6() throws IOException, InterruptedException {
+        for (int host = 1; host <= count; host++) {
+            sh(host, "ip addr add 2001:db8::" + host + "/64 dev eth0 nodad");
+        }
+    }
+
+    /** Gives a machine its own settings of ufw, as the package installs them. Call it before any command of ufw. */
+    void installUfw(int host) throws IOException, InterruptedException {
+        Wanted.command("ufw", "ufw");
+        sh(host, """
+                mount -t tmpfs -o mode=755 tmpfs /etc/ufw
+                mkdir /etc/ufw/applications.d
+                cp /usr/share/ufw/ufw.conf /usr/share/ufw/iptables/*.rules /etc/ufw
+                """);
     }
 
     /** Makes iptables-legacy the iptables of the machine and of its engines. */

@@ -4,11 +4,11 @@ import static io.osmia.itests.network.HostCluster.address;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.harness.Distribution;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The changes that networks make to the machines, and the findings of {@code node doctor} about them. */
@@ -89,23 +89,18 @@ abstract class MachineCases {
     @Test
     void theDoctorNamesAClosedPortAndTheNodeBehindIt() throws Exception {
         cluster.task("patient", 2, Perl.GREETER, "--publish", "8013:80");
-        await("all is well", () -> doctor(2).code() == 0);
+        await("all is well", () -> cluster.doctor(2).code() == 0);
         hosts.sh(2, "iptables -D INPUT -p udp -m multiport --dports 4789,51820:51821 -j ACCEPT");
         try {
-            Distribution.Result closed = doctor(2);
+            Distribution.Result closed = cluster.doctor(2);
             assertThat(closed.code()).isEqualTo(1);
             assertThat(closed.out())
-                    .contains("-> iptables-legacy -I INPUT -p udp --dport 4789 -j ACCEPT", "at 10.0.5.1")
+                    .contains("-> for node in 10.0.5.1 10.0.5.3; do iptables-legacy -I INPUT -s $node -p udp --dport 4789 -j ACCEPT; done", "at 10.0.5.1")
                     .containsPattern("engine +ok");
         } finally {
             hosts.sh(2, "iptables -A INPUT -p udp -m multiport --dports 4789,51820:51821 -j ACCEPT");
         }
     }
 
-    private Distribution.Result doctor(int host) throws Exception {
-        List<String> command = new ArrayList<>(hosts.node(host));
-        command.addAll(List.of(Distribution.launcher(), "node", "doctor", "--state-dir",
-                cluster.on(host).stateDir().toString()));
-        return Distribution.run(Map.of(), command);
-    }
+    
 }

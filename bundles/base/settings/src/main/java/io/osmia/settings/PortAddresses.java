@@ -1,6 +1,7 @@
 package io.osmia.settings;
 
 import static io.osmia.settings.ServiceSettings.PORT_ADDRESSES;
+
 import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -31,6 +32,10 @@ import java.util.stream.Stream;
  */
 public final class PortAddresses {
 
+    /** Stands for {@code [::]}, all IPv6 addresses. No machine has this IPv4 address, so older nodes leave such a port closed. */
+    public static final Subnet IPV6 = new Subnet(0, 32);
+
+    private static final String IPV6_TEXT = "[::]";
     private static final Subnet ALL = new Subnet(0, 0);
     private static final int ADDRESS_BITS = 32;
     private static final int HIGHEST_PORT = 65_535;
@@ -39,7 +44,7 @@ public final class PortAddresses {
     private static final int MOST_ADDRESSES = 16;
 
     private static final Pattern ENTRY =
-            Pattern.compile("([^:]+)(?:(::?)([1-9]\\d{0,4})(?:-(\\d{1,5}))?(?:/(tcp|udp|sctp))?)?");
+            Pattern.compile("(\\[::]|[^:]+)(?:(::?)([1-9]\\d{0,4})(?:-(\\d{1,5}))?(?:/(tcp|udp|sctp))?)?");
     private static final Comparator<Subnet> ORDER =
             Comparator.comparingLong(Subnet::base).thenComparingInt(Subnet::bits);
     private static final PortAddresses NONE = new PortAddresses(Map.of());
@@ -86,6 +91,10 @@ public final class PortAddresses {
         } catch (IllegalArgumentException e) {
             return parse("127.0.0.1");
         }
+    }
+
+    public static boolean namesIpv6(Annotations service) {
+        return service.getLabelsOrDefault(PORT_ADDRESSES.key(), "").contains(IPV6_TEXT);
     }
 
     /** The addresses of a port of the spec; empty for all addresses. */
@@ -182,12 +191,15 @@ public final class PortAddresses {
     }
 
     /**
-     * Parses an address or a subnet. {@code 0.0.0.0} and {@code ::} stand for all addresses.
+     * Parses an address or a subnet. {@code 0.0.0.0} stands for all addresses, and {@code ::} for those of IPv6.
      *
      * @throws IllegalArgumentException with a message for the user
      */
     public static Subnet address(String text) {
-        return Set.of("0.0.0.0", "::", "[::]").contains(text) ? ALL
+        if (text.equals("::") || text.equals(IPV6_TEXT)) {
+            return IPV6;
+        }
+        return text.equals("0.0.0.0") ? ALL
                 : Subnet.parse(text.contains("/") ? text : text + "/" + ADDRESS_BITS)
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "'" + text + "' is no IPv4 address or subnet, such as 127.0.0.1 or 10.0.0.0/24"));
@@ -195,6 +207,9 @@ public final class PortAddresses {
 
     /** The inverse of {@link #address}. */
     public static String text(Subnet address) {
+        if (address.equals(IPV6)) {
+            return IPV6_TEXT;
+        }
         return address.bits() == ADDRESS_BITS || address.equals(ALL) ? Subnet.text(address.base()) : address.toString();
     }
 

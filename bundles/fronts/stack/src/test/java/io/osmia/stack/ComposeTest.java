@@ -1,6 +1,8 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.settings.PortAddresses;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -214,6 +216,16 @@ class ComposeTest {
     void aMountLabelsItsVolume() {
         assertThat(folder.container("volumes: [{type: volume, target: /a, volume: {labels: [a=b]}}]").getMounts(0)
                 .getVolumeOptions().getLabelsMap()).isEqualTo(Map.of("a", "b"));
+    }
+
+    @Test
+    void aPortOnIpv6AloneStaysClosedOnIpv4() {
+        ServiceSpec spec = folder.spec("ports: ['[::]:7011:80', '0.0.0.0:80:80', '[::]:80:80', '[::]::81']");
+
+        assertThat(spec.getEndpoint().getPortsList()).map(PortAddresses.in(spec.getAnnotations())::of)
+                .containsExactly(List.of(PortAddresses.IPV6), List.of(), List.of(PortAddresses.IPV6));
+        assertThat(spec.getAnnotations().getLabelsMap()).containsEntry(ServiceSettings.PORT_ADDRESSES.key(),
+                "[::]:7011,[::]::81");
     }
 
     @Test

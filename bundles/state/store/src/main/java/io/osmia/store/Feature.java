@@ -7,12 +7,14 @@ import io.osmia.model.RegistryAuth;
 import io.osmia.model.SecretVariables;
 import io.osmia.settings.BackupSettings;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.PortAddresses;
 import io.osmia.settings.RenewalAction;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
 import io.osmia.settings.StrategyWeight;
 import io.osmia.settings.VolumePolicy;
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.Annotations;
@@ -37,6 +39,7 @@ import java.util.TreeSet;
 public record Feature(int level, String text) {
 
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
+    public static final Feature IPV6 = new Feature(6, "a published port on IPv6");
     public static final Feature REHEARSAL = new Feature(5, "a rehearsal");
     public static final Feature COMBINED_STRATEGIES = new Feature(6, "a combination of strategies");
     public static final Feature GIT = new Feature(6, "a stack that follows git");
@@ -83,6 +86,9 @@ public record Feature(int level, String text) {
         if (!SecretVariables.names(spec.getTask().getContainer().getEnvList()).isEmpty()) {
             used.add(SECRET_VARIABLE);
         }
+        if (PortAddresses.namesIpv6(spec.getAnnotations())) {
+            used.add(IPV6);
+        }
         if (NetworkUse.named(spec).stream().anyMatch(network -> PredefinedNetworks.is(network.getTarget()))) {
             used.add(PREDEFINED_NETWORK);
         }
@@ -99,6 +105,9 @@ public record Feature(int level, String text) {
         Set<Feature> used = new TreeSet<>(HIGHEST_FIRST);
         if (task.getServiceAnnotations().containsLabels(ServiceSettings.PORT_ADDRESSES.key())) {
             used.add(PORT_ADDRESS);
+        }
+        if (PortAddresses.namesIpv6(task.getServiceAnnotations())) {
+            used.add(IPV6);
         }
         if (RouteLabels.needIngress(task.getServiceAnnotations())) {
             used.add(of(ServiceSettings.ROUTE.gate()));
@@ -156,6 +165,9 @@ public record Feature(int level, String text) {
         }
         if (!BackupSettings.labels(spec).isEmpty()) {
             used.add(BACKUPS);
+        }
+        if (Ipv6Visitors.isOn(spec)) {
+            used.add(IPV6);
         }
         if (VolumePolicy.of(spec) == VolumePolicy.STAY) {
             used.add(LOCAL_VOLUMES);

@@ -26,8 +26,9 @@ import javax.net.ssl.SSLSocket;
  *
  * @param proxyPorts the published ports of the proxy by their targets, 80 and 443
  * @param behindProxies whether names lead to trusted proxies, such as a CDN
+ * @param ipv6 whether published ports are open on IPv6
  */
-record Probes(String thumbprint, Map<Integer, Integer> proxyPorts, boolean behindProxies, Predicate<String> isNode) {
+record Probes(String thumbprint, Map<Integer, Integer> proxyPorts, boolean behindProxies, boolean ipv6, Predicate<String> isNode) {
 
     static final String CHALLENGE_PATH = "/.well-known/acme-challenge/";
     private static final int HTTP = 80;
@@ -57,8 +58,10 @@ record Probes(String thumbprint, Map<Integer, Integer> proxyPorts, boolean behin
         String first = silent.getFirst().getHostAddress();
         if (silent.getFirst() instanceof Inet6Address) {
             boolean certain = silent.equals(addresses) || isNode.test(addresses.getFirst().getHostAddress());
+            String remedy = ipv6 ? " allow port 80 in the input chain of that node's firewall"
+                    : " run 'osmia cluster update --publish-ipv6'";
             return Optional.of(host + " has the IPv6 address " + first + ", which does not answer the CA's challenge;"
-                    + " published ports are IPv4, so remove the AAAA record").filter(_ -> strict || certain);
+                    + remedy + ", or remove the AAAA record").filter(_ -> strict || certain);
         }
         return Optional.of(isNode.test(first) ? "port 80 of " + first
                 + " is closed, or does not answer the CA's challenge; see the firewall and 'osmia stack ps routes'"

@@ -1,7 +1,9 @@
 package io.osmia.addon.routes;
 
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.TraefikLabels;
 import io.osmia.wire.swarmkit.Service;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,6 +37,20 @@ record ProxyFlags(List<String> flags) {
         return flags.stream().anyMatch(flag -> has(flag, READ_TIMEOUT)) ? this
                 : new ProxyFlags(Stream.concat(flags.stream(), entryPoints().map(entry -> entry + READ_TIMEOUT + "12h"))
                         .toList());
+    }
+
+    /** Lets the nodes tell the addresses of IPv6 clients. The user's own senders of the PROXY protocol stay trusted. */
+    ProxyFlags withIpv6Clients() {
+        List<String> changed = new ArrayList<>(flags);
+        for (String entry : entryPoints().toList()) {
+            String option = entry + Ipv6Visitors.TRUST_OPTION;
+            if (flags.stream().noneMatch(flag -> has(flag, option))) {
+                changed.add(option + Ipv6Visitors.PROXY_SOURCES);
+            }
+            changed.replaceAll(flag -> has(flag, option) && !flag.contains(Ipv6Visitors.PROXY_SOURCES)
+                    ? flag + "," + Ipv6Visitors.PROXY_SOURCES : flag);
+        }
+        return new ProxyFlags(changed);
     }
 
     private Stream<String> entryPoints() {

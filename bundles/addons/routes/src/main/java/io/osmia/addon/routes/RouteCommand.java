@@ -103,6 +103,9 @@ public final class RouteCommand implements Command {
         String trusted = given != null ? given : flags.trustedProxies().isEmpty() ? before : flags.trustedProxies();
         ProxyFlags wanted =
                 (trusted.equals(flags.trustedProxies()) ? flags : flags.trusting(trusted)).withLongUploads();
+        if (RouteTable.publishesIpv6(call.client())) {
+            wanted = wanted.withIpv6Clients();
+        }
         if (given != null && !wanted.trustedProxies().equals(given)) {
             throw new CommandException(
                     "the proxy has no entry points in its flags; set forwardedHeaders.trustedIPs in its own configuration");
@@ -110,9 +113,10 @@ public final class RouteCommand implements Command {
         if (wanted.equals(flags)) {
             return;
         }
+        List<String> arguments = wanted.flags();
         call.client().services().update(proxy.getId(), spec -> {
             ServiceSpec.Builder changed = spec.toBuilder();
-            changed.getTaskBuilder().getContainerBuilder().clearArgs().addAllArgs(wanted.flags());
+            changed.getTaskBuilder().getContainerBuilder().clearArgs().addAllArgs(arguments);
             return changed.build();
         });
         call.println("Updating the flags of service " + proxy.getSpec().getAnnotations().getName());

@@ -6,6 +6,7 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.Controller;
 import io.osmia.client.plugin.ControllerContext;
 import io.osmia.client.plugin.Records;
+import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Service;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.Designate;
 
-/** Watches the services and secrets, and gives the {@link RouteLoop} a pass at each change and each second. */
+/** Watches the services, the secrets and the cluster, and gives the {@link RouteLoop} a pass at each change and each second. */
 @Component
 @Designate(ocd = Settings.class)
 public final class RouteController implements Controller {
@@ -67,10 +68,11 @@ public final class RouteController implements Controller {
                         keys.local(), wakeUps::release);
                 RouteChecks checks = new RouteChecks();
                 Stream<Event<Service>> services = client.services().watch();
+                Stream<Event<Cluster>> clusters = client.clusters().watch();
                 Stream<Event<Secret>> secrets = client.secrets().watch()) {
             Set<String> routed = new HashSet<>();
             List<Future<?>> watches = List.of(follow(services, service -> matters(service, routed)),
-                    follow(secrets, event -> RouteTable.isOwn(event.object())));
+                    follow(clusters, _ -> true), follow(secrets, event -> RouteTable.isOwn(event.object())));
             RouteLoop loop =
                     new RouteLoop(context, settings, acme, certificates, checks, keys.local().validNow().root());
             RouteTable table = RouteTable.read(client);
@@ -85,7 +87,7 @@ public final class RouteController implements Controller {
                     table = RouteTable.read(client);
                 }
             }
-            throw new IllegalStateException("the watch of services or secrets has ended");
+            throw new IllegalStateException("the watch of services, secrets or the cluster has ended");
         } finally {
             // Tasks keep their last values. A later leadership of this node must not begin with outdated ones.
             provider.publish(Map.of());

@@ -3,6 +3,7 @@ package io.osmia.addon.routes;
 import io.osmia.client.OsmiaClient;
 import io.osmia.wire.HttpRoute;
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Network;
@@ -23,9 +24,10 @@ import java.util.stream.Stream;
  * @param backends for each route of {@code osmia.route} and its preview
  * @param secrets the secrets with the driver {@code acme}
  * @param proxyPorts the published ports of a proxy by their targets
+ * @param ipv6 whether published ports are open on IPv6
  */
 record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, Map<Secret, SecretOptions> secrets,
-        Map<Integer, Integer> proxyPorts, ProxyFlags proxy, boolean stackOutdated) {
+        Map<Integer, Integer> proxyPorts, ProxyFlags proxy, boolean stackOutdated, boolean ipv6) {
 
     /**
      * @param addresses in the ingress network
@@ -55,7 +57,11 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
         services.stream().filter(RouteTable::isProxy).flatMap(service -> service.getEndpoint().getPortsList().stream())
                 .forEach(port -> ports.put(port.getTargetPort(), port.getPublishedPort()));
         return new RouteTable(routes, backends, secrets, ports, ProxyFlags.of(services),
-                ProxyStack.isOutdated(services));
+                ProxyStack.isOutdated(services), publishesIpv6(client));
+    }
+
+    static boolean publishesIpv6(OsmiaClient client) {
+        return client.clusters().list().stream().anyMatch(cluster -> Ipv6Visitors.isOn(cluster.getSpec()));
     }
 
     static List<ServiceRoute> routes(List<Service> services) {

@@ -9,6 +9,8 @@ services:
       - --entrypoints.websecure.address=:443
       - --entrypoints.web.transport.respondingTimeouts.readTimeout=12h # the longest upload
       - --entrypoints.websecure.transport.respondingTimeouts.readTimeout=12h
+      - --entrypoints.web.proxyProtocol.trustedIPs=240.111.0.0/16 # the nodes tell the addresses of IPv6 clients
+      - --entrypoints.websecure.proxyProtocol.trustedIPs=240.111.0.0/16
       - --providers.file.directory=/run/secrets/traefik
       - --providers.providersThrottleDuration=200ms
       - --providers.swarm.exposedByDefault=false

@@ -1,6 +1,7 @@
 package io.osmia.addon.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
 class CertificatesTest {
 
     private static final List<String> NAMES = List.of("shop.test");
-    private static final Probes PROBES = new Probes("", Map.of(), false, _ -> false);
+    private static final Probes PROBES = new Probes("", Map.of(), false, false, _ -> false);
 
     private final HttpServer ca = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final String url = "http://127.0.0.1:" + ca.getAddress().getPort();
@@ -161,7 +162,7 @@ class CertificatesTest {
                         .collect(Collectors.toMap(ServiceRoute::route,
                                 _ -> new RouteTable.Backend(List.of("10.0.0.2"), List.of()))),
                 Map.of(Secret.getDefaultInstance(), SecretOptions.of(Map.of("content", "traefik"))), Map.of(),
-                new ProxyFlags(List.of()), false);
+                new ProxyFlags(List.of()), false, false);
     }
 
     @Test

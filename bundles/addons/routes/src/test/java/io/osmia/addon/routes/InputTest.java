@@ -102,7 +102,7 @@ class InputTest {
                 Map.of(wildcard.route(), new RouteTable.Backend(List.of("10.0.0.2"), List.of()),
                         new HttpRoute("admin.a.org", "", 80),
                         new RouteTable.Backend(List.of("10.0.0.3"), List.of(guard))),
-                Map.of(), Map.of(), ProxyFlags.of(List.of()), false);
+                Map.of(), Map.of(), ProxyFlags.of(List.of()), false, false);
 
         assertThat(TraefikFile.of(table, table.routes(), Map.of(), "")).contains("$`) && !Host(`admin.a.org`)");
     }

@@ -14,6 +14,7 @@ import io.osmia.network.internal.overlay.OverlaySwitches;
 import io.osmia.network.internal.overlay.Tunnel;
 import io.osmia.network.internal.ports.GatewayRules;
 import io.osmia.network.internal.ports.HostPortTable;
+import io.osmia.network.internal.ports.Ipv6Publisher;
 import io.osmia.network.internal.ports.PortPublisher;
 import io.osmia.network.internal.task.ReturnPath;
 import io.osmia.network.internal.task.TaskNamespace;
@@ -34,6 +35,7 @@ final class KernelSync {
 
     private static final String GATEWAY = "the gateway of this node";
     private static final String RULES = "the rules of this node";
+    private static final String IPV6 = "published ports on IPv6";
     private static final String FIREWALL = "the FORWARD chain of this machine";
 
     private final Machine machine;
@@ -44,6 +46,7 @@ final class KernelSync {
     private final Gateway gateway;
     private final OverlaySwitches overlay;
     private final PortPublisher publisher;
+    private final Ipv6Publisher ipv6;
     private final InstalledTable spares;
     private final TaskRulesInstaller rules;
 
@@ -74,6 +77,7 @@ final class KernelSync {
         this.gateway = new Gateway(machine);
         this.overlay = new OverlaySwitches(machine);
         this.publisher = new PortPublisher(machine, flows, folder);
+        this.ipv6 = new Ipv6Publisher(machine, folder);
         this.spares = new InstalledTable(machine.in(Gateway.NAMESPACE));
         this.rules = new TaskRulesInstaller(machine, flows, KernelNames::exists);
     }
@@ -98,6 +102,7 @@ final class KernelSync {
         if (!problems.attempt(GATEWAY, this::keepGateway)) {
             return false;
         }
+        guard();
         for (String id : List.copyOf(due)) {
             if (problems.attempt(subject(id), () -> keepSwitch(id))) {
                 due.remove(id);
@@ -113,9 +118,14 @@ final class KernelSync {
         return published && balanced;
     }
 
+    private void guard() throws InterruptedException {
+        problems.attempt("the filter of the VXLAN port", () -> publisher.guard(state.joined()));
+    }
+
     private boolean publish(List<PortPublication> publications) throws InterruptedException {
         boolean published = problems.attempt(RULES, () -> publisher.keep(state.joined(), publications));
         problems.attempt(FIREWALL, publisher::passFirewall);
+        problems.attempt(IPV6, () -> ipv6.keep(state.joined(), publications));
         return published;
     }
 
@@ -213,6 +223,8 @@ final class KernelSync {
     /** Repairs the rules in the machine's own namespace, which firewalls and container engines may change. */
     void auditMachine() throws InterruptedException {
         publisher.auditMachine();
+        ipv6.auditMachine();
+        guard();
         List<PortPublication> publications = publications();
         publish(publications);
         moveFlows(publications);
@@ -228,6 +240,7 @@ final class KernelSync {
     private void auditNetworks() throws InterruptedException {
         overlay.audit();
         publisher.auditGateway();
+        ipv6.auditSwitch();
         spares.audit();
         due.addAll(state.ids());
     }
@@ -262,6 +275,7 @@ final class KernelSync {
         }
         made.clear();
         tunnel.remove();
+        problems.attempt(IPV6, () -> ipv6.keep(List.of(), List.of()));
         gateway.remove();
         if (generation > 0) {
             publisher.remove();

@@ -12,6 +12,7 @@ import io.osmia.network.internal.kernel.InstalledTable;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.ResolvConf;
 import io.osmia.network.internal.overlay.Gateway;
+import io.osmia.network.internal.ports.PortPublisher;
 import io.osmia.network.internal.probes.PathReports;
 import io.osmia.network.internal.probes.PeerProbes;
 import io.osmia.roles.loops.RunningTime;
@@ -40,7 +41,7 @@ final class NetworkLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkLoop.class);
     private static final Duration AUDIT = InstalledTable.AUDIT;
-    private static final Duration MACHINE_AUDIT = Duration.ofSeconds(10);
+    private static final Duration MACHINE_AUDIT = PortPublisher.AUDIT;
     static final Duration RETRY = Duration.ofSeconds(5);
     private static final Duration SAVE = Duration.ofSeconds(1);
 

@@ -6,6 +6,7 @@ import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Summary;
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
@@ -55,6 +56,9 @@ final class ClusterInspect extends InspectCommand<Cluster> {
         }
         if (spec.getEncryptionConfig().getAutoLockManagers()) {
             summary.line("Managers locked", "yes");
+        }
+        if (Ipv6Visitors.isOn(spec)) {
+            summary.line("Published ports", "IPv4 and IPv6");
         }
         summary.pairs("Backups", BackupSettings.labels(spec));
         summary.section("Certificate Authority settings", () -> authority(summary, cluster));

@@ -7,6 +7,7 @@ import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.LogDriverFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.KeyRotation;
@@ -42,6 +43,9 @@ final class ClusterUpdate extends SessionCommand {
 
     @Option(names = "--rotate-unlock-key", description = "Make a new unlock key and print it.")
     private boolean rotateUnlockKey;
+
+    @Option(names = "--publish-ipv6", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether published ports are open on the IPv6 addresses of the nodes too.")
+    private @Nullable Boolean publishIpv6;
 
     @Option(names = "--default-addr-pool", paramLabel = "SUBNET", split = ",", description = "Range from which new networks get their subnets; replaces all. Repeatable. Empty: 10.0.0.0/8, then the other private ranges.")
     private @Nullable List<String> pools;
@@ -119,6 +123,9 @@ final class ClusterUpdate extends SessionCommand {
         label(spec, NetworkLabels.POOL, pools == null ? null : String.join(",", pools));
         label(spec, NetworkLabels.POOL_MASK_LENGTH, maskLength);
         backups.mergeInto(spec);
+        if (publishIpv6 != null) {
+            label(spec, Ipv6Visitors.LABEL, publishIpv6 ? "true" : "");
+        }
         authority.mergeInto(spec.getCaConfigBuilder());
     }
 

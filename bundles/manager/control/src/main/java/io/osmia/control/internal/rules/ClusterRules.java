@@ -8,6 +8,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.store.BackupTarget;
 import io.osmia.store.View;
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.swarmkit.AcceptancePolicy.RoleAdmissionPolicy;
 import io.osmia.wire.swarmkit.CAConfig;
 import io.osmia.wire.swarmkit.ClusterSpec;
@@ -29,6 +30,9 @@ public final class ClusterRules {
         return Refusal.first(
                 () -> expiry(spec.getCaConfig()),
                 () -> acceptance(spec),
+                () -> Refusal.when(
+                        !spec.getAnnotations().getLabelsOrDefault(Ipv6Visitors.LABEL, "false").matches("true|false"),
+                        "the label " + Ipv6Visitors.LABEL + " is true or false"),
                 () -> parses(() -> BackupSettings.of(spec)),
                 () -> VolumePolicy.problem(spec).map(Refusal::invalid),
                 () -> parses(() -> parseAutoUpdate(spec.getAnnotations().getLabelsMap())),

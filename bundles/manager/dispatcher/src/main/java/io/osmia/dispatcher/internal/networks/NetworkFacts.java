@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
@@ -21,6 +22,7 @@ import io.osmia.templates.Template;
 import io.osmia.templates.TemplateException;
 import io.osmia.wire.HttpRoute;
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.osmia.NetworkEndpoint;
@@ -145,7 +147,7 @@ public final class NetworkFacts {
             return preview(view, key).map(it -> fact.setService(it).build());
         }
         return switch (view.get(key.table(), key.id())) {
-            case Network network -> network(network).map(it -> fact.setNetwork(it).build());
+            case Network network -> network(network).map(it -> fact.setNetwork(it.toBuilder().setPublishIpv6(publishesIpv6(view))).build());
             case Node node -> peer(key.network(), node).map(it -> fact.setPeer(it).build());
             case Task task -> endpoint(view, key.network(), task).map(it -> fact.setEndpoint(it).build());
             case Service service -> service(key.network(), service).map(it -> fact.setService(it).build());
@@ -169,6 +171,10 @@ public final class NetworkFacts {
                 .setIngress(NetworkUse.isIngress(network))
                 .setEncrypted(NetworkUse.isEncrypted(network))
                 .build());
+    }
+
+    private static boolean publishesIpv6(View view) {
+        return view.find(Table.CLUSTERS, By.ALL).stream().anyMatch(cluster -> Ipv6Visitors.isOn(cluster.getSpec()));
     }
 
     private Optional<NetworkPeer> peer(String network, Node node) {
@@ -225,6 +231,7 @@ public final class NetworkFacts {
                                 : data(task, Node.getDefaultInstance()).task().name())
                         .setHostname(node == null ? "" : hostname(task, node))
                         .setStack(Ownership.stack(task.getServiceAnnotations()))
+                        .addAllProxyProtocolPorts(Ipv6Visitors.proxyProtocolPorts(task.getSpec().getContainer().getArgsList()))
                         .addAllNameServers(dns.getNameserversList())
                         .addAllAliases(TaskNetworking.aliases(task, network))
                         .addAllSearch(dns.getSearchList()))

@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+
 import io.grpc.Status;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.dispatcher.internal.networks.NetworkFacts.Key;
@@ -13,6 +14,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
 import io.osmia.wire.osmia.NetworkNews;
+import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Resource;
@@ -122,6 +124,10 @@ final class NetworkFeed implements Reactor {
                         networks.forEach(network -> changed(Key.preview(network, service.getId())));
                     }
                 }
+                case Cluster cluster when change.former() instanceof Cluster former
+                        && !former.getSpec().getAnnotations().equals(cluster.getSpec().getAnnotations()) ->
+                    view.find(Table.NETWORKS, By.ALL)
+                            .forEach(network -> changed(new Key(network.getId(), Table.NETWORKS, network.getId())));
                 case Resource resource -> STAGED_UPDATE.key(resource).ifPresent(this::rolesChanged);
                 case Node node -> node(node, change.former() instanceof Node former ? former : null, change);
                 default -> {

@@ -1,9 +1,13 @@
 package io.osmia.network.internal.diagnosis;
 
+import com.google.gson.JsonParseException;
+import io.osmia.model.Subnet;
 import io.osmia.network.Finding;
 import io.osmia.network.internal.MachineRequirements;
 import io.osmia.network.internal.NetworkComponent;
 import io.osmia.network.internal.dns.NameServer;
+import io.osmia.network.internal.facts.PortPublication;
+import io.osmia.network.internal.facts.PortPublication.Port;
 import io.osmia.network.internal.facts.SavedFacts;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.ListeningPort;
@@ -58,12 +62,19 @@ public final class Diagnosis {
         List<Finding> findings = new ArrayList<>();
         MachineRequirements.encryption(machine).ifPresent(findings::add);
         MachineRequirements.spareNameServers(machine).ifPresent(findings::add);
-        Firewall firewall = firewall(machine);
+        Firewall firewall = new Firewall(ruleset(machine, findings), iptables(machine), otherNodes(facts));
         tcpPorts.forEach(port -> firewall.input("tcp", port).ifPresent(findings::add));
         firewall.input("udp", OverlaySwitches.PORT).ifPresent(findings::add);
         firewall.input("udp", tunnel).filter(any -> encrypts).ifPresent(findings::add);
         findings.addAll(firewall.forwarding(machine.succeeds("iptables", "--wait", "10", "-S", "FORWARD")));
-        Set<ListeningPort> listeners = ListeningPort.in(MachineFacts.NET);
+        if (facts.stream().anyMatch(fact -> fact.getNetwork().getPublishIpv6())) {
+            // Other published ports may be closed on purpose.
+            facts.stream().filter(fact -> fact.getService().getProxy())
+                    .flatMap(fact -> PortPublication.ports(fact.getService()).stream())
+                    .filter(PortPublication.Port::isOpenOnIpv6)
+                    .forEach(port -> firewall.ipv6Input(port.protocol(), port.published()).ifPresent(findings::add));
+        }
+        Set<ListeningPort> listeners = ListeningPort.onMachine(_ -> true);
         findings.addAll(Collisions.of(facts, listeners));
         // The kernel shares the port between the networks of a swarm and those of the node.
         if (!Collisions.hasSwarm(listeners) && KernelNames.namespaces(KernelNames.NETWORK).isEmpty()
@@ -82,12 +93,33 @@ public final class Diagnosis {
         return findings;
     }
 
-    private static Firewall firewall(Machine machine) throws IOException, InterruptedException {
-        return new Firewall(
-                machine.run("nft", "list", "ruleset"),
-                ForwardChains.legacyInUse(ForwardChains.LEGACY_TABLES)
-                        ? machine.shows("iptables-legacy", "--wait", "10", "-S")
-                        : "");
+    private static NftRuleset ruleset(Machine machine, List<Finding> findings) throws InterruptedException {
+        try {
+            return new NftRuleset(machine.run("sh", "-c", "nft -j list ruleset 2>/dev/null")); // it warns of iptables
+        } catch (IOException | JsonParseException | IllegalStateException e) {
+            findings.add(new Finding(Firewall.SUBJECT, "'nft -j list ruleset' fails, so only iptables is checked",
+                    "upgrade nftables, or compare 'nft list ruleset' with the manual"));
+            return new NftRuleset("{\"nftables\": []}");
+        }
+    }
+
+    private static Map<String, String> iptables(Machine machine) throws IOException, InterruptedException {
+        Map<String, String> rules = new HashMap<>();
+        for (String family : List.of("ip", "ip6")) {
+            String program = family + "tables";
+            rules.put(program, machine.shows(program + "-nft", "-S"));
+            if (ForwardChains.legacyInUse(MachineFacts.NET.resolve(family + "_tables_names"))) {
+                rules.put(program + "-legacy", machine.shows(program + "-legacy", "--wait", "10", "-S"));
+            }
+        }
+        return rules;
+    }
+
+    private static List<String> otherNodes(List<NetworkFact> facts) throws IOException {
+        Set<String> own = MachineFacts.addresses();
+        return facts.stream().map(fact -> fact.getPeer().getMachine())
+                .filter(address -> Subnet.parse(address + "/32").isPresent() && !own.contains(address))
+                .distinct().sorted().toList();
     }
 
     /**

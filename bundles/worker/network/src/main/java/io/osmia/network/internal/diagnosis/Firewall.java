@@ -1,9 +1,11 @@
 package io.osmia.network.internal.diagnosis;
 
 import io.osmia.network.Finding;
+import io.osmia.network.internal.diagnosis.NftRuleset.Chain;
 import io.osmia.network.internal.overlay.Gateway;
-import java.util.ArrayList;
+import io.osmia.network.internal.overlay.OverlaySwitches;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,67 +14,82 @@ import java.util.stream.Stream;
 /**
  * Reads the firewall of a machine for rules that block a node. It knows the usual set-ups, and does not evaluate the order of rules.
  *
- * @param ruleset the output of {@code nft list ruleset}
- * @param legacy the output of {@code iptables-legacy -S}
+ * @param iptables the output of {@code -S} for each program in use, such as {@code iptables-legacy} or {@code ip6tables}
+ * @param nodes the addresses of the other nodes, as far as they are known
  */
-record Firewall(String ruleset, String legacy) {
+record Firewall(NftRuleset ruleset, Map<String, String> iptables, List<String> nodes) {
 
-    private static final String SUBJECT = "firewall";
-    private static final Pattern TABLE = Pattern.compile("(?ms)^table (ip|inet) (\\S+) \\{$(.*?)^\\}");
-    private static final Pattern CHAIN = Pattern.compile("(?ms)^\\tchain (\\S+) \\{$(.*?)^\\t\\}");
-    private static final Pattern REFUSES_REST =
-            Pattern.compile("(?m)policy drop;|^\\s*(counter packets \\d+ bytes \\d+ )?(drop|reject( with .*)?)$");
-    private static final Pattern LEGACY_REFUSES = Pattern.compile("(?m)^(-P INPUT DROP|-A INPUT -j (DROP|REJECT).*)$");
-    private static final Pattern PORTS = Pattern.compile("dports? (\\{[^}]*\\}|\\S+)");
-    private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:[-:](\\d{1,5}))?");
+    static final String SUBJECT = "firewall";
 
-    /** @param name family, table and chain, as commands of nft take them */
-    private record Chain(String name, String rules) {}
-
-    /** The base chains of this hook that refuse all packets that no rule accepts. */
-    private List<Chain> refusing(String hook) {
-        List<Chain> chains = new ArrayList<>();
-        for (Matcher table = TABLE.matcher(ruleset); table.find();) {
-            for (Matcher chain = CHAIN.matcher(table.group(3)); chain.find();) {
-                if (chain.group(2).contains("hook " + hook + " ") && REFUSES_REST.matcher(chain.group(2)).find()) {
-                    chains.add(new Chain(table.group(1) + " " + table.group(2) + " " + chain.group(1), table.group(3)));
-                }
-            }
-        }
-        return chains;
-    }
+    private static final Pattern REFUSES = Pattern.compile("(?m)^(-P INPUT DROP|-A INPUT -j (DROP|REJECT).*)$");
+    private static final Pattern PORTS = Pattern.compile("--dports? (\\S+)");
+    private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?::(\\d{1,5}))?");
 
     /** Returns a finding if the firewall keeps other nodes from reaching this port. */
     Optional<Finding> input(String protocol, int port) {
-        Optional<Chain> chain =
-                refusing("input").stream().filter(one -> !opens(one.rules(), protocol, port)).findFirst();
-        boolean byLegacy = LEGACY_REFUSES.matcher(legacy).find() && !opens(legacy, protocol, port);
-        if (chain.isEmpty() && !byLegacy) {
-            return Optional.empty();
-        }
-        String rules = chain.map(Chain::rules).orElse(legacy);
-        String name = chain.map(Chain::name).orElse("");
-        String remedy;
-        if (rules.contains("ufw-")) {
-            remedy = "ufw allow " + port + "/" + protocol;
-        } else if (name.contains("firewalld")) {
-            remedy = "firewall-cmd --permanent --add-port=" + port + "/" + protocol + " && firewall-cmd --reload";
-        } else if (name.isEmpty() || name.equals("ip filter INPUT")) {
-            remedy = (name.isEmpty() ? "iptables-legacy" : "iptables") + " -I INPUT -p " + protocol + " --dport " + port
-                    + " -j ACCEPT";
+        Optional<String> remedy;
+        if (port != OverlaySwitches.PORT) {
+            remedy = command("ip", protocol, port, "");
+        } else if (nodes.isEmpty()) { // VXLAN has no authentication, so it is opened to the nodes alone
+            remedy = command("ip", protocol, port, "SUBNET_OF_THE_NODES");
         } else {
-            remedy = "nft insert rule " + name + " " + protocol + " dport " + port + " accept";
+            remedy = command("ip", protocol, port, "$node")
+                    .map(command -> "for node in " + String.join(" ", nodes) + "; do " + command + "; done");
         }
-        return Optional
-                .of(new Finding(SUBJECT, "no rule lets other nodes reach port " + port + "/" + protocol, remedy));
+        return remedy.map(text -> new Finding(SUBJECT, "no rule lets other nodes reach port " + port + "/" + protocol, text));
     }
 
-    /** Whether a rule accepts the port, or everything from some addresses. */
+    /** Returns a finding if the firewall keeps IPv6 clients from reaching this port. */
+    Optional<Finding> ipv6Input(String protocol, int port) {
+        return command("ip6", protocol, port, "")
+                .map(text -> new Finding(SUBJECT, "no rule lets IPv6 clients reach port " + port + "/" + protocol, text));
+    }
+
+    /**
+     * The command that opens the port; empty if it is open.
+     *
+     * @param source empty for everybody
+     */
+    private Optional<String> command(String family, String protocol, int port, String source) {
+        String program = family + "tables";
+        for (String backend : List.of(program, program + "-legacy")) {
+            String rules = iptables.getOrDefault(backend, "");
+            if (REFUSES.matcher(rules).find() && !opens(rules, protocol, port)) {
+                return Optional.of(rules.contains("-j ufw") ? ufw(protocol, port, source)
+                        : backend + " -I INPUT" + (source.isEmpty() ? "" : " -s " + source) + " -p " + protocol
+                                + " --dport " + port + " -j ACCEPT");
+            }
+        }
+        boolean readByIptables = iptables.getOrDefault(program, "").contains("-P INPUT");
+        for (Chain chain : ruleset.refusing(family, "input")) {
+            if (!(readByIptables && chain.equals(new Chain(family + " filter", "INPUT")))
+                    && !ruleset.opens(chain.table(), family, protocol, port)) {
+                return Optional.of(chain.table().contains("firewalld") ? firewalld(protocol, port, source)
+                        : "nft insert rule " + chain + (source.isEmpty() ? "" : " ip saddr " + source) + " " + protocol
+                                + " dport " + port + " accept");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String ufw(String protocol, int port, String source) {
+        return source.isEmpty() ? "ufw allow " + port + "/" + protocol
+                : "ufw allow from " + source + " to any port " + port + " proto " + protocol;
+    }
+
+    private static String firewalld(String protocol, int port, String source) {
+        String rule = source.isEmpty() ? "--add-port=" + port + "/" + protocol
+                : "--add-rich-rule=\"rule family=ipv4 source address=" + source + " port port=" + port + " protocol="
+                        + protocol + " accept\"";
+        return "firewall-cmd --permanent " + rule + " && firewall-cmd --reload";
+    }
+
+    /** Whether a rule of iptables accepts the port, or everything from some addresses. */
     private static boolean opens(String rules, String protocol, int port) {
         return rules.lines().filter(rule -> rule.matches("(?i).*\\baccept\\b.*")).anyMatch(rule -> {
             Matcher ports = PORTS.matcher(rule);
             if (!ports.find()) {
-                return rule.matches(".*(ip saddr| -s) (?!127\\.).*") && !rule.contains("icmp");
+                return rule.matches(".* -s (?!127\\.).*") && !rule.contains("icmp");
             }
             return rule.contains(protocol) && RANGE.matcher(ports.group(1)).results()
                     .anyMatch(range -> Integer.parseInt(range.group(1)) <= port
@@ -83,21 +100,20 @@ record Firewall(String ruleset, String legacy) {
     /**
      * The chains that drop the gateway's packets.
      *
-     * @param iptables whether iptables can change its chain FORWARD, to which the node then adds its rules itself
+     * @param managed whether iptables can change its chain FORWARD, to which the node then adds its rules itself
      */
-    List<Finding> forwarding(boolean iptables) {
+    List<Finding> forwarding(boolean managed) {
         String link = Gateway.MACHINE_LINK;
-        return refusing("forward").stream()
-                .filter(chain -> !(iptables && chain.name().equals("ip filter FORWARD"))
-                        && !chain.rules().contains(link))
+        return ruleset.refusing("ip", "forward").stream()
+                .filter(chain -> !(managed && chain.equals(new Chain("ip filter", "FORWARD")))
+                        && !ruleset.namesInterface(chain.table(), link))
                 .map(chain -> new Finding(SUBJECT,
-                        "chain " + chain.name() + " drops the packets of published ports and of tasks",
-                        chain.name().contains("firewalld")
+                        "chain " + chain + " drops the packets of published ports and of tasks",
+                        chain.table().contains("firewalld")
                                 ? "firewall-cmd --permanent --zone=trusted --add-interface=" + link
                                         + " && firewall-cmd --reload"
                                 : String.join(" && ", Stream.of("iifname", "oifname")
-                                        .map(side -> "nft insert rule " + chain.name() + " " + side + " " + link
-                                                + " accept")
+                                        .map(side -> "nft insert rule " + chain + " " + side + " " + link + " accept")
                                         .toList())))
                 .toList();
     }

@@ -196,6 +196,12 @@ public final class KnownNetwork {
         return peers.values().stream().map(NetworkPeer::getAddress).sorted().toList();
     }
 
+    /** The IPv4 addresses of the machines of all nodes in the network. */
+    public List<String> machines() {
+        return peers.values().stream().map(NetworkPeer::getMachine)
+                .filter(machine -> Subnet.parse(machine + "/32").isPresent()).toList();
+    }
+
     /** The tasks of this node. */
     List<String> ownTasks() {
         return endpoints.values().stream()

@@ -46,6 +46,16 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
                     || addresses.stream().anyMatch(subnet -> subnet.contains(Subnet.address(address).orElse(-1)));
         }
 
+        /** Whether one of its addresses is {@code [::]}. */
+        public boolean namesIpv6() {
+            return addresses.contains(PortAddresses.IPV6);
+        }
+
+        /** Only counts in a cluster that publishes on IPv6. */
+        public boolean isOpenOnIpv6() {
+            return (addresses.isEmpty() || namesIpv6()) && !protocol.equals("sctp");
+        }
+
         /** The published port as a key of a set. */
         public String key() {
             return key(protocol, published);

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,6 +30,9 @@ public final class MachineFacts {
 
     /** Limit of reported routes, to keep the node's description small; the widest routes are kept. */
     private static final int MOST_ROUTES = 64;
+
+    /** Flag of an IPv6 address that cannot be bound, because it may be a duplicate. */
+    private static final int TENTATIVE = 0x40;
 
     private MachineFacts() {}
 
@@ -50,6 +54,20 @@ public final class MachineFacts {
                 .flatMap(NetworkInterface::inetAddresses)
                 .map(InetAddress::getHostAddress)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The IPv6 addresses on which visitors can arrive. */
+    public static List<String> ipv6Addresses() throws IOException {
+        Path table = NET.resolve("if_inet6");
+        List<String> addresses = new ArrayList<>();
+        for (String line : Files.exists(table) ? Files.readAllLines(table, StandardCharsets.ISO_8859_1) : List.<String>of()) {
+            String[] columns = line.split(" +", -1);
+            InetAddress address = InetAddress.getByAddress(HexFormat.of().parseHex(columns[0]));
+            if (!address.isLinkLocalAddress() && (HexFormat.fromHexDigits(columns[4]) & TENTATIVE) == 0) {
+                addresses.add(address.getHostAddress());
+            }
+        }
+        return addresses;
     }
 
     /** The value of the node's label with its routes and name servers. */

@@ -19,12 +19,15 @@ import java.util.stream.Stream;
 public final class ForwardChains {
 
     /** Lists the tables that the legacy backend has loaded. */
-    public static final Path LEGACY_TABLES = MachineFacts.NET.resolve("ip_tables_names");
+    static final Path LEGACY_TABLES = MachineFacts.NET.resolve("ip_tables_names");
 
     private static final String COMMENT = "-m comment --comment osmia";
     private static final List<String> RULES = Stream.of("-i", "-o")
             .map(side -> "-A FORWARD " + side + " " + Gateway.MACHINE_LINK + " " + COMMENT + " -j ACCEPT")
             .toList();
+
+    /** Matches the jumps to the operator's rules. ufw appends its own when it is enabled, which may be after the node's start. */
+    private static final Pattern OPERATOR = Pattern.compile("-A FORWARD -j (DOCKER-USER|ufw-before-forward)");
 
     /** Matches a catch-all rule that refuses the remaining packets. */
     private static final Pattern FINAL = Pattern.compile("-A FORWARD -j (DROP|REJECT.*|ufw-after-logging-forward)");
@@ -67,26 +70,31 @@ public final class ForwardChains {
         for (String program : programs()) {
             String chain = chain(program);
             List<String> rules = rules(chain);
-            List<String> foreign = rules.stream().filter(rule -> !rule.contains(COMMENT)).toList();
-            int position = (int) foreign.stream().takeWhile(FINAL.asMatchPredicate().negate()).count();
-            if (!chain.isEmpty() && !inPlace(rules)) {
-                delete(program, rules);
+            int end = (int) rules.stream().takeWhile(FINAL.asMatchPredicate().negate()).count();
+            List<String> effective = rules.subList(0, end);
+            if (!chain.isEmpty() && !inPlace(effective)) {
+                if (rules.stream().skip(end).anyMatch(rule -> rule.contains(COMMENT))) {
+                    delete(program, rules);
+                    effective = effective.stream().filter(rule -> !rule.contains(COMMENT)).toList();
+                }
+                int position = effective.size();
                 for (String rule : RULES) {
                     run(program, rule.replace("-A FORWARD", "-I FORWARD " + ++position));
                 }
+                // Only now, so that traffic never stops. Of equal rules, iptables deletes the first.
+                delete(program, effective);
             }
         }
     }
 
     /**
-     * Whether the two rules follow DOCKER-USER and precede any catch-all refusal. Rules that were appended later may
-     * stay behind them, since moving the two would interrupt traffic.
+     * Whether the two rules follow those of the operator. Other rules that were appended later may stay behind them.
+     *
+     * @param rules those before any catch-all refusal
      */
     private static boolean inPlace(List<String> rules) {
-        int first = rules.indexOf(RULES.getFirst());
         return rules.stream().filter(rule -> rule.contains(COMMENT)).toList().equals(RULES)
-                && rules.lastIndexOf("-A FORWARD -j DOCKER-USER") < first
-                && rules.subList(0, first).stream().noneMatch(FINAL.asMatchPredicate());
+                && rules.stream().dropWhile(rule -> !rule.contains(COMMENT)).noneMatch(OPERATOR.asMatchPredicate());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.osmia.network.internal.ports;
 
+import io.osmia.model.Subnet;
 import io.osmia.network.internal.facts.KnownNetwork;
 import io.osmia.network.internal.facts.PortPublication;
 import io.osmia.network.internal.facts.PortPublication.Port;
@@ -11,6 +12,7 @@ import io.osmia.network.internal.kernel.RuleTable.Element;
 import io.osmia.network.internal.kernel.RuleTable.Part;
 import io.osmia.network.internal.overlay.Gateway;
 import io.osmia.network.internal.overlay.OverlaySwitches;
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.osmia.OverlayNetwork;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,19 +26,20 @@ public final class GatewayRules {
 
     /**
      * Sets and base chains of the gateway's table. Tasks cannot send VXLAN, since nodes would deliver it into any
-     * network. Untracked packets are DNS queries for a spare name server.
+     * network. Untracked packets are DNS queries for a spare name server. The relay for IPv6 connects from within the gateway, and
+     * gets its orders on loopback.
      */
     private static final String FRAME = """
               map ports { type inet_proto . inet_service : verdict; }
               map targets { type inet_proto . inet_service : inet_service; }
               set sourced { type inet_proto . inet_service; }
               set outgoing { type ifname; }
-              chain c_pre { type nat hook prerouting priority -100;
-                iifname != "%1$s" return
-                ip daddr != %2$s return
+              chain c_published {
                 meta l4proto . th dport @sourced ct mark set 1
                 meta l4proto . th dport vmap @ports
               }
+              chain c_pre { type nat hook prerouting priority -100; iifname "%1$s" ip daddr %2$s goto c_published; }
+              chain c_relayed { type nat hook output priority -100; ip daddr %4$s goto c_published; }
               chain c_post { type nat hook postrouting priority 100;
                 oifname "%1$s" snat to %2$s
                 ct status dnat ct mark != 1 masquerade
@@ -51,12 +54,15 @@ public final class GatewayRules {
               chain c_in { type filter hook input priority 0; policy drop;
                 ct state established,related accept
                 ct state invalid drop
-                iifname != "%1$s" meta l4proto { tcp, udp } th dport 53 accept
+                iifname != "%1$s" ip daddr != %4$s meta l4proto { tcp, udp } th dport 53 accept
+                iif lo ip daddr 127.0.0.1 accept
                 icmp type echo-request accept
                 meta l4proto tcp reject with tcp reset
                 reject
               }
-            """.formatted(Gateway.UPLINK, Gateway.ADDRESS, OverlaySwitches.PORT);
+            """.formatted(Gateway.UPLINK, Gateway.ADDRESS, OverlaySwitches.PORT, Ipv6Visitors.SOURCES);
+
+    private static final Subnet RELAYED = Subnet.parse(Ipv6Visitors.SOURCES).orElseThrow();
 
     /**
      * Redirects a DNS query when no local socket listens. The kernel checks that for each packet, so it also works
@@ -123,7 +129,8 @@ public final class GatewayRules {
         publications.forEach(one -> one.ports()
                 .forEach(port -> targets.put(port.key(), new Targets(one.backends(), port.target()))));
         return flow -> {
-            if (!flow.udp() || !flow.destination().equals(Gateway.ADDRESS)) {
+            if (!flow.udp() || !(flow.destination().equals(Gateway.ADDRESS)
+                    || RELAYED.contains(Subnet.address(flow.destination()).orElse(0)))) {
                 return false;
             }
             Targets wanted = targets.get(Port.key(flow.protocol(), flow.port()));

@@ -10,6 +10,7 @@ import io.osmia.network.internal.kernel.RuleTable.Element;
 import io.osmia.network.internal.kernel.RuleTable.Part;
 import io.osmia.network.internal.overlay.Gateway;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,7 +73,8 @@ final class MachineRules {
     MachineRules(List<PortPublication> publications, Set<ListeningPort> listeners) {
         Set<String> published = new HashSet<>();
         publications.forEach(one -> one.ports().forEach(port -> published.add(port.key())));
-        this.taken = listeners.stream().filter(listener -> published.contains(listener.key())).toList();
+        this.taken = listeners.stream().filter(listener -> published.contains(listener.key()))
+                .sorted(Comparator.comparingInt(ListeningPort::port)).toList();
         taken.stream().filter(ListeningPort::everywhere).forEach(listener -> published.remove(listener.key()));
         this.ports = publications.stream()
                 .flatMap(one -> one.ports().stream())

@@ -10,8 +10,10 @@ import io.osmia.network.internal.kernel.MachineFacts;
 import io.osmia.network.internal.kernel.Namespaces;
 import io.osmia.network.internal.overlay.Gateway;
 import io.osmia.roles.loops.Defects;
+import io.osmia.roles.loops.RunningTime;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,10 +30,15 @@ public final class PortPublisher {
 
     private static final Logger LOG = LoggerFactory.getLogger(PortPublisher.class);
 
+    /** The time between two calls of {@link #auditMachine}. */
+    public static final Duration AUDIT = Duration.ofSeconds(10);
+
     private final Machine machine;
     private final Flows flows;
     private final InstalledTable inGateway;
     private final InstalledTable onMachine;
+    private final InstalledTable vxlanGuard;
+    private final YieldedPorts yielded;
     private final IpForwarding forwarding;
     private final ForwardChains chains;
 
@@ -52,8 +59,15 @@ public final class PortPublisher {
         this.flows = flows;
         this.inGateway = new InstalledTable(machine.in(Gateway.NAMESPACE));
         this.onMachine = new InstalledTable(machine);
+        this.vxlanGuard = new InstalledTable(machine);
+        this.yielded = new YieldedPorts(folder.resolve("yielded"));
         this.forwarding = new IpForwarding(Path.of("/proc/sys/net/ipv4/conf"), folder);
         this.chains = new ForwardChains(machine, ForwardChains.LEGACY_TABLES);
+    }
+
+    /** Closes the VXLAN port of these networks to all but their nodes. */
+    public void guard(List<KnownNetwork> networks) throws IOException, InterruptedException {
+        vxlanGuard.keep(VxlanGuard.table(networks));
     }
 
     /**
@@ -64,14 +78,17 @@ public final class PortPublisher {
             throws IOException, InterruptedException {
         inGateway.keep(GatewayRules.table(networks, publications));
         List<PortPublication.Port> ports = publications.stream().flatMap(one -> one.ports().stream()).toList();
-        // A port that another program has released is taken over with the next task, not only with the next audit.
-        if (!ports.equals(opened) || !conflicts.isEmpty()) {
+        // New tasks take over a port that another program has released, without waiting for the next audit.
+        if (!ports.equals(opened) || !yielded.ports().isEmpty()) {
             open(publications);
             opened = ports;
         }
     }
 
     private void open(List<PortPublication> publications) throws IOException, InterruptedException {
+        Set<ListeningPort> listeners = ListeningPort.on(publications);
+        listeners.removeIf(ListeningPort::ipv6);
+        yielded.update(publications, listeners, RunningTime.nanos());
         MachineRules rules = rules(publications);
         for (ListeningPort listener : rules.conflicts()) {
             Defects.recurs(
@@ -97,8 +114,8 @@ public final class PortPublisher {
         }
     }
 
-    private static MachineRules rules(List<PortPublication> publications) throws IOException {
-        return new MachineRules(publications, publications.isEmpty() ? Set.of() : ListeningPort.in(MachineFacts.NET));
+    private MachineRules rules(List<PortPublication> publications) {
+        return new MachineRules(publications, yielded.ports());
     }
 
     /** Adds the rules that let the gateway's packets pass the machine's FORWARD chain. */
@@ -125,6 +142,7 @@ public final class PortPublisher {
     /** Lets the next calls notice changes of the machine: its firewall, interfaces and programs. */
     public void auditMachine() throws InterruptedException {
         onMachine.audit();
+        vxlanGuard.audit();
         opened = null;
         chainsDue = true;
     }
@@ -136,6 +154,7 @@ public final class PortPublisher {
     public void remove() throws IOException, InterruptedException {
         forwarding.restore();
         machine.succeeds("nft", "delete", "table", "ip", MachineRules.TABLE);
+        machine.succeeds("nft", "delete", "table", "ip", VxlanGuard.TABLE);
         chains.remove();
     }
 }

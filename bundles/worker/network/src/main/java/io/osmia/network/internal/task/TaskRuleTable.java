@@ -8,6 +8,7 @@ import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.RuleTable;
 import io.osmia.network.internal.kernel.RuleTable.Element;
 import io.osmia.network.internal.kernel.RuleTable.Part;
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.osmia.NetworkService;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,11 +53,12 @@ final class TaskRuleTable {
 
     /**
      * Additional chains for a task in the ingress network, which is its {@code eth0}. Tasks that share no other network
-     * must not reach each other through it.
+     * must not reach each other through it. Only that network checks the addresses that a proxy trusts.
      */
     private static final String INGRESS_FRAME = """
               set published { type inet_proto . inet_service; }
               chain c_ingress_in { type filter hook prerouting priority -150;
+                iifname != "eth0" ip saddr %s drop
                 iifname != "eth0" accept
                 ct state established,related accept
                 meta l4proto . th dport @published accept
@@ -121,7 +123,7 @@ final class TaskRuleTable {
                         .map(key -> new Element("published", key)).toList()));
         String subnet = ingress.get().info().orElseThrow().getSubnet();
         String reachable = service.getProxy() ? subnet : ingress.get().own().orElseThrow().getAddress();
-        return new RuleTable(NAME, FRAME + INGRESS_FRAME.formatted(subnet, reachable), parts);
+        return new RuleTable(NAME, FRAME + INGRESS_FRAME.formatted(Ipv6Visitors.PROXY_SOURCES, subnet, reachable), parts);
     }
 
     /** Whether a change of the virtual addresses can make flows stale: an address is new, or has lost a backend. */

@@ -1,6 +1,7 @@
 package io.osmia.network.internal.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +50,19 @@ class ForwardChainsTest {
     @Test
     void theRulesOfAnEarlierVersionAreReplaced() throws Exception {
         String former = IN.replace("osm0", "osm+");
-        assertThat(changes(former, USER)).containsExactly("iptables -D " + former, inserted(IN, 2), inserted(OUT, 3));
+        assertThat(changes(former, USER)).containsExactly(inserted(IN, 3), inserted(OUT, 4), "iptables -D " + former);
+    }
+
+    @Test
+    void theRulesMoveBehindThoseOfUfwWithoutAGap() throws Exception {
+        assertThat(changes(IN, OUT, "FORWARD -j ufw-before-forward", "FORWARD -j ufw-after-logging-forward"))
+                .containsExactly(inserted(IN, 4), inserted(OUT, 5), "iptables -D " + IN, "iptables -D " + OUT);
+    }
+
+    @Test
+    void theRulesMoveBeforeARefusal() throws Exception {
+        assertThat(changes(IN, "FORWARD -j DROP", OUT))
+                .containsExactly("iptables -D " + IN, "iptables -D " + OUT, inserted(IN, 1), inserted(OUT, 2));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.osmia.network.internal.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.network.internal.facts.PortPublication;
 import io.osmia.network.internal.facts.PortPublication.Port;
 import io.osmia.network.internal.kernel.Flows.Flow;
@@ -30,7 +31,7 @@ class MachineRulesTest {
         Files.writeString(folder.resolve("tcp"), """
                   sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid
                    0: 0100007F:1F90 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0
-                   1: 00000000:0016 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0
+                   1: 00000000:1092 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0
                    2: 0201A8C0:0050 0301A8C0:0050 01 00000000:00000000 00:00000000 00000000     0
                 """);
         Files.writeString(folder.resolve("tcp6"), """
@@ -42,7 +43,11 @@ class MachineRulesTest {
                   100: 00000000:12B5 00000000:0000 07 00000000:00000000 00:00000000 00000000     0
                   101: 00000000:9C40 00000000:0000 07 00000000:00000000 00:00000000 00000000     0
                 """);
-        MachineRules rules = new MachineRules(PUBLISHED, ListeningPort.in(folder));
+        Set<ListeningPort> listeners = ListeningPort.in(folder);
+        assertThat(listeners).filteredOn(ListeningPort::ipv6).extracting(ListeningPort::address)
+                .containsExactly("::", "0:0:0:0:0:0:0:1");
+        listeners.removeIf(ListeningPort::ipv6);
+        MachineRules rules = new MachineRules(PUBLISHED, listeners);
         assertThat(rules.conflicts()).extracting(ListeningPort::key).containsExactly("tcp . 4242", "udp . 4789");
         RuleTable table = rules.table(Map.of("eth0", List.of("eth1")));
         assertThat(table.changeFrom(table.withoutParts())).isEqualTo("""
