@@ -43,18 +43,18 @@ public final class NetworkBench {
     private static final int IDLE_SECONDS = 130;
 
     /** A Perl server that reads everything a client sends, and answers with one byte. */
-    private static final String SINK =
+    static final String SINK =
             "my $s = IO::Socket::INET->new(LocalPort => $ARGV[0], Listen => 100, ReuseAddr => 1) or die; $| = 1;"
                     + " print qq(up\\n); while (my $c = $s->accept) { while (sysread($c, my $b, 1 << 18)) {} syswrite($c, 'x') }";
 
     /** A Perl client that sends for a second, and prints the throughput in gigabits per second. */
-    private static final String FLOOD =
+    static final String FLOOD =
             "use Time::HiRes 'time'; my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 5) or die $!;"
                     + " my $b = 'x' x (1 << 17); my $t = time; my $n = 0; while (time < $t + 1) { $n += syswrite($s, $b) }"
                     + " $s->shutdown(1); sysread($s, $b, 1) or die; print $n * 8e-9 / (time - $t)";
 
     /** A Perl server that sends one byte to each client. */
-    private static final String GREETER =
+    static final String GREETER =
             "my $s = IO::Socket::INET->new(LocalPort => $ARGV[0], Listen => 1000, ReuseAddr => 1) or die; $| = 1;"
                     + " print qq(up\\n); while (my $c = $s->accept) { syswrite($c, 'x'); close $c }";
 
@@ -62,7 +62,7 @@ public final class NetworkBench {
      * A Perl client that connects from four processes at once, and prints the connections per second. Connections end
      * with a reset, so no socket stays in TIME_WAIT.
      */
-    private static final String KNOCK =
+    static final String KNOCK =
             "use Time::HiRes 'time'; my $t = time; for (1 .. 4) { next if fork; for (1 .. 1000) {"
                     + " my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 5) or die $!; sysread($s, my $b, 1) or die;"
                     + " setsockopt($s, SOL_SOCKET, SO_LINGER, pack('ii', 1, 0)); close $s } exit }"
@@ -385,11 +385,11 @@ public final class NetworkBench {
         return read(start(place, program, words));
     }
 
-    private static double number(List<String> place, String program, String word) throws IOException {
+    static double number(List<String> place, String program, String word) throws IOException {
         return Double.parseDouble(output(place, program, word));
     }
 
-    private static void ratio(String what, List<Double> values, List<Double> others) {
+    static void ratio(String what, List<Double> values, List<Double> others) {
         Figures.print("ratio of the medians, " + what, median(values) / median(others), "");
     }
 
