@@ -127,10 +127,10 @@ class EngineParityIT {
     @Test
     void healthCheckAndStopSignalComeFromTheServiceOrElseFromTheImage() throws Exception {
         String script =
-                "for s in TERM USR1 USR2; do trap \"cat /tmp/checked; echo $s; exit\" $s; done; sleep 1000 & wait";
+                "for s in TERM USR1 USR2; do trap \"sort -u /tmp/checked; echo $s; exit\" $s; done; sleep 1000 & wait";
         String flags = " --mode global --stop-grace-period 1m --command sh --command=-c";
         create("inherited" + flags, "--args", script);
-        create("stated --stop-signal USR2" + flags, "--args", script, "--health-cmd", "echo service >/tmp/checked");
+        create("stated --stop-signal USR2" + flags, "--args", script, "--health-cmd", "echo service >>/tmp/checked");
 
         assertThat(outputAfterStop("inherited")).containsOnly(List.of("image", "USR1"));
         assertThat(outputAfterStop("stated")).containsOnly(List.of("service", "USR2"));

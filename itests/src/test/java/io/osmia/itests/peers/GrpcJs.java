@@ -3,9 +3,11 @@ package io.osmia.itests.peers;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Wanted;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,17 @@ final class GrpcJs {
         Path node = Wanted.command("node", "nodejs");
         Path npm = Wanted.command("npm", "npm");
         Files.createDirectories(INSTALLED);
+        // The test processes share the folder, and 'npm ci' begins by deleting the packages.
+        try (FileChannel lock =
+                FileChannel.open(INSTALLED.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            lock.lock();
+            update(npm);
+        }
+        Wanted.that(failure.isEmpty(), failure);
+        return new GrpcJs(node);
+    }
+
+    private static void update(Path npm) throws IOException, InterruptedException {
         boolean same = isInstalled();
         for (String file : List.of("package.json", ".npmrc", "client.js", "viewer.js")) {
             copy(file);
@@ -40,8 +53,6 @@ final class GrpcJs {
             Distribution.Result result = fetch(npm);
             failure = result.code() == 0 ? "" : "npm cannot install the clients: " + result.err();
         }
-        Wanted.that(failure.isEmpty(), failure);
-        return new GrpcJs(node);
     }
 
     /** Installs without running the packages' scripts, which are not needed. */
@@ -60,8 +71,12 @@ final class GrpcJs {
                 && Files.mismatch(lock, SOURCES.resolve("package-lock.json")) < 0;
     }
 
+    /** Leaves an unchanged file alone, because a client of another test process may be starting. */
     private static void copy(String file) throws IOException {
-        Files.copy(SOURCES.resolve(file), INSTALLED.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+        Path target = INSTALLED.resolve(file);
+        if (!Files.exists(target) || Files.mismatch(SOURCES.resolve(file), target) >= 0) {
+            Files.copy(SOURCES.resolve(file), target, StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 
     /** The folder with the installed packages. */

@@ -1,6 +1,8 @@
 package io.osmia.embed.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.roles.loops.RunningTime;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +27,8 @@ class CarrierWatchdogTest {
     @Test
     void aLongQueueThatMovesGetsNoMoreCarriers() throws Exception {
         Thread carriers = Thread.ofPlatform().daemon().start(new CarrierWatchdog(Duration.ofMillis(500), said::add));
-        try (ExecutorService work = Executors.newVirtualThreadPerTaskExecutor()) {
+        // As in a node, a pause of the whole process must not count as a standstill.
+        try (var _ = RunningTime.measure(); ExecutorService work = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 500 * normal; i++) {
                 work.execute(() -> {
                     long end = System.nanoTime() + Duration.ofMillis(5).toNanos();
