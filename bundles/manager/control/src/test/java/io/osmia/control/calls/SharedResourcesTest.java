@@ -2,6 +2,7 @@ package io.osmia.control.calls;
 
 import static io.osmia.control.internal.TestCluster.spec;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.osmia.control.internal.TestCluster;
@@ -29,20 +30,35 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With the real limits. The configs share their bytes, so a full store costs no memory. */
+/** With the limits that the launcher gives a manager. The configs share their bytes, so a full store costs no memory. */
 class SharedResourcesTest {
 
     private static final ByteString DATA = ByteString.copyFrom(new byte[1_000_000]);
+
+    private static final String HEAP = "osmia.limits.heap";
 
     private final ForkedStore store = new ForkedStore(() -> Instant.EPOCH);
     private int ids;
     private final StoreAccess access = new StoreAccess(store, 1, () -> Instant.EPOCH, () -> "id" + ids++);
     private final ServiceCalls services = new ServiceCalls(access, TestCluster.placements());
+
+    /** Otherwise the limits, and the work to reach them, would grow with the machine's memory. */
+    @BeforeAll
+    static void setLimits() {
+        System.setProperty(HEAP, Long.toString(512L << 20));
+    }
+
+    @AfterAll
+    static void resetLimits() {
+        System.clearProperty(HEAP);
+    }
 
     @BeforeEach
     void teams() {
