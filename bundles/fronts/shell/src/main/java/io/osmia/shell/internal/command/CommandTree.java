@@ -42,7 +42,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The tree of commands. Only the commands that the arguments name are built, because building all of them takes longer than
- * running one. Help and unknown words get the whole tree.
+ * running one. Help gets all commands below its first word, and unknown words get the whole tree.
  */
 public final class CommandTree {
 
@@ -60,8 +60,8 @@ public final class CommandTree {
     private final boolean all;
     private final boolean inNode;
 
-    private CommandTree(Surroundings surroundings, CommandContext context, Set<String> given) {
-        this.given = given;
+    private CommandTree(Surroundings surroundings, CommandContext context, List<String> words) {
+        this.given = Set.copyOf(words);
         this.all = given.contains("--help") || given.contains("-h");
         GlobalOptions options = new GlobalOptions();
         this.session = new NodeConnection(surroundings, options);
@@ -74,13 +74,13 @@ public final class CommandTree {
             root.getCommandSpec().usageMessage().footer("", "'exit' or Ctrl-D leaves the shell.");
             withoutFlags(root.getCommandSpec(), FLAGS_OF_THE_COMMAND_LINE);
         }
-        for (Entry entry : chosen(entries(context))) {
+        for (Entry entry : topLevel(entries(context), words)) {
             addTo(root, entry);
         }
     }
 
     public static CommandTree of(Surroundings surroundings, CommandContext context, String... words) {
-        return new CommandTree(surroundings, context, Set.copyOf(Arrays.asList(words)));
+        return new CommandTree(surroundings, context, List.of(words));
     }
 
     /** The built-in top-level entries, by their headings in the help. */
@@ -148,6 +148,15 @@ public final class CommandTree {
         String[] turned = Arrays.copyOfRange(words, 1, words.length + 1);
         turned[words.length - 1] = "--help";
         return turned;
+    }
+
+    private List<Entry> topLevel(List<Entry> entries, List<String> words) {
+        for (Entry entry : entries) {
+            if (all && entry.isIn(Set.of(words.getFirst()))) {
+                return List.of(entry);
+            }
+        }
+        return chosen(entries);
     }
 
     private List<Entry> chosen(List<Entry> entries) {
