@@ -2,6 +2,7 @@ package io.osmia.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.StatusRuntimeException;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.chaos.Round.Blow;
 import io.osmia.itests.chaos.Round.Plan;
 import io.osmia.itests.chaos.Round.Situation;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Disturbs a cluster in one {@link Round} after the other, while clients write all the time. */
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 6, unit = TimeUnit.HOURS)
+@LongTest
 class ChaosIT {
 
     /** The rounds of a short run. */

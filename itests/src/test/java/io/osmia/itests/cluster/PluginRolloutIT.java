@@ -5,6 +5,7 @@ import com.google.protobuf.Any;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.connect.Connections;
 import io.osmia.engines.InParallel;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.broken.HangingActivator;
 import io.osmia.itests.broken.SpinningExecutor;
 import io.osmia.itests.broken.ThrowingActivator;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The steps for a cluster from {@code doc/plugins.md}, as an operator types them. */
 @ExtendWith(NodeLogs.class)
+@LongTest
 class PluginRolloutIT {
 
     private static final String PROCESS = "osmia-executor-process.jar";

@@ -1,6 +1,7 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.HostProcesses;
 import io.osmia.itests.harness.OnDisk;
@@ -48,6 +49,7 @@ class QuickstartIT {
     }
 
     @Test
+    @LongTest
     void aKilledNodeIsStartedAgainAndTakesItsProcessesOver() throws Exception {
         started();
         Path state = home.resolve("state/osmia-quickstart");

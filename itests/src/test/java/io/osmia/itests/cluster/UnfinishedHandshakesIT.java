@@ -1,6 +1,7 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.AskingAgain;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Connections that never finish their handshake, at both ports of a manager. */
 @ExtendWith(NodeLogs.class)
+@LongTest
 class UnfinishedHandshakesIT {
 
     /** Number of connections for each port. */

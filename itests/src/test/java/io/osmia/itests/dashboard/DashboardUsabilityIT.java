@@ -1,6 +1,7 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The behaviour of the pages that needs only one node: keyboard, width, contrast, long lists, and the guards of actions. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@LongTest
 class DashboardUsabilityIT {
 
     // WebDriver's codes of keys

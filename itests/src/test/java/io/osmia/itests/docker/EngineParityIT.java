@@ -9,6 +9,7 @@ import io.osmia.engines.BusyboxRoot;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivatePodman;
 import io.osmia.engines.RegistryImages;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rule 6.15.14: the same services run on Docker ({@code n1}) and on Podman ({@code n2}), and report what they find. */
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@LongTest
+@Tag("engine")
 class EngineParityIT {
 
     private static final Path FILES = Path.of("src/test/resources/engines").toAbsolutePath();

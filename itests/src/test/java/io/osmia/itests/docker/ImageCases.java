@@ -2,6 +2,7 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -93,6 +94,7 @@ abstract class ImageCases {
 
     /** The docker command uses buildx from version 23 on, and a session beside the classic route before. */
     @Test
+    @LongTest
     void theResultOfBuildKitIsOnEveryNodeWhenTheCommandEnds() throws Exception {
         Wanted.allowed(docker.attempt("DOCKER_BUILDKIT=1 docker build --help").code() == 0,
                 "docker lacks its plugin buildx");

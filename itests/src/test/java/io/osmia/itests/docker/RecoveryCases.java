@@ -5,6 +5,7 @@ import static io.osmia.itests.docker.OneHost.PODMAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateEngine;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.cluster.PluginJars;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.network.HostCluster;
@@ -49,6 +50,7 @@ abstract class RecoveryCases {
     }
 
     @Test
+    @LongTest
     void containersOutliveASwapALostManagerAndAnOldBackup() throws Throwable {
         run("early", "-e constraint:node==n1");
         run("gone", "-e constraint:node==n1");
@@ -119,6 +121,7 @@ abstract class RecoveryCases {
     }
 
     @Test
+    @LongTest
     void onlyAContainerThatAsksForItLeavesALostNode() throws Throwable {
         run("mobile", "-e constraint:node==~n2 -e reschedule:on-node-failure");
         run("fixed", "-e constraint:node==n2");

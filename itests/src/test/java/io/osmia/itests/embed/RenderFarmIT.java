@@ -1,6 +1,7 @@
 package io.osmia.itests.embed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.ExampleProject;
 import io.osmia.itests.harness.OnDisk;
@@ -10,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@LongTest
 class RenderFarmIT {
 
     @Test

@@ -1,6 +1,7 @@
 package io.osmia.itests.framework;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.HostProcesses.Identity;
 import io.osmia.itests.harness.OnDisk;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 
 /** Bundles may start in any order, because components wait for each other. */
+@LongTest
 class StartOrderIT {
 
     /** Number of orders to try; the long form uses {@code -Dosmia.start.orders=50}. */

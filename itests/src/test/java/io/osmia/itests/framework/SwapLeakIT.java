@@ -1,6 +1,7 @@
 package io.osmia.itests.framework;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.cluster.PluginJars;
 import io.osmia.itests.harness.Footprint;
 import io.osmia.itests.harness.HostProcesses.Identity;
@@ -22,6 +23,7 @@ import org.osgi.framework.Version;
 import org.osgi.framework.wiring.BundleWiring;
 
 /** A plugin that is replaced must leave nothing behind. */
+@LongTest
 class SwapLeakIT {
 
     private static final int SWAPS = 20;

@@ -1,6 +1,7 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
@@ -111,6 +112,7 @@ class ProtectionIT {
     }
 
     @Test
+    @LongTest
     void aMachineWithoutFreeCpusIsAProblemThatNamesTheTask() throws Exception {
         Wanted.allowed(Files.exists(Path.of("/proc/pressure/cpu")), "the kernel does not measure pressure");
         try (Node node = node("io.osmia.space", "pressure.seconds = 1").inJvm(true).start()) {

@@ -1,6 +1,7 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.HostProcesses;
 import io.osmia.itests.harness.Node;
@@ -80,6 +81,7 @@ class StateDirectoryIT {
     }
 
     @Test
+    @LongTest
     void aDamagedSnapshotIsNamed() throws Exception {
         Path state = copy("snapshot");
         Path snapshot = LogSegment.find(state, "snapshot\\.\\d+_\\d+");
@@ -89,6 +91,7 @@ class StateDirectoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"swarm-node\\.crt", "swarm-node\\.key", "member", "raft-meta"})
+    @LongTest
     void aTruncatedFileIsNamed(String name) throws Exception {
         Path state = copy("truncated-" + name.hashCode());
         Path file = LogSegment.find(state, name);
@@ -98,6 +101,7 @@ class StateDirectoryIT {
     }
 
     @Test
+    @LongTest
     void certificateAndRaftStateOfTwoClustersDoNotGoTogether() throws Exception {
         Path other = dir.resolve("other");
         try (Node node = new Node(other).inJvm(true)) {
@@ -158,6 +162,7 @@ class StateDirectoryIT {
     }
 
     @Test
+    @LongTest
     void aDamagedTaskFileIsNamedAndItsProcessRunsOn() throws Exception {
         try (Node node = new Node(copy("journal"))) {
             node.start();

@@ -1,6 +1,7 @@
 package io.osmia.itests.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.ExampleProject;
 import io.osmia.itests.harness.OnDisk;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@LongTest
 class ControllerExampleIT {
 
     @Test

@@ -5,6 +5,7 @@ import static io.osmia.itests.memory.LargeRequests.LONGEST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.dashboard.PageSocket;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.OnDisk;
@@ -139,6 +140,7 @@ class FullManagerIT {
     }
 
     @Test
+    @LongTest
     void commandsInsideTheManagerListAllConfigs() throws Exception {
         assertThat(manager.sh("osmia config ls --format json | grep -c -m 3 '\"data\"'").out()).isEqualTo("3\n");
         assertThat(manager.sh("viewer 'config ls | count'").out()).isEqualTo(manager.configs() + "\n");

@@ -4,6 +4,7 @@ import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -24,13 +25,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A web application with its database, in containers on three machines, as the manual describes it. */
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@LongTest
 class ApplicationIT {
 
     private static final int REPLICAS = 3;
@@ -105,7 +106,6 @@ class ApplicationIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "osmia.network.long", matches = "true", disabledReason = "takes long; README tells how")
     void aContainerThatSomebodyStartsLooksAtTheDatabaseWhileItIsConnected() throws Exception {
         cluster.osmia("network", "create", "--attachable", "open");
         cluster.osmia("service", "create", "--name", "store", "--network", "open", "--image", "localhost/redis");

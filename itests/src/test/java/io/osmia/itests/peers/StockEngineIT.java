@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.engines.PrivatePodman;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * with Docker and one with Podman.
  */
 @ExtendWith(NodeLogs.class)
+@Tag("engine")
 class StockEngineIT {
 
     private static final String IMAGE = PrivateDocker.IMAGE;
@@ -146,6 +149,7 @@ class StockEngineIT {
     }
 
     @Test
+    @LongTest
     void tasksRunOnThroughRenewalsAndWithAnotherLeader() throws Exception {
         service("steady", "exec sleep 100000", "--constraint", "node.role==worker", "--replicas", "2",
                 "--replicas-max-per-node", "1");
@@ -167,6 +171,7 @@ class StockEngineIT {
     }
 
     @Test
+    @LongTest
     void aJobCompletesAsOftenAsItShouldAlthoughTheLeaderIsKilled() throws Exception {
         service("job", "sleep 0.3; echo done", "--mode", "replicated-job", "--replicas", "20", "--max-concurrent", "5");
         await("some have completed", () -> completed("job") >= 5);
@@ -181,6 +186,7 @@ class StockEngineIT {
     }
 
     @Test
+    @LongTest
     void oneThatWantsToBeAManagerIsToldWhatToDoAndLeavesAsAWorker() throws Exception {
         Dockerd engine = engine("e3", "--bridge=none");
         int before = nodes().size();
