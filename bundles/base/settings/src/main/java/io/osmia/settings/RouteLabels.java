@@ -12,9 +12,6 @@ import java.util.stream.Stream;
 /** Routed services and their proxies meet in the ingress network (rule 5.8). */
 public final class RouteLabels {
 
-    /** The routes of a cluster. With their certificates they have to fit into one secret for the proxy. */
-    public static final int MOST = 1_000;
-
     static final List<String> KEYS = List.of(HttpRoute.LABEL, HttpRoute.PREVIEW_LABEL, HttpRoute.PROXY_LABEL);
 
     private RouteLabels() {}

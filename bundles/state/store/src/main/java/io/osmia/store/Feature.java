@@ -6,6 +6,7 @@ import io.osmia.model.PrivateResources;
 import io.osmia.model.RegistryAuth;
 import io.osmia.model.SecretVariables;
 import io.osmia.settings.BackupSettings;
+import io.osmia.settings.ClusterLimit;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.RenewalAction;
@@ -43,6 +44,7 @@ public record Feature(int level, String text) {
     public static final Feature REHEARSAL = new Feature(5, "a rehearsal");
     public static final Feature COMBINED_STRATEGIES = new Feature(6, "a combination of strategies");
     public static final Feature GIT = new Feature(6, "a stack that follows git");
+    public static final Feature LIMITS = new Feature(6, "a changed limit of routes or of a team's share");
     public static final Feature TEAMS = new Feature(4, "a team");
     public static final Feature PLUGIN_SETTINGS = new Feature(4, "a setting of a plugin");
     public static final Feature PRIVATE_RESOURCE = new Feature(4, "a private resource");
@@ -156,6 +158,9 @@ public record Feature(int level, String text) {
         }
         if (spec.getAnnotations().containsLabels(ServiceSettings.AUTO_UPDATE.key())) {
             used.add(of(ServiceSettings.AUTO_UPDATE.gate()));
+        }
+        if (ClusterLimit.isAnySet(spec)) {
+            used.add(LIMITS);
         }
         if (pool) {
             used.add(ADDRESS_POOL);

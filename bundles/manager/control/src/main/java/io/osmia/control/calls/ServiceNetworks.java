@@ -2,8 +2,10 @@ package io.osmia.control.calls;
 
 import io.grpc.Status;
 import io.osmia.control.Refusal;
+import io.osmia.control.internal.rules.ClusterRules;
 import io.osmia.model.PortNumber;
 import io.osmia.roles.Ids;
+import io.osmia.settings.ClusterLimit;
 import io.osmia.settings.RouteLabels;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
@@ -109,11 +111,12 @@ final class ServiceNetworks {
         int all = added <= 0 ? 0
                 : added + view.find(Table.SERVICES, By.ALL).stream()
                         .mapToInt(each -> RouteLabels.of(each.getSpec()).size()).sum();
-        return all <= RouteLabels.MOST ? Optional.empty()
+        int limit = ClusterLimit.ROUTES.of(ClusterRules.stored(view));
+        return all <= limit ? Optional.empty()
                 : Optional.of(new Refusal(Status.Code.RESOURCE_EXHAUSTED,
                         "with service " + spec.getAnnotations().getName()
-                                + " there would be " + all + " routes, the limit is " + RouteLabels.MOST
-                                + "; remove some, or use a wildcard"));
+                                + " there would be " + all + " routes, the limit is " + limit
+                                + "; remove some, use a wildcard, or raise it with " + ClusterLimit.ROUTES.command()));
     }
 
     private static Optional<Refusal> portConflict(View view, String serviceId, ServiceSpec spec, ServiceSpec stored) {

@@ -3,9 +3,11 @@ package io.osmia.control.calls;
 import com.google.protobuf.Message;
 import io.osmia.control.Refusal;
 import io.osmia.control.internal.rules.AddressPools;
+import io.osmia.control.internal.rules.ClusterRules;
 import io.osmia.model.Ownership;
 import io.osmia.model.Subnet;
 import io.osmia.settings.Autoscale;
+import io.osmia.settings.ClusterLimit;
 import io.osmia.settings.RouteLabels;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
@@ -16,8 +18,6 @@ import io.osmia.store.View;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.TraefikLabels;
 import io.osmia.wire.osmia.Team;
-import io.osmia.wire.swarmkit.Cluster;
-import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Service;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a deployer from taking the last of a resource that all teams share: its team may hold three quarters of the part that the
+ * Keeps a deployer from taking the last of a resource that all teams share: its team may hold a percentage of the part that the
  * others leave. A service counts with the most that it can take without this check, by a rollback or by autoscaling.
  *
  * @param view the whole state, with the change
@@ -47,13 +47,16 @@ record TeamShares(View view, Team team) {
 
     /** @throws RefusedException if the object has grown, and the team is above a share */
     void check(@Nullable Message former, Message written) {
+        if (percent() == 100) {
+            return;
+        }
         StoreLimits limits = StoreLimits.ofThisProcess();
         long before = bytes(Stream.ofNullable(former));
         if (written instanceof Service service) {
             Service stored = former instanceof Service known ? known : Service.getDefaultInstance();
             ofServices(stored, service, "tasks", limits.tasks(), this::tasks);
             ofServices(stored, service, "dynamic ports", DYNAMIC_PORTS, TeamShares::dynamicPorts);
-            ofServices(stored, service, "routes", RouteLabels.MOST, TeamShares::routes);
+            ofServices(stored, service, "routes", ClusterLimit.ROUTES.of(ClusterRules.stored(view)), TeamShares::routes);
             ofServices(stored, service, "KiB of the cluster's state", limits.bytes() >> 10,
                     spec -> bytes(Stream.of(Service.newBuilder().setSpec(spec).build())) >> 10);
             addresses(stored, service);
@@ -130,9 +133,7 @@ record TeamShares(View view, Team team) {
     }
 
     private void subnets(Network created) {
-        AddressPools setting =
-                AddressPools.of(view.find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getSpec).findFirst()
-                        .orElse(ClusterSpec.getDefaultInstance()));
+        AddressPools setting = AddressPools.of(ClusterRules.stored(view));
         List<Subnet> pools = (setting.pools().isEmpty() ? List.of("10.0.0.0/8") : setting.pools()).stream()
                 .flatMap(pool -> Subnet.parse(pool).stream()).toList();
         ToLongFunction<Network> size = network -> subnet(network)
@@ -160,8 +161,12 @@ record TeamShares(View view, Team team) {
         return Ownership.ownsStack(team, Ownership.stack(Ownership.annotations(object)));
     }
 
-    private static long share(long leftByOthers) {
-        return Math.max(0, leftByOthers * 3 / 4);
+    private int percent() {
+        return ClusterLimit.TEAM_SHARE.of(ClusterRules.stored(view));
+    }
+
+    private long share(long leftByOthers) {
+        return Math.max(0, leftByOthers * percent() / 100);
     }
 
     private void require(long own, long leftByOthers, String unit) {
@@ -169,7 +174,8 @@ record TeamShares(View view, Team team) {
             throw Refusal
                     .precondition("team " + team.getName() + " would hold " + own + " " + unit + ", and its share is "
                             + share(leftByOthers)
-                            + "; ask for less, remove something, or let an operator make the change")
+                            + "; ask for less, remove something, or let an operator make the change or raise the share of "
+                            + percent() + " % with " + ClusterLimit.TEAM_SHARE.command())
                     .because(RefusalCode.OVER_QUOTA, team.getName()).exception();
         }
     }

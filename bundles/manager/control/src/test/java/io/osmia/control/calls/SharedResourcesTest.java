@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.osmia.control.internal.TestCluster;
+import io.osmia.control.internal.rules.ClusterRules;
 import io.osmia.model.Ownership;
+import io.osmia.store.Feature;
 import io.osmia.store.ForkedStore;
 import io.osmia.store.Table;
 import io.osmia.store.TeamScope;
@@ -14,6 +16,8 @@ import io.osmia.store.Teams;
 import io.osmia.wire.osmia.SetTeamRequest;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ConfigSpec;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
@@ -129,7 +133,38 @@ class SharedResourcesTest {
     @Test
     void routesHaveALimitForOperatorsToo() {
         assertThat(repeatUntilRefused(() -> create(routes(service("shop")))))
-                .contains("1100 routes, the limit is 1000");
+                .contains("1100 routes, the limit is 1000", "osmia.limit.routes=");
+        limit("routes", "1200");
+        assertThat(repeatUntilRefused(() -> create(routes(service("shop")))))
+                .contains("1300 routes, the limit is 1200");
+    }
+
+    @Test
+    void theShareIsAdjustable() {
+        assertThat(repeatUntilRefused(() -> take("shop", "routes"))).contains("is 750", "osmia.limit.team-share=");
+        limit("team-share", "90");
+        assertThat(repeatUntilRefused(() -> take("shop", "routes"))).contains("is 900", "90 %");
+    }
+
+    @Test
+    void aShareOfAllIsNotChecked() {
+        assertThat(Feature.of(limit("team-share", "100"))).containsExactly(Feature.LIMITS);
+        IntStream.range(0, 11).forEach(_ -> take("shop", "routes"));
+        assertThat(store.view().count(Table.SERVICES)).isEqualTo(11);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "101", "90%", "-1", "99999999999"})
+    void anInvalidShareIsRefusedAndAStoredOneIsTheDefault(String value) {
+        assertThat(ClusterRules.check(limit("team-share", value))).get().asString().contains("from 1 to 100");
+        assertThat(repeatUntilRefused(() -> take("shop", "routes"))).contains("is 750");
+    }
+
+    private ClusterSpec limit(String name, String value) {
+        Cluster.Builder cluster = Cluster.newBuilder().setId("c");
+        cluster.getSpecBuilder().getAnnotationsBuilder().setName("default").putLabels("osmia.limit." + name, value);
+        create("", Table.CLUSTERS, cluster.build());
+        return cluster.getSpec();
     }
 
     private static UpdateServiceRequest.Builder update(Service service) {

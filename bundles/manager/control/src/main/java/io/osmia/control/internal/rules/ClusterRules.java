@@ -4,13 +4,17 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.util.Durations;
 import io.osmia.control.Refusal;
 import io.osmia.settings.BackupSettings;
+import io.osmia.settings.ClusterLimit;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.store.BackupTarget;
+import io.osmia.store.By;
+import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.swarmkit.AcceptancePolicy.RoleAdmissionPolicy;
 import io.osmia.wire.swarmkit.CAConfig;
+import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import java.util.Map;
 import java.util.Optional;
@@ -36,11 +40,18 @@ public final class ClusterRules {
                 () -> parses(() -> BackupSettings.of(spec)),
                 () -> VolumePolicy.problem(spec).map(Refusal::invalid),
                 () -> parses(() -> parseAutoUpdate(spec.getAnnotations().getLabelsMap())),
+                () -> ClusterLimit.problem(spec).map(Refusal::invalid),
                 () -> AddressPools.of(spec).check(),
                 () -> heartbeat(spec.getDispatcher().getHeartbeatPeriod()),
                 () -> Refusal.when(
                         !spec.getAnnotations().getName().equals(NAME),
                         "modification of cluster name is not allowed"));
+    }
+
+    /** The stored spec; an empty one before the cluster exists. */
+    public static ClusterSpec stored(View view) {
+        return view.find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getSpec).findFirst()
+                .orElse(ClusterSpec.getDefaultInstance());
     }
 
     /** Checks only changed settings, so that a removed secret prevents no other update. */
