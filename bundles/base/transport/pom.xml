@@ -15,6 +15,7 @@
   <description>Shared parts of gRPC and TLS connections: handshakes, the caller, calls that are repeated.</description>
 
   <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
   </dependencies>

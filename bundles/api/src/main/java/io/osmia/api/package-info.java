@@ -1,7 +1,7 @@
 /** The interfaces for plugins and their value types. Plugins see nothing else of Osmia. */
 @Export
 @NullMarked
-@Version("1.0.0")
+@Version("1.1.0")
 package io.osmia.api;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static io.osmia.itests.architecture.OsmiaClasses.moduleOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
@@ -51,7 +52,8 @@ class LayersTest {
             uses("checks", "api"),
             uses("settings", "api", "model", "templates", "text"),
             uses("templates", "model"),
-            uses("transport", "roles"),
+            uses("transport", "api", "roles"),
+            uses("ca", "api"),
             uses("csi", "transport"),
             uses("containment", "roles"),
             uses("http", "roles", "text", "transport"),

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import io.osmia.api.ProxyAdvice;
 import io.osmia.wire.osmia.TrustedIssuer;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -124,7 +125,8 @@ public final class DeviceGrant implements AutoCloseable {
 
     private IssuerException unusable(Exception cause) {
         return new IssuerException(issuer,
-                "cannot be used: " + Objects.requireNonNullElse(cause.getMessage(), "it does not answer"));
+                "cannot be used: " + Objects.requireNonNullElse(cause.getMessage(), "it does not answer")
+                        + (cause instanceof IOException ? ProxyAdvice.of(issuer.getUrl()) : ""));
     }
 
     @Override

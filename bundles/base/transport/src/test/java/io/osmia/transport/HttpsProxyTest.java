@@ -1,9 +1,14 @@
 package io.osmia.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.api.ProxyAdvice;
 import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,5 +25,17 @@ class HttpsProxyTest {
                 .of(Map.of("https_proxy", "http://proxy.example:3128/", "NO_PROXY",
                         ".corp.example, 10.0.0.0/8,vault:8200"))
                 .select(uri)).extracting(Proxy::type).containsExactly(type);
+    }
+
+    @Test
+    void onlyARequestThroughTheProxyGetsAdvice() {
+        ProxySelector former = ProxySelector.getDefault();
+        ProxySelector.setDefault(HttpsProxy.of(Map.of("HTTPS_PROXY", "proxy.example", "NO_PROXY", "vault")));
+        try {
+            assertThat(ProxyAdvice.of("https://ca.example/dir")).contains("add ca.example to NO_PROXY");
+            assertThat(List.of("https://vault", "http://ca.example", "no url")).map(ProxyAdvice::of).containsOnly("");
+        } finally {
+            ProxySelector.setDefault(former);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.osmia.metric.load;
 
+import io.osmia.api.ProxyAdvice;
 import io.osmia.api.scaling.MetricSource;
 import io.osmia.api.scaling.Reading;
 import io.osmia.api.scaling.ScaledService;
@@ -76,9 +77,9 @@ public final class PrometheusMetric implements MetricSource {
         } catch (IllegalArgumentException e) {
             return Reading.missing("the url in conf/" + PID + ".cfg must look like http://HOST:9090");
         } catch (ExecutionException e) {
-            return Reading.missing("the request to Prometheus failed: " + e.getCause());
+            return Reading.missing("the request to Prometheus failed: " + e.getCause() + ProxyAdvice.of(url));
         } catch (TimeoutException e) {
-            return Reading.missing("Prometheus did not answer within " + timeLimit.toSeconds() + " s");
+            return Reading.missing("Prometheus did not answer within " + timeLimit.toSeconds() + " s" + ProxyAdvice.of(url));
         } finally {
             client.shutdownNow();
         }

@@ -1,5 +1,6 @@
 package io.osmia.addon.alerts;
 
+import io.osmia.api.ProxyAdvice;
 import io.osmia.api.notification.DeliveryException;
 import io.osmia.api.notification.Notification;
 import io.osmia.api.notification.Notifier;
@@ -56,8 +57,9 @@ public final class WebhookNotifier implements Notifier {
         }
         HttpRequest request = request(receiver, notification);
         HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        String server = request.uri().getHost() + ProxyAdvice.of(request.uri().toString());
         try {
-            Exchanges.within(Exchanges.TIME_LIMIT, request.uri().getHost(), () -> {
+            Exchanges.within(Exchanges.TIME_LIMIT, server, () -> {
                 HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
                 response.body().close(); // It may be endless, or repeat a token.
                 check(response);
@@ -71,7 +73,8 @@ public final class WebhookNotifier implements Notifier {
         int status = response.statusCode();
         if (status / 100 != 2) {
             throw new DeliveryException(response.uri().getHost() + " answers with status " + status
-                    + (status / 100 == 3 ? "; redirects are not followed, so use the final URL" : ""),
+                    + (status / 100 == 3 ? "; redirects are not followed, so use the final URL" : "")
+                    + (status == 407 ? ProxyAdvice.of(response.uri().toString()) : ""),
                     response.headers().firstValue("Retry-After").map(WebhookNotifier::pause).orElse(Duration.ZERO));
         }
     }

@@ -2,6 +2,7 @@ package io.osmia.addon.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.sun.net.httpserver.Headers;
@@ -14,6 +15,7 @@ import io.osmia.api.notification.Receiver;
 import io.osmia.tck.NotifierTck;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -129,5 +131,19 @@ class WebhookNotifierTest extends NotifierTck {
         Stream.of("ftp://127.0.0.1/sesame", "http:///sesame", "http://127.0.0.1/ sesame", "sesame")
                 .forEach(url -> assertThat(open().objection(new Receiver("ops", url, Map.of()))).get().asString()
                         .doesNotContain("sesame"));
+    }
+
+    @Test
+    void aFailureAtTheProxyNamesTheWayAroundIt() {
+        Receiver secure = new Receiver("ops", receiver().address().replace("http:", "https:"), Map.of());
+        ProxySelector former = ProxySelector.getDefault();
+        ProxySelector.setDefault(ProxySelector.of(server.getAddress()));
+        status = 403;
+        try {
+            assertThatThrownBy(() -> open().deliver(secure, NEWS)).hasMessageContaining("add 127.0.0.1 to NO_PROXY")
+                    .hasMessageNotContaining("sesame");
+        } finally {
+            ProxySelector.setDefault(former);
+        }
     }
 }

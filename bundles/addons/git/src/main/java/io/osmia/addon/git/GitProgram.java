@@ -1,6 +1,7 @@
 package io.osmia.addon.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +36,7 @@ final class GitProgram implements AutoCloseable {
     private final Map<String, String> environment = new HashMap<>();
     private final List<String> secrets = new ArrayList<>();
     private int settings;
+    private String proxyAdvice = "";
 
     GitProgram(Path parent) throws IOException {
         folder = Files.createTempDirectory(Files.createDirectories(parent), "").toAbsolutePath();
@@ -57,6 +59,10 @@ final class GitProgram implements AutoCloseable {
             set("http.extraHeader", "Authorization: Basic " + encoded);
             secrets.add(encoded);
             secrets.addAll(List.of(credentials.split(":", 2)));
+        }
+        // git has its own rules for these variables, and also takes a proxy with a password.
+        if (!remote.isSsh() && !System.getenv().getOrDefault("https_proxy", System.getenv().getOrDefault("HTTPS_PROXY", "")).isEmpty()) {
+            proxyAdvice = " (HTTPS_PROXY is set; to connect directly, the server has to be in NO_PROXY)";
         }
         if (!remote.ca().isEmpty()) {
             set("http.sslCAInfo", write("ca.pem", remote.ca()).toString());
@@ -108,10 +114,10 @@ final class GitProgram implements AutoCloseable {
         return builder.start();
     }
 
-    private static int await(Process process, String subject, Duration time) {
+    private int await(Process process, String subject, Duration time) {
         try {
             if (!process.waitFor(time)) {
-                throw new GitException(subject + " was not read within " + time.toSeconds() + " s");
+                throw new GitException(subject + " was not read within " + time.toSeconds() + " s" + proxyAdvice);
             }
             return process.exitValue();
         } catch (InterruptedException e) {
@@ -143,7 +149,8 @@ final class GitProgram implements AutoCloseable {
             return new GitException("the server's key differs from that of --host-key");
         }
         return new GitException(
-                subject + " cannot be read: " + errors.replaceAll("(fatal: |[\\s\\p{Cntrl}])++", " ").strip());
+                subject + " cannot be read: " + errors.replaceAll("(fatal: |[\\s\\p{Cntrl}])++", " ").strip()
+                        + (errors.contains("unable to access") ? proxyAdvice : ""));
     }
 
     /** git does not say that a file has reached its limit. */

@@ -1,6 +1,7 @@
 package io.osmia.addon.routes;
 
 import io.osmia.addon.routes.StoredCertificate.Attempt;
+import io.osmia.api.ProxyAdvice;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.Records;
 import java.io.IOException;
@@ -301,7 +302,8 @@ final class Certificates implements AutoCloseable {
             change(names,
                     attempt -> (lost ? attempt.withOrder("", "") : attempt).pausing(AFTER_OUTAGE,
                             "the CA at " + settings.directory() + " does not answer: "
-                                    + Objects.requireNonNullElse(e.getCause(), e.getMessage())));
+                                    + Objects.requireNonNullElse(e.getCause(), e.getMessage())
+                                    + ProxyAdvice.of(settings.directory())));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException | AcmeProtocolException e) {
             change(names, attempt -> attempt.pausing(AFTER_OUTAGE, "the order has failed: " + e.getMessage()));
         }

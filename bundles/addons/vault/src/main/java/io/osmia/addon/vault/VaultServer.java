@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.osmia.api.ProxyAdvice;
 import io.osmia.api.secrets.SecretAnswer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -66,11 +67,14 @@ final class VaultServer implements AutoCloseable {
         try {
             // The limit of the future also covers a body that arrives slowly; that of a request does not.
             HttpResponse<String> answer = response.get(TIME_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+            if (answer.statusCode() == 407) {
+                throw new IOException(address + " is behind a proxy that asks for a password" + ProxyAdvice.of(address));
+            }
             return new Reply(answer.statusCode(), parsed(answer.body()));
         } catch (ExecutionException e) {
-            throw new IOException("the request to " + address + " failed: " + e.getCause(), e);
+            throw new IOException("the request to " + address + " failed: " + e.getCause() + ProxyAdvice.of(address), e);
         } catch (TimeoutException e) {
-            throw new IOException(address + " did not answer within " + TIME_LIMIT.toSeconds() + " s", e);
+            throw new IOException(address + " did not answer within " + TIME_LIMIT.toSeconds() + " s" + ProxyAdvice.of(address), e);
         } finally {
             response.cancel(true);
         }

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.registry;
 
+import io.osmia.api.ProxyAdvice;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -38,13 +39,14 @@ final class RegistryHttp implements AutoCloseable {
     HttpResponse<byte[]> send(HttpRequest.Builder builder) throws RegistryException {
         HttpRequest request = builder.build();
         String server = request.uri().getAuthority();
+        String advice = ProxyAdvice.of(request.uri().toString());
         try {
             return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), LARGEST_BODY))
                     .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
-            throw new RegistryException(server + " " + problem(e.getCause() instanceof Throwable cause ? cause : e));
+            throw new RegistryException(server + " " + problem(e.getCause() instanceof Throwable cause ? cause : e) + advice);
         } catch (TimeoutException e) {
-            throw new RegistryException(server + " does not answer in time");
+            throw new RegistryException(server + " does not answer in time" + advice);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RegistryException("the request to " + server + " was interrupted");

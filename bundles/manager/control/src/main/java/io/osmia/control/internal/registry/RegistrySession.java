@@ -1,7 +1,9 @@
 package io.osmia.control.internal.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.JsonObject;
+import io.osmia.api.ProxyAdvice;
 import io.osmia.model.RegistryAuth;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -128,6 +130,8 @@ final class RegistrySession {
                             + " credentials",
                     response.statusCode());
             case 404 -> throw new RegistryException(server + " does not have " + response.uri().getPath(), 404);
+            case 407 -> throw new RegistryException(
+                    server + " is behind a proxy that asks for a password" + ProxyAdvice.of(response.uri().toString()));
             default -> throw new RegistryException(server + " answers with status " + response.statusCode());
         };
     }

@@ -10,7 +10,6 @@ import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jose.util.Resource;
 import com.nimbusds.jwt.JWTClaimsSet;
@@ -19,6 +18,7 @@ import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.api.ProxyAdvice;
 import io.osmia.transport.IssuerUrls;
 import io.osmia.wire.osmia.TrustedIssuer;
 import java.io.IOException;
@@ -98,16 +98,23 @@ final class TokenVerifier {
     }
 
     private static Resource fetchKeys(String issuer, URL discovery) throws IOException {
-        DefaultResourceRetriever http =
-                new DefaultResourceRetriever(TIME_LIMIT_MILLIS, TIME_LIMIT_MILLIS, LARGEST_DOCUMENT);
         try {
-            Map<String, Object> document = JSONObjectUtils.parse(http.retrieveResource(discovery).getContent());
+            Map<String, Object> document = JSONObjectUtils.parse(fetch(discovery).getContent());
             if (!issuer.equals(document.get("issuer"))) {
                 throw new IOException(discovery + " describes another issuer");
             }
-            return http.retrieveResource(IssuerUrls.safe(String.valueOf(document.get("jwks_uri"))).toURL());
+            return fetch(IssuerUrls.safe(String.valueOf(document.get("jwks_uri"))).toURL());
         } catch (ParseException | IllegalArgumentException e) {
             throw new IOException(discovery + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static Resource fetch(URL url) throws IOException {
+        try {
+            return new DefaultResourceRetriever(TIME_LIMIT_MILLIS, TIME_LIMIT_MILLIS, LARGEST_DOCUMENT)
+                    .retrieveResource(url);
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + ProxyAdvice.of(url.toString()), e);
         }
     }
 }

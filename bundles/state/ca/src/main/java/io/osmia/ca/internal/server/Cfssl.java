@@ -1,6 +1,7 @@
 package io.osmia.ca.internal.server;
 
 import com.google.protobuf.ByteString;
+import io.osmia.api.ProxyAdvice;
 import io.osmia.ca.CaException;
 import io.osmia.ca.RootCa;
 import io.osmia.ca.internal.Certificates;
@@ -139,9 +140,9 @@ public final class Cfssl implements ExternalCas, AutoCloseable {
         try {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new IOException(String.valueOf(e.getCause()), e);
+            throw new IOException(e.getCause() + ProxyAdvice.of(post.uri().toString()), e);
         } catch (TimeoutException e) {
-            throw new IOException("no answer within " + timeout.toMillis() + " ms", e);
+            throw new IOException("no answer within " + timeout.toMillis() + " ms" + ProxyAdvice.of(post.uri().toString()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
