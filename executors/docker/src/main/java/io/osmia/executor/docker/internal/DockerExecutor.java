@@ -24,6 +24,7 @@ import io.osmia.executor.shared.engine.EngineWatch;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,14 +144,22 @@ public final class DockerExecutor
                 version,
                 settings.enabled() && state.available(),
                 settings.enabled() ? state.why() : off,
-                // Podman's own executor gets the new tasks then. This one stays available for those that it has started.
-                host.engine().isLinkToPodman() ? Set.of() : Set.of("*"),
+                Set.of("*"),
                 Set.of(),
                 host.watch().facts().cdi() ? ContainerFields.withCdi(honoured) : honoured,
                 Set.of(ContainerHandles.VERSION),
-                host.watch().facts().labels(),
+                labels(),
                 host.watch().facts().version(),
                 host.watch().plugins());
+    }
+
+    private Map<String, String> labels() {
+        Map<String, String> labels = new HashMap<>(host.watch().facts().labels());
+        if (host.engine().isLinkToPodman()) {
+            // Only Podman's own executor can connect networks there. The node prefers it, unless this one is selected.
+            labels.put("osmia.yields-to", "podman");
+        }
+        return labels;
     }
 
     @Override

@@ -27,7 +27,6 @@ final class DockerDefaults {
     }
 
     private static void addNetwork(JsonObject request, Path socket) {
-        request.addProperty("base_hosts_file", "none");
         JsonObject sysctls = Json.object(request, "sysctl");
         sysctls.asMap().putIfAbsent("net.ipv4.ip_unprivileged_port_start", new JsonPrimitive("0"));
         if (hasAllGroups(socket)) {

@@ -2,6 +2,7 @@ package io.osmia.executor.podman.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.executor.Dns;
 import io.osmia.api.executor.Driver;
@@ -222,6 +223,11 @@ class PodmanExecutorIT {
         ExecutorTask task = Tasks.of(Tasks.shell("test -t 1 && echo tty").tty(true));
         assertThat(started(task).await().code()).hasValue(0);
         assertThat(output(task)).containsExactly("tty\r");
+    }
+
+    @Test
+    void aTaskWithoutNetworksHasTheMachinesHostNames() throws Exception {
+        assertThat(started(Tasks.of(Tasks.shell("grep podman-machine /etc/hosts"))).await().code()).hasValue(0);
     }
 
     @Test

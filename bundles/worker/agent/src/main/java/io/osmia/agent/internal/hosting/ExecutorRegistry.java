@@ -91,7 +91,7 @@ public final class ExecutorRegistry {
     // the following are guarded by arriving
     private final List<InstalledExecutor> waiting = new ArrayList<>();
     private volatile @Nullable Exchange exchange;
-    private volatile String containerKind = "";
+    private final EngineChoice engines = new EngineChoice(RunningTime::nanos);
     // Kinds of executors that have been available since this node started. Tasks wait for an executor of these kinds
     // when it is away; they do not wait for one that was never available.
     private final Set<String> proven = ConcurrentHashMap.newKeySet();
@@ -341,7 +341,7 @@ public final class ExecutorRegistry {
 
     /** Restricts containers to executors of that kind; empty for any kind. */
     public void containersBy(String kind) {
-        containerKind = kind;
+        engines.select(kind);
     }
 
     /**
@@ -433,7 +433,7 @@ public final class ExecutorRegistry {
         Set<String> images = executor.images().stream()
                 .map(image -> ImageReference.parse(image).map(ImageReference::repository).orElse(image))
                 .collect(Collectors.toCollection(HashSet::new));
-        if (!containerKind.isEmpty() && !containerKind.equals(executor.kind())) {
+        if (!engines.allows(executor, proven)) {
             images.remove(ExecutorClaims.ANY_IMAGE);
         }
         return new ExecutorClaims(executor.kind(), executor.available(), images, executor.genericKinds(),

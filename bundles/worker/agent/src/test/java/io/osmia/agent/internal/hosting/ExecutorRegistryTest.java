@@ -1,8 +1,10 @@
 package io.osmia.agent.internal.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.agent.internal.task.Tasks;
 import io.osmia.api.executor.Executor;
+import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.GenericRuntimeSpec;
@@ -10,7 +12,9 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -148,5 +152,29 @@ class ExecutorRegistryTest {
         executors.of(Set.of(1L)).forEach(ExecutorRegistryTest::hang);
         assertThat(executors.lack(container("alpine"))).contains("does not return from start");
         assertThat(executors.lack(handle("docker"))).contains("does not return from start");
+    }
+
+    private static ExecutorDescription dockerBehindALink() {
+        return new ExecutorDescription("docker", "1.0.0", true, "", Set.of("*"), Set.of(), Set.of(), Set.of(1),
+                Map.of(EngineChoice.YIELDS_TO, "podman"), "", List.of());
+    }
+
+    @Test
+    void anExecutorThatYieldsGetsTasksIfItIsSelected() {
+        install("podman");
+        executors.add(new DescribedExecutor(dockerBehindALink()));
+        assertThat(runs("alpine")).isEqualTo("podman");
+        executors.containersBy("docker");
+        assertThat(runs("alpine")).isEqualTo("docker");
+    }
+
+    @Test
+    void anExecutorDoesNotYieldToOneThatNeverWorks() {
+        AtomicLong now = new AtomicLong();
+        EngineChoice choice = new EngineChoice(now::get);
+        assertThat(choice.allows(dockerBehindALink(), Set.of())).isFalse();
+        now.set(EngineChoice.WAIT.toNanos());
+        assertThat(choice.allows(dockerBehindALink(), Set.of())).isTrue();
+        assertThat(choice.allows(dockerBehindALink(), Set.of("podman"))).isFalse();
     }
 }

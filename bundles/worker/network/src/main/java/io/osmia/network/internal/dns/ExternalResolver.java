@@ -34,18 +34,26 @@ public final class ExternalResolver {
         this.upstream = upstream;
     }
 
+    /** The machine's hosts file comes before the machine's name servers, and after those of a spec. */
     Message answer(Message question, DnsClient asker) throws InterruptedException {
+        List<Record> listed = listed(question.getQuestion());
+        if (listed.isEmpty() || asker.task().getNameServersCount() > 0) {
+            Message answer = ask(question, asker);
+            if (listed.isEmpty() || !answer.getSection(Section.ANSWER).isEmpty()) {
+                return answer;
+            }
+        }
+        return DnsResolver.reply(question, Rcode.NOERROR,
+                question.getQuestion().getType() == Type.A ? listed : List.of());
+    }
+
+    private Message ask(Message question, DnsClient asker) throws InterruptedException {
         ResolvConf machine = ResolvConf.read(resolvConf);
         List<String> servers = asker.task().getNameServersList();
         // The servers of a spec may be tasks of the asker's networks, which only the asker can reach.
         String namespace =
                 !servers.isEmpty() && asker.local() ? KernelNames.task(asker.task().getTaskId()) : Namespaces.MACHINE;
         if (servers.isEmpty()) {
-            List<Record> listed = listed(question.getQuestion());
-            if (!listed.isEmpty()) {
-                return DnsResolver.reply(question, Rcode.NOERROR,
-                        question.getQuestion().getType() == Type.A ? listed : List.of());
-            }
             servers = machine.servers().isEmpty() ? List.of("127.0.0.1") : machine.servers();
         }
         Record about = question.getQuestion();
