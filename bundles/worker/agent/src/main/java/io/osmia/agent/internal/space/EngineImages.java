@@ -14,7 +14,6 @@ import io.osmia.wire.osmia.PulledImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,15 +30,8 @@ record EngineImages(Path socket) {
                 : Optional.empty();
     }
 
-    /** The folders with images and containers. */
-    List<Path> folders() throws IOException {
-        JsonElement info = get("/info").orElseGet(JsonObject::new);
-        String root = GoJson.text(info, "DockerRootDir");
-        // A Docker of the system keeps its images with the system's containerd, whose folder it does not name.
-        boolean containerd =
-                root.equals("/var/lib/docker") && GoJson.member(info, "DriverStatus").toString().contains("containerd");
-        return Stream.of(root, containerd ? "/var/lib/containerd" : "").filter(path -> !path.isEmpty()).map(Path::of)
-                .toList();
+    Optional<EngineFolders> folders() throws IOException {
+        return EngineFolders.of(get("/info").orElseGet(JsonObject::new), EngineFolders.CONTAINERD_CONFIG);
     }
 
     /** The image with all of its names, tags first. */

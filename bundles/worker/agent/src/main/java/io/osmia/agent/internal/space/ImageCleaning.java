@@ -46,9 +46,9 @@ final class ImageCleaning {
         ledger.save();
         EngineImages engine = engine().orElse(null);
         if (engine != null && !engine.equals(measured)) {
-            meter.engineFolders(engine.folders());
-            measured = engine;
+            engine.folders().ifPresent(meter::engineFolders);
         }
+        measured = engine; // an engine that was away may return with other folders
         if (engine != null && leader != null && meter.imagesAbove(percent) && isDue(leader)) {
             pruner.prune(engine, images -> leader.check(images, false), false, () -> meter.imagesAbove(percent));
             if (meter.imagesUrgent()) {

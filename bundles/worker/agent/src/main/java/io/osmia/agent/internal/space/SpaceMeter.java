@@ -15,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Measures the disks and the memory, and says what is short. Thread-safe. */
 final class SpaceMeter {
@@ -26,11 +29,13 @@ final class SpaceMeter {
         }
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceMeter.class);
+
     private final Path stateDir;
     private final Reserve disk;
     private final Reserve memory;
     private final long totalMemory = MachineMemory.total();
-    private volatile List<Path> engineFolders = List.of();
+    private volatile @Nullable EngineFolders engineFolders;
     private volatile Map<String, String> conditions = Map.of();
 
     SpaceMeter(Path stateDir, Reserve disk, Reserve memory) {
@@ -39,12 +44,18 @@ final class SpaceMeter {
         this.memory = memory;
     }
 
-    void engineFolders(List<Path> folders) {
+    void engineFolders(EngineFolders folders) {
         engineFolders = folders;
+        folders.objectionTo(stateDir).ifPresent(why -> LOG.warn("{}: {}", stateDir, why));
+    }
+
+    private Stream<EngineFolders> engine() {
+        return Stream.ofNullable(engineFolders);
     }
 
     synchronized NodeSpace.Builder measure() {
-        return judge(disks(Stream.concat(Stream.of(stateDir), engineFolders.stream())),
+        Stream<Path> ofEngine = engine().flatMap(folders -> Stream.of(folders.data(), folders.images()));
+        return judge(disks(Stream.concat(Stream.of(stateDir), ofEngine)),
                 totalMemory > 0 ? MachineMemory.available() : 0);
     }
 
@@ -60,6 +71,8 @@ final class SpaceMeter {
         }
         check(found, NodeCondition.MEMORY_LOW, "the memory", availableMemory, memory.of(totalMemory));
         Defects.summary().ifPresent(defects -> found.put(NodeCondition.DEGRADED.label(), defects));
+        engine().flatMap(folders -> folders.objectionTo(stateDir).stream())
+                .forEach(why -> found.merge(NodeCondition.DEGRADED.label(), why, (some, next) -> some + "; " + next));
         LoopFailures.summary().ifPresent(loops -> found.put(NodeCondition.LOOP_FAILING.label(), loops));
         conditions = found;
         return NodeSpace.newBuilder().addAllDisks(disks).setAvailableMemoryBytes(availableMemory)
@@ -76,13 +89,13 @@ final class SpaceMeter {
 
     /** Whether more than this share of a disk with images is used. */
     boolean imagesAbove(int percent) {
-        return disks(engineFolders.stream()).stream()
+        return disks(engine().map(EngineFolders::images)).stream()
                 .anyMatch(one -> one.getFreeBytes() < one.getTotalBytes() / 100 * (100 - percent));
     }
 
     /** Whether a disk with images is nearly full. */
     boolean imagesUrgent() {
-        return disks(engineFolders.stream()).stream()
+        return disks(engine().map(EngineFolders::images)).stream()
                 .anyMatch(one -> one.getFreeBytes() < 2 * disk.of(one.getTotalBytes()));
     }
 

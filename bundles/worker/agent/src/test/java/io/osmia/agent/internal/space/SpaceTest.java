@@ -1,6 +1,8 @@
 package io.osmia.agent.internal.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonParser;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.model.NodeCondition;
 import io.osmia.wire.osmia.DiskSpace;
@@ -53,5 +55,33 @@ class SpaceTest {
         kept.expire(Instant.EPOCH.plus(Duration.ofMinutes(61)));
         assertThat(kept.next(request.build()).getTaskId()).isEqualTo("web.b");
         assertThat(kept.next(request.setAfterTaskId("b").build()).getTaskId()).isEmpty();
+    }
+
+    private Path imageFolder(String driver, String socket) throws IOException {
+        Path config = Files.writeString(dir.resolve("config.toml"), "#root = '/'\nroot = \"" + dir + "\" # moved\n");
+        return EngineFolders.of(JsonParser.parseString("""
+                {"DockerRootDir": "/data", "DriverStatus": [["driver-type", "%s"]], "Containerd": {"Address": "%s"}}
+                """.formatted(driver, socket)), config).orElseThrow().images();
+    }
+
+    @Test
+    void theSystemsContainerdHasTheImagesWhateverTheDataRootIs() throws IOException {
+        assertThat(imageFolder("io.containerd.snapshotter.v1", "/run/containerd/containerd.sock")).isEqualTo(dir);
+        assertThat(imageFolder("io.containerd.snapshotter.v1", "/run/docker/containerd/containerd.sock"))
+                .isEqualTo(imageFolder("overlay2", "/run/containerd/containerd.sock")).isEqualTo(Path.of("/data"));
+        assertThat(EngineFolders.of(JsonParser.parseString("{\"DockerRootDir\": \"/data\"}"), dir.resolve("absent")))
+                .contains(new EngineFolders(Path.of("/data"), Path.of("/data")));
+    }
+
+    @Test
+    void dockerFromASnapDegradesTheNodeUntilItIsReplaced() {
+        SpaceMeter.Reserve none = new SpaceMeter.Reserve(0, 0);
+        SpaceMeter meter = new SpaceMeter(Path.of("/var/lib/osmia"), none, none);
+        EngineFolders snap = new EngineFolders(Path.of("/var/snap/docker/common/var-lib-docker"), dir);
+        meter.engineFolders(snap);
+        assertThat(meter.judge(List.of(), 0).getConditionsOrThrow(NodeCondition.DEGRADED.label())).contains("snap");
+        meter.engineFolders(new EngineFolders(dir, dir));
+        assertThat(meter.judge(List.of(), 0).toString()).doesNotContain("snap");
+        assertThat(snap.objectionTo(Path.of("/home/anna/osmia"))).isEmpty();
     }
 }
