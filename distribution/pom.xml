@@ -271,6 +271,10 @@
                   <mapper><type>perm</type><prefix>/etc/osmia</prefix></mapper>
                 </data>
                 <data>
+                  <type>file</type><src>${project.basedir}/src/main/needrestart/osmia.conf</src><conffile>true</conffile>
+                  <mapper><type>perm</type><prefix>/etc/needrestart/conf.d</prefix></mapper>
+                </data>
+                <data>
                   <type>file</type><src>${project.build.directory}/osmia.service</src>
                   <mapper><type>perm</type><prefix>/usr/lib/systemd/system</prefix></mapper>
                 </data>

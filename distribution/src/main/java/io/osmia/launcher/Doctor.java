@@ -6,6 +6,7 @@ import io.osmia.network.NetworkChecks;
 import io.osmia.text.HostPort;
 import io.osmia.text.Terminal;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -112,7 +113,9 @@ final class Doctor {
     }
 
     private static String read(Path file) throws IOException {
-        return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        try (InputStream in = Files.exists(file) ? Files.newInputStream(file) : InputStream.nullInputStream()) {
+            return new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1); // a damaged file can exceed the heap
+        }
     }
 
     /** The ports of the API and of raft: those of the running node, else the configured ones. */

@@ -55,8 +55,7 @@ public final class OnDisk {
     /** Returns the exit code. */
     private static int run(OfflineCommand command, Map<String, String> env, PrintStream out)
             throws UsageException, IOException, InterruptedException {
-        Path stateDir = asForNode(NodeSetting.STATE_DIR, command.stateDir, env)
-                .stateDir(env, System.getProperty("user.name"), System.getProperty("user.home"));
+        Path stateDir = stateDir(command, env);
         Path home = Path.of(System.getProperty("osmia.home", "."));
         switch (command) {
             case OfflineCommand.Leave leave -> new Leave(stateDir, leave.force, out).run();
@@ -75,6 +74,12 @@ public final class OnDisk {
             }
         }
         return 0;
+    }
+
+    static Path stateDir(OfflineCommand command, Map<String, String> env) throws UsageException {
+        NodeCommandLine line = asForNode(NodeSetting.STATE_DIR, command.stateDir, env);
+        Path ofNode = line.stateDir(env, System.getProperty("user.name"), System.getProperty("user.home"));
+        return line.values().containsKey(NodeSetting.STATE_DIR) ? ofNode : command.quickstartDir(env).orElse(ofNode);
     }
 
     private static Optional<byte[]> unlockKey(@Nullable String given, Map<String, String> env) throws UsageException {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class Report {
 
     private static final int COMMAND_SECONDS = 30;
+    private static final int LARGEST_SETTINGS = 1 << 19;
     private static final Path PACKAGED = Path.of("/var/lib/osmia");
     private static final String HIDDEN = "[hidden]";
 
@@ -102,13 +103,24 @@ final class Report {
     private static String settings(Path folder) throws IOException {
         StringBuilder lines = new StringBuilder();
         for (Path file : files(folder.resolve("conf"), ".cfg")) {
-            SETTING.matcher(TextFile.text(Files.readAllBytes(file))).results().forEach(setting -> {
-                String value = setting.group(2).strip();
-                boolean shown = HARMLESS.matcher(value).matches() && !SECRET_KEY.matcher(setting.group(1)).find();
-                lines.append("%s: %s = %s\n".formatted(file, setting.group(1), shown ? value : HIDDEN));
-            });
+            try {
+                SETTING.matcher(read(file)).results().forEach(setting -> {
+                    String value = setting.group(2).strip();
+                    boolean shown = HARMLESS.matcher(value).matches() && !SECRET_KEY.matcher(setting.group(1)).find();
+                    lines.append("%s: %s = %s\n".formatted(file, setting.group(1), shown ? value : HIDDEN));
+                });
+            } catch (IOException e) {
+                lines.append("%s: not read: %s\n".formatted(file, e.getMessage()));
+            }
         }
         return lines.toString();
+    }
+
+    private static String read(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || Files.size(file) > LARGEST_SETTINGS) {
+            throw new IOException("it is not a file of at most " + (LARGEST_SETTINGS >> 10) + " KiB");
+        }
+        return TextFile.text(file);
     }
 
     private static List<Path> files(Path folder, String ending) throws IOException {

@@ -1,6 +1,7 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.HostProcesses;
 import io.osmia.itests.harness.Node;
@@ -54,7 +55,7 @@ class PackageIT {
     void itHasTheManualTheExamplesAndTheLicences() throws Exception {
         assertThat(dpkg("--contents", PACKAGE.toString()))
                 .contains("usr/share/doc/osmia/doc/README.md", "usr/share/doc/osmia/examples/README.md")
-                .contains("usr/lib/systemd/system/system.slice.d/10-osmia.conf")
+                .contains("usr/lib/systemd/system/system.slice.d/10-osmia.conf", "etc/needrestart/conf.d/osmia.conf")
                 .contains("system/libpod-.scope.d/10-osmia.conf", "system/osmia-podman-stop.service")
                 .contains("usr/share/doc/osmia/NOTICE", "usr/share/doc/osmia/licenses/jline.txt");
     }

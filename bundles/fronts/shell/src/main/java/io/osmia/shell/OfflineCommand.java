@@ -1,8 +1,12 @@
 package io.osmia.shell;
 
+import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.internal.command.CommandRunner;
 import io.osmia.shell.internal.command.Failure;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -107,5 +111,12 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
     public Integer call() {
         throw Failure.usage("this command works without a node; write it without flags before it, "
                 + "such as 'osmia node leave --state-dir DIR'");
+    }
+
+    /** The state directory of quickstart, if this command asks a running node and other commands would reach that one. */
+    public Optional<Path> quickstartDir(Map<String, String> environment) {
+        Path dir = SocketPath.state(environment, SocketPath.QUICKSTART);
+        boolean asksNode = this instanceof Report || this instanceof LogLevel;
+        return asksNode && SocketPath.chosen(null, environment).startsWith(dir) ? Optional.of(dir) : Optional.empty();
     }
 }
