@@ -1,6 +1,7 @@
 package io.osmia.itests.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
@@ -42,6 +43,17 @@ class DegradedNodeIT {
 
             Files.delete(file);
             operator.awaits("problem ls --ended", "node-degraded");
+        }
+    }
+
+    @Test
+    @LongTest
+    void problemsAreListedDespiteInvalidSettingsOfTheirOwn() throws Exception {
+        Path conf = Files.createDirectories(dir.resolve("m1/conf"));
+        Files.writeString(conf.resolve("io.osmia.problems.cfg"), "patience = soon\n");
+        Files.writeString(conf.resolve("io.osmia.space.cfg"), "output.minutes = many\n");
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            new Operator(cluster.found("m1")).awaits("status", "(?s)io.osmia.problems has an invalid.*io.osmia.space");
         }
     }
 }

@@ -44,7 +44,7 @@ record ComponentConfiguration(Dictionary<String, Object> properties, List<String
     static ComponentConfiguration of(SortedMap<String, Setting> settings, SortedMap<String, DeclaredSetting> known) {
         ComponentConfiguration values =
                 new ComponentConfiguration(new Hashtable<>(), new ArrayList<>(), new ArrayList<>());
-        settings.values().forEach(setting -> values.add(setting, known));
+        settings.values().forEach(setting -> values.add(setting, known, !known.containsKey(SWITCH)));
         if (!values.faults.isEmpty() && known.containsKey(SWITCH)) {
             values.properties.put(SWITCH, false);
             if (known.containsKey(FAULT)) {
@@ -54,7 +54,17 @@ record ComponentConfiguration(Dictionary<String, Object> properties, List<String
         return values;
     }
 
-    private void add(Setting setting, SortedMap<String, DeclaredSetting> known) {
+    /** For a component that has to run: an invalid value is a fault, and its default applies. */
+    static ComponentConfiguration withDefaults(SortedMap<String, Setting> settings,
+            SortedMap<String, DeclaredSetting> known) {
+        ComponentConfiguration values =
+                new ComponentConfiguration(new Hashtable<>(), new ArrayList<>(), new ArrayList<>());
+        settings.values().forEach(setting -> values.add(setting, known, false));
+        return values;
+    }
+
+    /** @param keepsInvalid whether the component gets an invalid text, and so fails to start */
+    private void add(Setting setting, SortedMap<String, DeclaredSetting> known, boolean keepsInvalid) {
         DeclaredSetting attribute = known.get(setting.key());
         if (attribute == null) {
             hints.add(setting.file() + ": there is no setting '" + setting.key() + "' (line " + setting.line()
@@ -70,7 +80,7 @@ record ComponentConfiguration(Dictionary<String, Object> properties, List<String
             properties.put(attribute.key(), attribute.value(setting.text()));
         } catch (IllegalArgumentException e) {
             faults.add(setting.wrong(String.valueOf(e.getMessage())));
-            if (!known.containsKey(SWITCH)) {
+            if (keepsInvalid) {
                 properties.put(attribute.key(), setting.text());
             }
         }

@@ -60,6 +60,9 @@ public final class ConfigurationFeed
     private static final Map<NodeSetting, String[]> FLAGS =
             Map.of(NodeSetting.ALLOW_HOST_PROCESSES, new String[] {"io.osmia.executor.process", "enabled"});
 
+    /** These components report an invalid setting as a problem, so one of their own must not turn them off. */
+    private static final Set<String> REPORTERS = Set.of("io.osmia.problems", "io.osmia.space");
+
     private static final Pattern PLUGIN_NAME = Pattern.compile("name\\s*=\\s*\"?([a-z0-9-]+)");
 
     private final ConfigurationAdmin admin;
@@ -245,9 +248,7 @@ public final class ConfigurationFeed
 
     /** Called with the lock held. */
     private void hand(String pid, SortedMap<String, Setting> written) throws IOException {
-        SortedMap<String, DeclaredSetting> described = known.get(pid);
-        ComponentConfiguration now = described == null ? ComponentConfiguration.asTheyStand(written)
-                : ComponentConfiguration.of(written, described);
+        ComponentConfiguration now = configuration(pid, written);
         now.faults().forEach(fault -> LOG.error("settings: {}", fault));
         boolean valid = now.faults().isEmpty();
         now.hints().forEach(hint -> LOG.warn("settings: {}", hint));
@@ -262,6 +263,15 @@ public final class ConfigurationFeed
         } else {
             defects.begin(pid, pid + " has an invalid setting");
         }
+    }
+
+    private ComponentConfiguration configuration(String pid, SortedMap<String, Setting> written) {
+        SortedMap<String, DeclaredSetting> described = known.get(pid);
+        if (described == null) {
+            return ComponentConfiguration.asTheyStand(written);
+        }
+        return REPORTERS.contains(pid) ? ComponentConfiguration.withDefaults(written, described)
+                : ComponentConfiguration.of(written, described);
     }
 
     /** Config Admin stores configurations permanently, so settings of deleted files have to be removed here. */
