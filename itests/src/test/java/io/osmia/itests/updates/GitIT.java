@@ -1,10 +1,16 @@
 package io.osmia.itests.updates;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.engines.PrivateRegistry;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.problems.Operator;
+import io.osmia.model.RegistryAuth;
+import io.osmia.wire.osmia.LoginRequest;
+import io.osmia.wire.osmia.RegistriesGrpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,6 +131,47 @@ class GitIT {
 
         git.commit("bad", "compose.yaml", WEB);
         assertThat(osmia.runs("git sync bad")).contains("remove service bad_second");
+    }
+
+    @Test
+    @LongTest
+    void aLostOverrideOrEnvFileRemovesNothing() throws Exception {
+        git.commit("lost", "compose.yaml", WEB + "  extra: {extends: web, profiles: [more]}");
+        git.commit("lost", "compose.override.yaml", WEB.replace("web:", "second:"));
+        String whole = git.commit("lost", ".env", "COMPOSE_PROFILES=more");
+        osmia.runs("git add lost " + git.source("lost") + " --prune --paused");
+        osmia.runs("git sync lost");
+        for (String loss : List.of("rm .env", ": > .env", "rm compose.override.yaml")) {
+            git.commit("lost", "git checkout -q " + whole + " .; " + loss);
+            assertThat(osmia.tries("git sync lost").err()).contains(loss.replaceAll(".* ", "") + " is missing or empty");
+        }
+        assertThat(osmia.runs("service ls")).contains("lost_extra", "lost_second");
+        osmia.runs("service rm lost_second");
+        osmia.runs("git sync lost");
+        git.commit("lost", "compose.yaml", WEB);
+        assertThat(osmia.runs("git sync lost")).contains("remove service lost_extra");
+    }
+
+    @Test
+    @LongTest
+    void aCommitWaitsForTheRegistryAndItsImageIsThenPinned() throws Exception {
+        try (PrivateRegistry registry = PrivateRegistry.withPassword(dir.resolve("registry"))) {
+            String digest = registry.images().push("app", new byte[0], "1");
+            String auth = new RegistryAuth(PrivateRegistry.USER, PrivateRegistry.PASSWORD, "").encode(registry.address());
+            RegistriesGrpc.newBlockingStub(osmia.manager().channel())
+                    .login(LoginRequest.newBuilder().setRegistry(registry.address()).setRegistryAuth(auth).build());
+            git.commit("late", "compose.yaml", WEB.replace("localhost/web", registry.address() + "/app"));
+            osmia.runs("git add late " + git.source("late") + " --paused");
+            registry.hold();
+            String outage = osmia.tries("git sync late").err();
+            registry.release();
+            assertThat(outage).contains("waits for the digest").doesNotContain("is refused");
+            assertThat(osmia.runs("git sync late")).contains("create service late_web");
+            assertThat(osmia.runs("service inspect late_web")).contains(digest);
+
+            osmia.runs("service create --name loose --replicas 0 --no-resolve-image " + registry.address() + "/app");
+            assertThat(osmia.tries("image outdated").err()).contains("loose has no digest").doesNotContain("_web");
+        }
     }
 
     private void refuses(String file, String... texts) throws Exception {

@@ -6,6 +6,7 @@ import io.osmia.client.plugin.UpdateOutcome;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,11 +18,12 @@ import java.util.TreeMap;
  * @param reason why it was refused or has failed
  * @param watched file and line of the services whose success is not known
  * @param specs as the last commit that was not refused has left them
+ * @param implicitFiles of that commit; see {@link ImplicitFiles}
  */
 record Deployment(String commit, long began, State state, String reason, Map<String, String> watched,
-        Fingerprints specs) {
+        Fingerprints specs, List<String> implicitFiles) {
 
-    static final Deployment NONE = new Deployment("", 0, State.NEW, "", Map.of(), new Fingerprints(Map.of()));
+    static final Deployment NONE = new Deployment("", 0, State.NEW, "", Map.of(), new Fingerprints(Map.of()), List.of());
 
     /** A commit is either REFUSED, or goes through WRITING and STARTING to DEPLOYED or FAILED. */
     enum State {
@@ -38,15 +40,15 @@ record Deployment(String commit, long began, State state, String reason, Map<Str
 
     Deployment writing(String head, Instant now) {
         return commit.equals(head) && state == State.WRITING ? this
-                : new Deployment(head, now.toEpochMilli(), State.WRITING, "", watched, specs);
+                : new Deployment(head, now.toEpochMilli(), State.WRITING, "", watched, specs, implicitFiles);
     }
 
     Deployment refused(String why) {
-        return new Deployment(commit, began, State.REFUSED, why, watched, specs);
+        return new Deployment(commit, began, State.REFUSED, why, watched, specs, implicitFiles);
     }
 
     /** A commit that leaves a failing service as it is has not succeeded either, so that service stays watched. */
-    Deployment starting(StackPlan plan, Map<String, Service> stored) {
+    Deployment starting(StackPlan plan, Map<String, Service> stored, List<String> files) {
         Map<String, Service> declared = new TreeMap<>(stored);
         declared.keySet().retainAll(plan.services().keySet());
         Set<String> open = new HashSet<>(plan.changedServices());
@@ -57,7 +59,7 @@ record Deployment(String commit, long began, State state, String reason, Map<Str
         });
         Map<String, String> positions = new TreeMap<>(plan.services());
         positions.keySet().retainAll(open);
-        return new Deployment(commit, began, State.STARTING, "", positions, Fingerprints.of(declared));
+        return new Deployment(commit, began, State.STARTING, "", positions, Fingerprints.of(declared), files);
     }
 
     /** The state that follows STARTING, or this one while tasks still start. */
@@ -68,10 +70,10 @@ record Deployment(String commit, long began, State state, String reason, Map<Str
                     .orElseGet(UpdateOutcome.Succeeded::new); // a removal by hand is only a difference
             if (outcome instanceof UpdateOutcome.Failed(String why)) {
                 return new Deployment(commit, began, State.FAILED, watched.get(name) + ": service " + name + ": " + why,
-                        watched, specs);
+                        watched, specs, implicitFiles);
             }
             pending |= outcome instanceof UpdateOutcome.Pending;
         }
-        return pending ? this : new Deployment(commit, began, State.DEPLOYED, "", Map.of(), specs);
+        return pending ? this : new Deployment(commit, began, State.DEPLOYED, "", Map.of(), specs, implicitFiles);
     }
 }

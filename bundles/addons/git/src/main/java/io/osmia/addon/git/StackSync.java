@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -53,14 +54,16 @@ final class StackSync {
     private void deploy(Commit commit, Deployment deployment, Map<String, String> variables) {
         Source source = stack.source();
         boolean retry = stack.request().isOpen() && stack.deployment().state() == Deployment.State.FAILED;
+        ImplicitFiles files = new ImplicitFiles(commit.open());
         StackRequest request =
-                new StackRequest(source.stack(), commit.open(), source.folder(), source.files(), variables,
+                new StackRequest(source.stack(), files, source.folder(), source.files(), variables,
                         source.prune(), source.teams(), Deployment.abbreviated(commit.id()),
                         Instant.ofEpochMilli(deployment.began()), retry);
         try (StackPlan plan = context.plan(request)) {
             if (!plan.refusals().isEmpty()) {
                 throw new GitException(String.join("; ", plan.refusals()), true);
             }
+            refuseRemovalsBy(files.lost(deployment.implicitFiles()), plan);
             Answer answer =
                     new Answer(request.version(), lines(plan.changes(), variables), lines(plan.warnings(), variables),
                             "");
@@ -68,8 +71,21 @@ final class StackSync {
                 finish(deployment, answer);
             } else if (begin(deployment)) {
                 plan.apply();
-                finish(deployment.starting(plan, Fingerprints.stored(context.client(), source.stack())), answer);
+                finish(deployment.starting(plan, Fingerprints.stored(context.client(), source.stack()), files.used()), answer);
             }
+        }
+    }
+
+    private void refuseRemovalsBy(List<String> lostFiles, StackPlan plan) {
+        if (lostFiles.isEmpty() || !stack.source().prune()) {
+            return;
+        }
+        Set<String> dropped = new TreeSet<>(Fingerprints.stored(context.client(), stack.name()).keySet());
+        dropped.removeAll(plan.services().keySet());
+        if (!dropped.isEmpty()) {
+            throw new GitException(lostFiles.getFirst() + " is missing or empty, and the stack would lose services;"
+                    + " restore the file, or run 'osmia service rm " + String.join(" ", dropped)
+                    + "' and 'osmia git sync " + stack.name() + "'", true);
         }
     }
 

@@ -45,6 +45,19 @@ public final class ImageCommand implements Command {
                 : checks.check(reader, visible(call, reader), reader.services().list());
         call.table(List.of("Service", "Image", "Age", "Running", "Newest", "Update"),
                 known.byKey().isEmpty() ? List.of() : rows(call, reader, known));
+        if (!call.isSet("--cached")) {
+            call.client().services().list().forEach(service -> warnIfUnpinned(call, service));
+        }
+    }
+
+    /** Otherwise a service that was deployed during an outage of its registry would look up to date. */
+    private static void warnIfUnpinned(Invocation call, Service service) {
+        String name = service.getSpec().getAnnotations().getName();
+        String image = service.getSpec().getTask().getContainer().getImage();
+        if (image.matches("(?!localhost/|sha256:|(docker\\.io/)?osmia/host)[^@]+")) {
+            call.warn(name + " has no digest, and is not checked; if its image is from a registry, run"
+                    + " 'osmia service update " + name + " --image " + image + "'");
+        }
     }
 
     /** The specs come from the reader, because those of a viewer lack their credentials. */

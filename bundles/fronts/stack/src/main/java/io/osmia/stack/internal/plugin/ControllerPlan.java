@@ -1,6 +1,8 @@
 package io.osmia.stack.internal.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.StackPlan;
@@ -49,7 +51,8 @@ final class ControllerPlan implements StackPlan {
 
     ControllerPlan(ManagedChannel channel, StackRequest request) {
         this.channel = channel;
-        this.client = OsmiaClient.over(channel).linearizable();
+        RegistryOutages outages = new RegistryOutages();
+        this.client = OsmiaClient.over(ClientInterceptors.intercept(channel, outages)).linearizable();
         this.request = request;
         try {
             Stack stack = Stack.read(Stacks.checkedName(request.stack()), input(), warnings::add);
@@ -61,6 +64,9 @@ final class ControllerPlan implements StackPlan {
             refusals.addAll(e.problems());
         } catch (InvalidPathException e) {
             refusals.add("a file has an unusable name: " + e.getMessage());
+        }
+        if (refusals.isEmpty()) {
+            outages.requireNone();
         }
     }
 

@@ -59,7 +59,7 @@ public final class RegistryCalls {
         } catch (RegistryException e) {
             String advice = e.denied() ? " (see 'osmia registry login' and --with-registry-auth)" : "";
             return ResolveImageResponse.newBuilder().setProblem(e.getMessage() + advice).setMissing(e.missing())
-                    .build();
+                    .setUnavailable(!e.missing() && !e.denied()).build();
         }
     }
 
