@@ -19,7 +19,10 @@ public interface ControllerContext {
      */
     void report(Collection<Problem> problems);
 
-    /** Reads a stack and compares it with the cluster; writes nothing. The plan's calls fail when those of {@link #client} do. */
+    /**
+     * Reads a stack and compares it with the cluster; writes nothing. The plan's calls fail when those of {@link #client} do. While the
+     * registry of a new image gives no answer, this call fails with the status {@code UNAVAILABLE}.
+     */
     default StackPlan plan(StackRequest request) {
         throw new UnsupportedOperationException("only a controller that a node runs can deploy stacks");
     }

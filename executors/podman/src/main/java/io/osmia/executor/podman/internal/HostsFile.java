@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -41,8 +40,8 @@ record HostsFile(Path file) {
         if (Files.exists(file)) {
             return;
         }
+        String text = text(task);
         try {
-            String text = text(task) + overrides(task, Path.of("/etc/hosts"));
             // The container may change the file and its mode, so other users of the machine must not reach it.
             Path folder = Files.createDirectories(file.resolveSibling(""));
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
@@ -63,27 +62,6 @@ record HostsFile(Path file) {
             machine.remove(nameAndAddress[0]);
         }
         HostGateway.address().ifPresent(address -> machine.forEach(name -> text.append(address + "\t" + name + "\n")));
-        return text.toString();
-    }
-
-    /**
-     * The machine's entries that have to win over the task's own name servers, which the node's DNS server asks first. A name
-     * without a dot could be that of a service.
-     */
-    static String overrides(ExecutorTask task, Path machineFile) throws IOException, ExecutorException {
-        if (task.workload().dns().nameservers().isEmpty() || !Files.isReadable(machineFile)) {
-            return "";
-        }
-        List<String> own =
-                ContainerRequest.hosts(task.workload().hosts()).stream().map(entry -> entry.split(":", 2)[0]).toList();
-        StringBuilder text = new StringBuilder();
-        for (String line : Files.readAllLines(machineFile, StandardCharsets.ISO_8859_1)) {
-            List<String> words = List.of(line.split("#", 2)[0].strip().split("\\s+", -1));
-            if (words.getFirst().matches("(?!127\\.)[\\d.]+")) {
-                words.stream().skip(1).filter(name -> name.contains(".") && !own.contains(name))
-                        .forEach(name -> text.append(words.getFirst() + "\t" + name + "\n"));
-            }
-        }
         return text.toString();
     }
 

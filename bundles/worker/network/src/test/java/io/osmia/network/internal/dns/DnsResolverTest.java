@@ -1,8 +1,10 @@
 package io.osmia.network.internal.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.network.internal.facts.Facts;
 import io.osmia.network.internal.facts.NetworkState;
+import io.osmia.network.internal.kernel.ResolvConf;
 import io.osmia.wire.osmia.NetworkFact;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,6 +101,19 @@ class DnsResolverTest {
         }
         assertThat(addresses("tasks.shop.Back")).hasSize(100);
         assertThat(ask("web", Type.A, STRANGER, false).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+    }
+
+    @Test
+    void theMachinesHostsComeAfterServicesAndTheServersOfASpec() throws Exception {
+        Files.writeString(dir.resolve("hosts"), "192.168.7.7 nas web one.b.test\n");
+        assertThat(addresses("web")).containsExactly("10.0.0.2");
+        assertThat(addresses("one.b.test")).containsExactly("192.168.7.7");
+
+        List<String> own = ResolvConf.read(dir.resolve("resolv.conf")).servers();
+        state.learn(Facts.news(Facts.with(Facts.task("back", "remote", "ask", "other", REMOTE, true),
+                task -> task.addAllNameServers(own).addSearch("a.test"))));
+        assertThat(records(ask("nas", Type.A, REMOTE, true))).containsExactly("192.168.7.7");
+        assertThat(records(ask("one.b.test", Type.A, REMOTE, true))).singleElement().isNotEqualTo("192.168.7.7");
     }
 
     @Test
