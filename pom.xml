@@ -142,6 +142,7 @@
     <nimbus.version>10.10</nimbus.version>
     <docker-java.version>3.7.1</docker-java.version>
     <htm.version>3.1.1</htm.version>
+    <!-- JLine 4 is a new major version, with which the console has not been tested. -->
     <jline.version>3.30.16</jline.version>
     <!-- Kotlin is the one that OkHttp and Okio were built with; all three are inside one bundle. -->
     <kotlin.version>2.1.21</kotlin.version>
@@ -156,6 +157,7 @@
     <re2j.version>1.8</re2j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <sshd.version>2.20.1</sshd.version>
+    <!-- The newest of this WebJar; npm has later ones. -->
     <xterm.version>4.9.0</xterm.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
@@ -175,6 +177,7 @@
     <commonmark.version>0.27.0</commonmark.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jqwik.version>1.9.3</jqwik.version>
+    <!-- osmia-junit and osmia-tck are released for JUnit 5, and jqwik needs its platform. -->
     <junit.version>5.14.4</junit.version>
     <pax.exam.version>4.14.0</pax.exam.version>
 
