@@ -21,6 +21,12 @@ public final class NetworkLabels {
      */
     public static final String ROUTES = "osmia.networks.routes";
 
+    /** Engine label: the machine's IPv4 addresses as ADDRESS:MTU, separated by commas. That of the default route is first. */
+    public static final String INTERFACES = "osmia.networks.interfaces";
+
+    /** Cluster label: {@code true} sends the packets of all networks through WireGuard. */
+    public static final String WIREGUARD = "osmia.wireguard";
+
     /** Cluster label: the ranges from which networks get their subnets, separated by commas. */
     public static final String POOL = "osmia.default-addr-pool";
 

@@ -2,7 +2,9 @@ package io.osmia.store;
 
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.settings.RouteLabels;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.VxlanIds;
+import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
@@ -55,6 +57,15 @@ public final class NetworkUse {
     /** Whether packets between nodes are encrypted; any value says so, as with Docker. */
     public static boolean isEncrypted(Network network) {
         return network.getSpec().getDriverConfig().containsOptions(ENCRYPTED);
+    }
+
+    /** Whether the cluster encrypts every network, whatever its options (rule 5.13). */
+    public static boolean allEncrypted(ClusterSpec spec) {
+        return spec.getAnnotations().getLabelsOrDefault(NetworkLabels.WIREGUARD, "").equals("true");
+    }
+
+    public static boolean allEncrypted(View view) {
+        return view.find(Table.CLUSTERS, By.ALL).stream().anyMatch(cluster -> allEncrypted(cluster.getSpec()));
     }
 
     public static Optional<Network> ingress(View view) {

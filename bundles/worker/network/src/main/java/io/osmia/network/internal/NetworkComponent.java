@@ -11,6 +11,7 @@ import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.LocalMachine;
 import io.osmia.network.internal.kernel.Machine;
 import io.osmia.network.internal.kernel.MachineFacts;
+import io.osmia.network.internal.kernel.MachineInterfaces;
 import io.osmia.network.internal.overlay.Tunnel;
 import io.osmia.network.internal.probes.PathReports;
 import io.osmia.roles.LocalAttachments;
@@ -159,6 +160,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
     @Override
     public Map<String, String> labels() {
         Map<String, String> labels = new HashMap<>(encryption);
+        labels.put(NetworkLabels.INTERFACES, MachineInterfaces.label());
         labels.put(NetworkLabels.ROUTES, MachineFacts.routes());
         return labels;
     }
