@@ -113,6 +113,13 @@ public record Subnet(long base, int bits) {
                 .findFirst();
     }
 
+    /** Whether the text is an IPv4 address outside the reserved, private and carrier-grade NAT ranges. */
+    public static boolean isPublic(String address) {
+        return parse(address + "/32").orElse(null) instanceof Subnet host && host.reserved().isEmpty()
+                && Stream.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10")
+                        .flatMap(range -> parse(range).stream()).noneMatch(host::overlaps);
+    }
+
     /** The first address for an interface. The network address is skipped if the subnet has more than two addresses. */
     public long firstHost() {
         return size() > 2 ? base + 1 : base;

@@ -96,6 +96,7 @@ public final class ProblemKeeper {
         if (ticks++ % TICKS_PER_POLL == 0) {
             reported.report("certificates", certificates.find(store.view(), clock.now()));
             reported.report("flapping", flapping.find(store.view(), clock.now()));
+            reported.report("addresses", AddressProblems.find(store.view()));
             if (joins instanceof JoinAttempts attempts) {
                 reported.report("raft-joins", unjoined.find(store.view(), membership.members(), attempts));
             }

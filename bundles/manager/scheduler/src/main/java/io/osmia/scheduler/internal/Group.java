@@ -8,6 +8,7 @@ import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.store.Table;
+import io.osmia.store.Underlay;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Service;
@@ -29,24 +30,24 @@ import org.jspecify.annotations.Nullable;
  * @param strategy which strategy is to place them
  * @param forPlugins the group as plugins see it
  */
-record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strategy, TaskGroup forPlugins) {
+record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strategy, TaskGroup forPlugins, Underlay underlay) {
 
     static Group of(View view, List<Task> tasks) {
         Task first = tasks.getFirst();
         @Nullable Service service =
                 first.getServiceId().isEmpty() ? null : view.get(Table.SERVICES, first.getServiceId());
         TaskGroup forPlugins = forPlugins(tasks, service);
-        return new Group(tasks, service, StrategyChoice.of(view, forPlugins), forPlugins);
+        return new Group(tasks, service, StrategyChoice.of(view, forPlugins), forPlugins, Underlay.of(view));
     }
 
     /** A group of only these tasks. */
     Group only(List<Task> some) {
-        return new Group(some, service, strategy, forPlugins(some, service));
+        return new Group(some, service, strategy, forPlugins(some, service), underlay);
     }
 
     /** The group with another strategy. */
     Group with(StrategyChoice other) {
-        return new Group(tasks, service, other, forPlugins);
+        return new Group(tasks, service, other, forPlugins, underlay);
     }
 
     /** One of the tasks; for scheduling they are all the same. */

@@ -4,9 +4,12 @@ import static io.osmia.scheduler.internal.Scene.discrete;
 import static io.osmia.scheduler.internal.Scene.named;
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.FeatureLevel;
+import io.osmia.store.Table;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.Mount;
@@ -221,6 +224,38 @@ class FiltersTest {
                 node -> node.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL, "2"));
         scene.run();
         assertThat(List.of(scene.nodeOf(withServer), scene.nodeOf(withPort))).containsOnly("n1");
+    }
+
+    @Test // rule 5.5.1
+    void nodesBehindNatOrWithOnlyIpv6GetTasksOfEncryptedNetworksAlone() {
+        scene.node("n1", knownAs("2001:db8::1", false));
+        scene.start();
+        String alone = scene.task("s", network(false));
+        scene.run();
+        assertThat(scene.nodeOf(alone)).isEqualTo("n1");
+
+        scene.node("n2", knownAs("203.0.113.2", true));
+        String plain = scene.task("s", network(false));
+        scene.service("t", 1, Map.of());
+        String encrypted = scene.task("t", network(true));
+        scene.run();
+        assertThat(scene.error(plain)).contains("NAT or no IPv4 address on 2 nodes", "--wireguard");
+        assertThat(scene.nodeOf(encrypted)).isEqualTo("n2");
+
+        Cluster.Builder cluster = Cluster.newBuilder().setId("c");
+        cluster.getSpecBuilder().getAnnotationsBuilder().putLabels(NetworkLabels.WIREGUARD, "true");
+        scene.simulation.store().update(1, tx -> tx.create(Table.CLUSTERS, cluster.build()));
+        List<String> later = scene.tasks("s", 3, network(false));
+        scene.run();
+        assertThat(scene.nodeOf(plain)).isEqualTo("n2");
+        assertThat(later).extracting(scene::nodeOf).containsOnly("n2");
+    }
+
+    private static Consumer<Node.Builder> knownAs(String address, boolean encrypts) {
+        return plugins("Network/net").andThen(joining(encrypts)).andThen(node -> {
+            node.getStatusBuilder().setAddr(address);
+            node.getDescriptionBuilder().getEngineBuilder().putLabels(NetworkLabels.INTERFACES, "192.168.1.2:1500");
+        });
     }
 
     private static Consumer<Task.Builder> network(boolean encrypted) {

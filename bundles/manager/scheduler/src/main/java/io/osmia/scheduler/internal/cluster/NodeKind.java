@@ -14,6 +14,7 @@ import java.util.List;
  *
  * @param engine whether the node has described its engine
  * @param encrypts whether it can encrypt the packets of networks
+ * @param direct whether other nodes reach it without a tunnel
  * @param labels values of the labels that placements mention; others do not matter
  */
 record NodeKind(
@@ -26,6 +27,7 @@ record NodeKind(
         List<PluginDescription> plugins,
         NodeExecutors executors,
         boolean encrypts,
+        boolean direct,
         boolean diskUnusable,
         List<String> labels) {
 
@@ -48,6 +50,7 @@ record NodeKind(
                 node.getDescription().getEngine().getPluginsList(),
                 state.executors(),
                 state.encrypts(),
+                state.isDirect(),
                 state.diskUnusable(),
                 Label.values(labels, state.facts()));
     }

@@ -6,6 +6,7 @@ import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.model.NodeCondition;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskPlacement;
+import io.osmia.store.Underlay;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.Node;
@@ -33,6 +34,7 @@ public final class NodeState {
     private long version;
     private boolean ready;
     private boolean diskUnusable;
+    private boolean direct;
     private long cpus;
     private long memory;
     /** The first eight characters of the id as a number, which decides most comparisons of ids. */
@@ -75,6 +77,7 @@ public final class NodeState {
         ready = newest.getStatus().getState() == NodeStatus.State.READY
                 && newest.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;
         diskUnusable = NodeCondition.DISK_FULL.holds(newest) || NodeCondition.DISK_STALLED.holds(newest);
+        direct = Underlay.isDirect(newest);
         cpus = newest.getDescription().getResources().getNanoCpus();
         memory = newest.getDescription().getResources().getMemoryBytes();
         generics.describe(newest.getDescription().getResources().getGenericList());
@@ -190,6 +193,11 @@ public final class NodeState {
     /** Whether it can encrypt the packets of networks. */
     public boolean encrypts() {
         return node.getDescription().getEngine().containsLabels(NetworkLabels.KEY);
+    }
+
+    /** See {@link Underlay#isDirect}. */
+    public boolean isDirect() {
+        return direct;
     }
 
     /** Whether the node exists. */

@@ -14,6 +14,7 @@ import io.osmia.scheduler.internal.cluster.Shortlist;
 import io.osmia.scheduler.internal.filter.Filter.Scope;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.Constraints;
+import io.osmia.store.Underlay;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.Task;
@@ -61,6 +62,7 @@ public final class Pipeline {
     public static Pipeline of(
             Task task,
             ExecutorNeed need,
+            Underlay underlay,
             TaskGroup group,
             ConstraintCompiler compiler,
             Predicate<InstalledPlugin<?>> skipped,
@@ -71,7 +73,7 @@ public final class Pipeline {
         ResourceFilter.of(task).ifPresent(filters::add);
         PluginFilter.of(task).ifPresent(filters::add);
         ExecutorFilter.of(task, need).ifPresent(filters::add);
-        NetworkFilter.of(task, need).ifPresent(filters::add);
+        NetworkFilter.of(task, need, underlay).ifPresent(filters::add);
         HostAccessFilter.of(task, need).ifPresent(filters::add);
         ProcessFilesFilter.of(task, need).ifPresent(filters::add);
         MountFilter.of(task, need).ifPresent(filters::add);

@@ -131,7 +131,12 @@ public final class KnownNetwork {
 
     /** The VXLAN source address of this node. */
     public String local() {
-        return own().map(this::destination).orElse("");
+        return own().map(own -> encrypted() ? destination(own) : plainSource(own)).orElse("");
+    }
+
+    /** Without IPv4, a plain network still connects the tasks of this machine (rule 5.5.1). */
+    public static String plainSource(NetworkPeer own) {
+        return own.getMachine().contains(":") ? "127.0.0.1" : own.getMachine();
     }
 
     /** The VXLAN destination of each address on another node, both of tasks and of the nodes themselves. */

@@ -64,9 +64,10 @@ public final class OverlaySwitches {
 
     /** The interface that leads to the other nodes. */
     static NetworkInterface underlay(NetworkPeer own) throws IOException {
-        NetworkInterface underlay = Subnet.address(own.getMachine()).isEmpty()
+        String source = KnownNetwork.plainSource(own);
+        NetworkInterface underlay = Subnet.address(source).isEmpty()
                 ? null
-                : NetworkInterface.getByInetAddress(InetAddress.ofLiteral(own.getMachine()));
+                : NetworkInterface.getByInetAddress(InetAddress.ofLiteral(source));
         if (underlay == null) {
             throw new IOException("the other nodes know this machine as " + own.getMachine()
                     + ", which is no IPv4 address of it; start the node with an address of its own to advertise");

@@ -1,0 +1,41 @@
+package io.osmia.store;
+
+import io.osmia.model.Subnet;
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.swarmkit.Node;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** How the packets of networks pass between the nodes of a cluster (rule 5.5.1). */
+public enum Underlay {
+
+    /** There is only one node. */
+    NONE,
+    /** By VXLAN, unless a network is encrypted itself. */
+    PLAIN,
+    WIREGUARD;
+
+    public static Underlay of(View view) {
+        if (NetworkUse.allEncrypted(view)) {
+            return WIREGUARD;
+        }
+        return view.count(Table.NODES) > 1 ? PLAIN : NONE;
+    }
+
+    /** Whether the cluster knows the node by an IPv4 address of its machine, as plain VXLAN requires. True in case of doubt. */
+    public static boolean isDirect(Node node) {
+        String address = node.getStatus().getAddr();
+        if (address.contains(":")) {
+            return false;
+        }
+        Map<String, String> labels = node.getDescription().getEngine().getLabelsMap();
+        String interfaces = labels.getOrDefault(NetworkLabels.INTERFACES, "");
+        if (interfaces.isEmpty() || address.startsWith("127.") || ("," + interfaces).contains("," + address + ":")) {
+            return true;
+        }
+        // The label leaves out the bridges of engines, and lags behind a change of address.
+        return Subnet.address(address).stream().allMatch(
+                number -> Stream.of(labels.getOrDefault(NetworkLabels.ROUTES, "").split(",", -1))
+                        .flatMap(route -> Subnet.parse(route).stream()).anyMatch(route -> route.contains(number)));
+    }
+}
