@@ -1,6 +1,7 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.AskingAgain;
 import io.osmia.itests.harness.Distribution;
@@ -28,6 +29,7 @@ class FailoverIT {
     @Test
     void theOthersElectALeaderWhenTheFounderIsKilled() throws Exception {
         try (DefaultManagers cluster = new DefaultManagers(dir)) {
+            cluster.hosts.addPublicInterfaces();
             cluster.on(1).environment("OSMIA_NODE_OPTS", "");
             cluster.start();
             failOver(cluster);

@@ -150,6 +150,34 @@ public final class Hosts implements AutoCloseable {
         return host == client() ? ROUTER : subnet + host;
     }
 
+    /** Gives each machine a second interface with the address 203.0.113.N, which the kernel lists before the private one. */
+    void addPublicInterfaces() throws IOException, InterruptedException {
+        String wire = prefix + "0";
+        ip("-n", wire, "link", "add", "br1", "up", "type", "bridge");
+        for (int host = 1; host <= count; host++) {
+            ip("-n", wire, "link", "set", "p" + host, "down");
+            ip("-n", wire, "link", "set", "p" + host, "name", "q" + host, "master", "br1", "up");
+            ip("-n", wire, "link", "add", "p" + host, "type", "veth", "peer", "name", "eth1", "netns", prefix + host);
+            ip("-n", wire, "link", "set", "p" + host, "master", "br0", "up");
+            sh(host, "ip addr flush dev eth0; ip addr add 203.0.113." + host + "/24 dev eth0; ip addr add "
+                    + address(host) + "/16 dev eth1; ip link set eth1 up");
+            if (host != client()) {
+                sh(host, "ip route replace default via 203.0.113." + client());
+            }
+        }
+    }
+
+    /** Drops and counts what arrives for the cluster's ports on the public interfaces. */
+    void closePublicPorts() throws IOException, InterruptedException {
+        for (int host = 1; host < client(); host++) {
+            sh(host, """
+                    nft add table inet public
+                    nft add chain inet public in '{ type filter hook input priority -300; }'
+                    nft add rule inet public in iifname eth0 meta l4proto '{ tcp, udp }' th dport '{ 4242, 4243, 4789, 51820 }' counter drop
+                    """);
+        }
+    }
+
     /** Gives all machines but the client new addresses. */
     void renumber() throws IOException, InterruptedException {
         subnet = "10.0.6.";

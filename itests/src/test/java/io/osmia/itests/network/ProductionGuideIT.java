@@ -1,6 +1,7 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
@@ -65,7 +66,9 @@ class ProductionGuideIT {
                 Files.readString(GUIDE).split("## (Upgrade|Reboots.*)\n", 3);
         try (HttpsCluster machines = new HttpsCluster(dir)) {
             https = machines;
-            cluster = machines.cluster;
+            cluster = machines.cluster.listeningEverywhere();
+            cluster.hosts().addPublicInterfaces();
+            cluster.hosts().closePublicPorts();
             https.prepareMachines(Duration.ofDays(1));
             startServers();
             Files.createDirectory(dir.resolve("backups"));

@@ -5,12 +5,15 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.osmia.listener.access.Authorization;
 import io.osmia.listener.access.Callers;
 import io.osmia.listener.access.InProcessCallers;
+import io.osmia.listener.forwarding.LeaderFinder;
 import io.osmia.listener.services.ListenerKind;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.AuditTrail;
 import io.osmia.transport.Endpoints;
+import io.osmia.transport.NodeArrival;
 import io.osmia.transport.memory.MemoryShare;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * The addresses of the listeners.
@@ -20,8 +23,18 @@ import java.util.concurrent.Executor;
  */
 record BoundEndpoints(
         String remoteAddress, String selfAddress, String inProcess, Callers callers, Authorization authorization,
-        Executor calls, AuditTrail audit)
+        Executor calls, AuditTrail audit, NodeArrivals arrivals, LeaderFinder leaders)
         implements Endpoints {
+
+    @Override
+    public void onArrival(Consumer<NodeArrival> listener) {
+        arrivals.listen(listener);
+    }
+
+    @Override
+    public void reconnect() {
+        leaders.reconnect();
+    }
 
     /** The name of the in-process listener that offers the services of the control socket, or those of the TCP port. */
     String inProcess(ListenerKind reach) {

@@ -3,6 +3,7 @@ package io.osmia.listener;
 import static io.osmia.settings.node.NodeSetting.ADVERTISE_REMOTE_API;
 import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
 import static io.osmia.settings.node.NodeSetting.LISTEN_REMOTE_API;
+
 import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
@@ -73,6 +74,7 @@ final class Listeners {
     private final List<ServerInterceptor> interceptors;
     private final UnaryCalls unaryCalls = new UnaryCalls();
     private final OpenCalls openCalls = new OpenCalls();
+    private final NodeArrivals arrivals;
     private final AuditLog audit;
     private final HealthServices.Standard health;
     private final LocalSocket socket;
@@ -101,6 +103,7 @@ final class Listeners {
         this.callers = new Callers(credentials, clock, () -> advertised);
         this.audit = new AuditLog(settings.stateDir(), credentials.nodeId(), clock);
         this.authorization = new Authorization(services, credentials.clusterId(), clock, openCalls);
+        this.arrivals = new NodeArrivals(credentials.nodeId());
         this.interceptors = List.of(
                 unaryCalls,
                 new TaskViewers(),
@@ -108,7 +111,8 @@ final class Listeners {
                 new AnswerFilter(NonNullable::fill),
                 authorization,
                 new CallLimits(authorization::rank,
-                        new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0))));
+                        new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0))),
+                arrivals);
         this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, RunningTime::nanos);
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.path(LISTEN_CONTROL_API));
@@ -127,7 +131,7 @@ final class Listeners {
                     InProcessServerBuilder.generateName(),
                     callers, authorization,
                     loops.calls(),
-                    audit);
+                    audit, arrivals, leaders);
             renewals = credentials.onChange(leaders::renew);
             bindLocal();
             bindInProcess(bound);

@@ -125,9 +125,17 @@ public final class RaftNode
      * @param address host:port
      */
     public void advertise(String address) {
+        log.left(HostPort.parse(this.address).host());
         this.address = address;
         notifier.membership();
         announcing.now();
+    }
+
+    /** Replaces the connections to the other members; may take seconds. */
+    public void reconnect() {
+        if (log.server() instanceof RatisServer server) {
+            server.reconnect(log.members());
+        }
     }
 
     /** host:port where other members reach this one's raft port; empty as long as this member has no others, and so no port. */

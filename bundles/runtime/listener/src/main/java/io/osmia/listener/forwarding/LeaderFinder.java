@@ -267,6 +267,11 @@ public final class LeaderFinder implements AutoCloseable {
         channel.renew();
     }
 
+    /** Ends the calls in progress too: otherwise a stream would hang on a dead connection while heartbeats pass on the new one. */
+    public void reconnect() {
+        channel.leads("");
+    }
+
     private synchronized void unsubscribe() {
         Runnable former = unsubscribe;
         unsubscribe = null;

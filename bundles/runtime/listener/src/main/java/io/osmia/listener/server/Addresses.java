@@ -1,21 +1,11 @@
 package io.osmia.listener.server;
 
 import io.osmia.text.HostPort;
-import java.io.IOException;
-import java.net.Inet4Address;
-import java.net.InetAddress;
+import io.osmia.transport.MachineAddresses;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.Optional;
 
 /** Parses and formats addresses of the form host:port. */
 public final class Addresses {
-
-    private static final String LOOPBACK = "127.0.0.1";
 
     private Addresses() {}
 
@@ -55,16 +45,15 @@ public final class Addresses {
 
     /** The address at which this node reaches its own listener. */
     public static String self(InetSocketAddress bound) {
-        return bound.getAddress().isAnyLocalAddress() ? format(LOOPBACK, bound.getPort()) : format(bound);
+        return bound.getAddress().isAnyLocalAddress() ? format(MachineAddresses.LOOPBACK, bound.getPort()) : format(bound);
     }
 
     /**
-     * The address at which other nodes reach this listener: the configured one, else the bound one if it is specific,
-     * else the first address of this machine that is not loopback, if possible not of a bridge.
+     * The address at which others reach this listener: the configured one, else the bound one if it is specific, else a guess.
      *
      * @param advertise host:port, where port 0 or none means the bound one; empty when not configured
      */
-    public static String advertised(String advertise, InetSocketAddress bound) throws IOException {
+    public static String advertised(String advertise, InetSocketAddress bound) {
         if (!advertise.isEmpty()) {
             int colon = advertise.lastIndexOf(':');
             boolean bare = colon < 0 || advertise.endsWith("]");
@@ -72,29 +61,6 @@ public final class Addresses {
             boolean portIsOpen = bare || advertise.substring(colon).equals(":0");
             return portIsOpen ? host + ":" + bound.getPort() : advertise;
         }
-        return bound.getAddress().isAnyLocalAddress() ? format(own(), bound.getPort()) : format(bound);
-    }
-
-    private static String own() throws SocketException {
-        Optional<InetAddress> found = NetworkInterface.networkInterfaces()
-                .filter(Addresses::isUsable)
-                .sorted(Comparator.comparing(Addresses::isBridge).thenComparingInt(NetworkInterface::getIndex))
-                .flatMap(NetworkInterface::inetAddresses)
-                .filter(address -> address instanceof Inet4Address && !address.isLinkLocalAddress())
-                .findFirst();
-        return found.map(InetAddress::getHostAddress).orElse(LOOPBACK);
-    }
-
-    /** A bridge often belongs to a container engine, and its address is the same on all machines. */
-    private static boolean isBridge(NetworkInterface network) {
-        return Files.exists(Path.of("/sys/class/net", network.getName(), "bridge"));
-    }
-
-    private static boolean isUsable(NetworkInterface network) {
-        try {
-            return network.isUp() && !network.isLoopback() && !network.isPointToPoint();
-        } catch (SocketException gone) {
-            return false;
-        }
+        return bound.getAddress().isAnyLocalAddress() ? format(MachineAddresses.guess(), bound.getPort()) : format(bound);
     }
 }

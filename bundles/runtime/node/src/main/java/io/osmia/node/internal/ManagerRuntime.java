@@ -1,8 +1,6 @@
 package io.osmia.node.internal;
 
-import io.osmia.ca.LogKeyFetcher;
 import io.osmia.ca.NodeCertificates;
-import io.osmia.model.FeatureLevel;
 import io.osmia.raft.RaftNode;
 import io.osmia.raft.StateCopy;
 import io.osmia.roles.Leadership;
@@ -12,18 +10,15 @@ import io.osmia.roles.Membership;
 import io.osmia.roles.MembershipException;
 import io.osmia.roles.ReadBarrier;
 import io.osmia.roles.Readiness;
-import io.osmia.roles.Remotes;
 import io.osmia.roles.RootKeyMaterial;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.transport.Endpoints;
-import io.osmia.wire.osmia.JoinRequest;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,24 +44,23 @@ final class ManagerRuntime implements AutoCloseable {
     private final RaftNode raft;
     private final long raftId;
     private final NodeCertificates certificates;
-    private final Remotes remotes;
+    private final AddressAdvertiser address;
     private final RoleServices roles;
     private final RoleServices leadership;
     private final Ticker diskCheck;
-    private @Nullable RaftGroupJoin joining;
 
     private ManagerRuntime(
             int number,
             RaftNode raft,
             long raftId,
             NodeCertificates certificates,
-            Remotes remotes,
+            AddressAdvertiser address,
             BundleContext context) {
         this.number = number;
         this.raft = raft;
         this.raftId = raftId;
         this.certificates = certificates;
-        this.remotes = remotes;
+        this.address = address;
         this.roles = new RoleServices(context);
         this.leadership = new RoleServices(context);
         this.diskCheck = new Ticker("leader-disk", DISK_CHECK, this::yieldIfFull);
@@ -78,10 +72,10 @@ final class ManagerRuntime implements AutoCloseable {
             RaftNode raft,
             long raftId,
             NodeCertificates certificates,
-            Remotes remotes,
+            AddressAdvertiser address,
             BundleContext context,
             Consumer<NodeEvent> events) {
-        ManagerRuntime life = new ManagerRuntime(number, raft, raftId, certificates, remotes, context);
+        ManagerRuntime life = new ManagerRuntime(number, raft, raftId, certificates, address, context);
         life.listen(events);
         life.hold();
         return life;
@@ -89,7 +83,7 @@ final class ManagerRuntime implements AutoCloseable {
 
     private void listen(Consumer<NodeEvent> events) {
         roles.follow(
-                Endpoints.class, endpoints -> events.accept(new NodeEvent.Bound(number, endpoints.remoteAddress())));
+                Endpoints.class, endpoints -> events.accept(new NodeEvent.Bound(number, endpoints)));
         raft.onFatal(why -> events.accept(new NodeEvent.Failed(why)));
         raft.onRemoved(() -> events.accept(new NodeEvent.Removed(number)));
         raft.onLeadership(term -> events.accept(new NodeEvent.Led(number, term)));
@@ -111,21 +105,8 @@ final class ManagerRuntime implements AutoCloseable {
     }
 
     /** The listeners are bound: tells the other managers this address. */
-    void bound(String address) {
-        raft.advertise(address);
-        if (raft.joined()) {
-            return;
-        }
-        stopJoining();
-        JoinRequest request = JoinRequest.newBuilder()
-                .setRaftId(raftId)
-                .setAddress(address)
-                .setRaftAddress(raft.raftAddress())
-                .setFeatureLevel(FeatureLevel.CURRENT)
-                .build();
-        LogKeyFetcher keys = new LogKeyFetcher(certificates.channels(), remotes, certificates.logKeys());
-        joining = new RaftGroupJoin(certificates.nodeId(), certificates.channels(), remotes, request, keys::fetch)
-                .start();
+    void bound(Endpoints endpoints) {
+        address.bound(endpoints);
     }
 
     /**
@@ -176,18 +157,10 @@ final class ManagerRuntime implements AutoCloseable {
         }
     }
 
-    private void stopJoining() {
-        RaftGroupJoin running = joining;
-        joining = null;
-        if (running != null) {
-            running.close();
-        }
-    }
-
     @Override
     public void close() {
         diskCheck.close();
-        stopJoining();
+        address.close();
         handOver();
         leadership.close();
         roles.close();

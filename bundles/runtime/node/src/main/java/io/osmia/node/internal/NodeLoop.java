@@ -2,6 +2,7 @@ package io.osmia.node.internal;
 
 import static io.osmia.settings.node.NodeSetting.FORCE_NEW_CLUSTER;
 import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
+
 import io.osmia.ca.CaException;
 import io.osmia.ca.CertificateRenewal;
 import io.osmia.ca.KeyFile;
@@ -165,8 +166,8 @@ final class NodeLoop implements AutoCloseable {
                     return;
                 }
                 case NodeEvent.Led(var life, var term) when isCurrent(life) -> current().led(term, this::found);
-                case NodeEvent.Bound(var life, var address) when isCurrent(life) -> {
-                    current().bound(address);
+                case NodeEvent.Bound(var life, var endpoints) when isCurrent(life) -> {
+                    current().bound(endpoints);
                     notice.serves();
                 }
                 case NodeEvent.Removed(var life) when isCurrent(life) -> removed();
@@ -224,8 +225,10 @@ final class NodeLoop implements AutoCloseable {
         RaftNode raft = start.raft(certificates, remotes, this::exclusion);
         store = raft;
         long raftId = RaftState.raftId(settings.stateDir()).orElseThrow();
+        AddressAdvertiser address = new AddressAdvertiser(raft, raftId, certificates, remotes,
+                start.learnedAddress(certificates.nodeId(), remotes).orElse(null));
         state = new State.Managing(
-                ManagerRuntime.begin(++lives, raft, raftId, certificates, remotes, context, events::add));
+                ManagerRuntime.begin(++lives, raft, raftId, certificates, address, context, events::add));
     }
 
     /** Why a node may not use the raft port although it has a manager's certificate; empty when it may. */

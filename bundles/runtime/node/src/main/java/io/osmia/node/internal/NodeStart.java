@@ -12,6 +12,7 @@ import static io.osmia.settings.node.NodeSetting.LISTEN_REMOTE_API;
 import static io.osmia.settings.node.NodeSetting.SEAL;
 import static io.osmia.settings.node.NodeSetting.UNLOCK_KEY;
 import static java.util.Objects.requireNonNull;
+
 import io.osmia.ca.CaException;
 import io.osmia.ca.Join;
 import io.osmia.ca.KeyOptions;
@@ -32,6 +33,8 @@ import io.osmia.roles.Ids;
 import io.osmia.roles.LogTimings;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.Remotes.Remote;
+import io.osmia.text.HostPort;
+import io.osmia.transport.MachineAddresses;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,7 +98,8 @@ final class NodeStart {
             return List.of(); // a stored list would belong to a former cluster
         }
         try {
-            return known.read();
+            // The flag replaces the address of an earlier one.
+            return known.read().stream().filter(manager -> !manager.nodeId().isEmpty()).toList();
         } catch (StateException e) {
             LOG.warn("node: using only {} to find the managers: {}", settings.get(JOIN_ADDR), e.getMessage());
             return List.of();
@@ -253,6 +257,18 @@ final class NodeStart {
                 version -> fetch(new LogKeyFetcher(certificates.channels(), remotes, certificates.logKeys()), version),
                 settings.isOn(SEAL),
                 timings));
+    }
+
+    /** Empty if a flag names this manager's address. Call it after {@link #raft}, before the manager serves its own agent. */
+    Optional<LearnedAddress> learnedAddress(String nodeId, Remotes remotes) {
+        if (!settings.get(ADVERTISE_REMOTE_API).isEmpty()
+                || !HostPort.parse(settings.get(LISTEN_REMOTE_API)).isWildcard()) {
+            LearnedAddress.forget(stateDir);
+            return Optional.empty();
+        }
+        List<String> listed = remotes.all().stream().filter(remote -> remote.nodeId().equals(nodeId))
+                .map(remote -> HostPort.parse(remote.address()).host()).toList();
+        return Optional.of(new LearnedAddress(stateDir, listed, MachineAddresses::has));
     }
 
     private static void fetch(LogKeyFetcher keys, int version) {

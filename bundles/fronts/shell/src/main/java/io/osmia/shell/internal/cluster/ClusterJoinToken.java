@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.cluster;
 
+import io.osmia.model.Subnet;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -57,6 +58,10 @@ final class ClusterJoinToken extends SessionCommand {
                             + " start it with 'osmia node' and an address of its network. To add a " + kind
                             + " on this machine, give this command a state directory and a port of its own:");
         } else {
+            if (Subnet.isPublic(address.replaceFirst(":[0-9]+$", ""))) {
+                Words.print(session.out(), "", "The address below is public. If the machines share a private network, let the"
+                        + " first node join at this manager's private address: the cluster then uses that network.");
+            }
             session.out().println("To add a " + kind + " to this cluster, run on its machine:");
         }
         session.out().println();

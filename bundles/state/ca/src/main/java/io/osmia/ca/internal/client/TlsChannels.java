@@ -2,8 +2,10 @@ package io.osmia.ca.internal.client;
 
 import com.google.common.net.HostAndPort;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
@@ -14,8 +16,10 @@ import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
+import io.osmia.transport.NodeArrival;
 import io.osmia.transport.OptionalAlpn;
 import io.osmia.transport.TlsRules;
+import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
@@ -106,7 +110,13 @@ public final class TlsChannels implements Channels {
      */
     @Override
     public ManagedChannel open(String address, String serverName) {
-        return NettyChannelBuilder.forAddress(socketAddress(address))
+        InetSocketAddress target = socketAddress(address);
+        Metadata headers = new Metadata();
+        if (target.getAddress() instanceof Inet4Address host) {
+            headers.put(NodeArrival.DIALED, host.getHostAddress() + ":" + target.getPort());
+        }
+        return NettyChannelBuilder.forAddress(target)
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .overrideAuthority(serverName)
                 .sslContext(context)
                 .flowControlWindow(WINDOW)

@@ -93,6 +93,11 @@ public final class ManagedLog {
         return port.address(api);
     }
 
+    /** See {@link RaftPort#left}. */
+    public void left(String host) {
+        port.left(host);
+    }
+
     /** Whether this member has no raft port, because it has no other members. */
     public boolean alone() {
         return !port.isOpen();

@@ -55,6 +55,12 @@ public final class PeerAddresses {
         }
     }
 
+    void reconnect(Collection<RaftPeer> peers) {
+        if (server.getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
+            peers.stream().map(RaftPeer::getId).filter(id -> !id.equals(self)).forEach(rpc.getProxies()::resetProxy);
+        }
+    }
+
     /** @param self not dialed, so its address does not matter; while the raft port is new, the log may have a former one */
     static <P extends Closeable> void dial(PeerProxyMap<P> connections, RaftPeerId self, Collection<RaftPeer> peers) {
         for (RaftPeer peer : peers) {

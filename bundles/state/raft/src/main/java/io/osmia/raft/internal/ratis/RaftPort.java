@@ -4,12 +4,10 @@ import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftConfig.Addresses;
 import io.osmia.roles.Credentials;
 import io.osmia.text.HostPort;
+import io.osmia.transport.MachineAddresses;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.ServerSocket;
-import java.net.SocketException;
 import org.jspecify.annotations.Nullable;
 
 /** Where a manager listens for other members, and where they reach it. */
@@ -52,16 +50,13 @@ public final class RaftPort {
     /** Sets the address that the other members know. */
     public void was(HostPort former) {
         port = former.port();
-        knownHost = isOfThisMachine(former) ? former.host() : "";
+        knownHost = MachineAddresses.has(former.host()) ? former.host() : "";
     }
 
-    private static boolean isOfThisMachine(HostPort address) {
-        try {
-            InetAddress host = InetAddress.ofLiteral(address.host());
-            return !address.isWildcard() && !host.isLoopbackAddress()
-                    && NetworkInterface.getByInetAddress(host) != null;
-        } catch (IllegalArgumentException | SocketException e) {
-            return false;
+    /** The remote API has left this host, so the raft port follows it if both had the same. */
+    public void left(String host) {
+        if (knownHost.equals(host)) {
+            knownHost = "";
         }
     }
 

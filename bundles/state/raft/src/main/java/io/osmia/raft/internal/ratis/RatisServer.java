@@ -325,6 +325,11 @@ public final class RatisServer {
         }
     }
 
+    /** Replaces Ratis's connections to these members. {@link Peers} notices dead ones by itself. */
+    public synchronized void reconnect(Collection<RaftPeer> to) {
+        addresses.reconnect(to);
+    }
+
     /** Drops log segments that lie wholly before an entry and its preserved tail. */
     public void purge(long index) {
         try {

@@ -22,7 +22,7 @@ final class ManagerChooser {
     private final Remotes remotes;
     private volatile @Nullable Remote own;
     private @Nullable Remote failed;
-    private boolean begun;
+    private boolean joinTargetIsNext = true;
 
     ManagerChooser(String nodeId, Remotes remotes) {
         this.nodeId = nodeId;
@@ -59,19 +59,14 @@ final class ManagerChooser {
         if (here != null && !here.equals(failed)) {
             return Optional.of(here);
         }
-        if (!begun) {
-            begun = true;
-            Optional<Remote> joinTarget = joinTarget();
-            if (joinTarget.isPresent()) {
-                return joinTarget;
-            }
-        }
-        return remotes.select(Set.of(nodeId)).or(() -> Optional.ofNullable(here));
+        Optional<Remote> joinTarget = joinTargetIsNext ? joinTarget() : Optional.empty();
+        joinTargetIsNext = joinTarget.isEmpty();
+        return joinTarget.or(() -> remotes.select(Set.of(nodeId))).or(() -> Optional.ofNullable(here));
     }
 
     /**
      * The manager of {@code --join-addr}. It is tried first, so that the user learns if it belongs to another cluster
-     * (rule 6.11.13).
+     * (rule 6.11.13). Later it gets every second attempt, since no advertised address may be reachable from here.
      */
     private Optional<Remote> joinTarget() {
         return remotes.all().stream()
@@ -90,8 +85,12 @@ final class ManagerChooser {
         }
     }
 
-    /** Takes over the list of managers from a session message (rule 6.11.8). */
-    void heard(SessionMessage message) {
+    /**
+     * Takes over the list of managers from a session message (rule 6.11.8).
+     *
+     * @param through the manager of the session; if it advertises another address, this one stays as the join target
+     */
+    void heard(SessionMessage message, Remote through) {
         Set<Remote> listed = new LinkedHashSet<>();
         for (WeightedPeer manager : message.getManagersList()) {
             Peer peer = manager.getPeer();
@@ -101,8 +100,20 @@ final class ManagerChooser {
                 remotes.observe(remote, manager.getWeight());
             }
         }
-        if (!listed.isEmpty()) {
-            remotes.retain(listed);
+        if (listed.isEmpty()) {
+            return;
         }
+        if (advertisesAnotherAddress(through, listed)) {
+            Remote working = new Remote("", through.address());
+            remotes.observe(working, 0);
+            listed.add(working);
+        }
+        remotes.retain(listed);
+    }
+
+    private boolean advertisesAnotherAddress(Remote manager, Set<Remote> listed) {
+        String id = manager.nodeId();
+        return !id.equals(nodeId) && listed.stream().noneMatch(one -> one.address().equals(manager.address()))
+                && (id.isEmpty() || listed.stream().anyMatch(one -> one.nodeId().equals(id)));
     }
 }

@@ -197,7 +197,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         Remote remote = connection.remote();
         ManagedChannel channel = connection.channel();
         Session session = new Session(
-                channel, sessionId, timeout, worker, reporter, describer, this::heard,
+                channel, sessionId, timeout, worker, reporter, describer, message -> heard(message, remote),
                 () -> registered(remote, channel));
         try {
             current = new Running(session, remote);
@@ -220,8 +220,8 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         }
     }
 
-    private void heard(SessionMessage message) {
-        managers.heard(message);
+    private void heard(SessionMessage message, Remote remote) {
+        managers.heard(message, remote);
         receivers.message().accept(message);
     }
 

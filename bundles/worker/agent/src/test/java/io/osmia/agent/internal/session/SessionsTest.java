@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -224,16 +225,28 @@ class SessionsTest {
     }
 
     @Test
-    void theAddressOfTheJoinIsForgottenOnceTheManagersAreKnownAndStaysSo() throws Exception {
+    void theAddressOfTheJoinIsForgottenOnceAnAdvertisedOneHasWorked() throws Exception {
         ScriptedManager given = manager("given").lists("a", run + "a");
-        ScriptedManager listed = manager("a");
+        ScriptedManager listed = manager("a").lists("a", run + "a");
         remotes.observe(new Remote("", run + "given"), 10);
         make().start();
         given.awaitSessions(1);
         assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
         given.endSession(Status.UNAVAILABLE);
         listed.awaitSessions(1);
+        assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
         assertThat(remotes.all()).extracting(Remote::nodeId).containsExactly("a");
+    }
+
+    @Test // rule 6.11.8
+    void theAddressOfTheJoinStaysWhileNoAdvertisedOneWorks() throws Exception {
+        ScriptedManager given = manager("given").lists("a", run + "unreachable");
+        remotes.observe(new Remote("", run + "given"), 10);
+        make().start();
+        assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
+        given.endSession(Status.UNAVAILABLE);
+        assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
+        assertThat(given.sessionCount()).isEqualTo(2);
     }
 
     @Test
