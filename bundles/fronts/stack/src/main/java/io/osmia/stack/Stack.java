@@ -99,7 +99,7 @@ public final class Stack {
     }
 
     /** The specs with their images, and with their mounts at the places that they have in this cluster. */
-    StackSpecs placed(ClusterFacts cluster, Map<ImageBuild, String> built, Findings findings, Consumer<String> report) {
+    StackSpecs placed(ClusterFacts cluster, Map<ImageBuild, BuiltImage> built, Findings findings, Consumer<String> report) {
         Value withImages = translated.change("services",
                 services -> services.changeEach(service -> builds.withImage(service, built, cluster.services())));
         ProjectMounts mounts = new ProjectMounts(withImages, namespace, input, cluster, findings);

@@ -55,6 +55,12 @@ public final class Stacks {
         return name;
     }
 
+    /** The name in the cluster of the service with this key in a Compose file. */
+    public static String serviceName(String stack, String key) {
+        Namespace namespace = new Namespace(stack);
+        return namespace.scoped(namespace.serviceKey(key));
+    }
+
     /**
      * Those services of a stack that wait for a promotion.
      *

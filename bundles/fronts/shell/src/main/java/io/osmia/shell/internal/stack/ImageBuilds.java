@@ -9,6 +9,7 @@ import io.osmia.client.engine.NodeEngines;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
+import io.osmia.stack.BuiltImage;
 import io.osmia.stack.ImageBuild;
 import io.osmia.text.VisibleText;
 import java.io.BufferedReader;
@@ -19,6 +20,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +35,8 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
 
     private static final int TAG_LENGTH = 12;
 
-    /** Returns the name of each image. */
-    Map<ImageBuild, String> build(List<ImageBuild> builds) {
-        Map<ImageBuild, String> images = new LinkedHashMap<>();
+    Map<ImageBuild, BuiltImage> build(List<ImageBuild> builds) {
+        Map<ImageBuild, BuiltImage> images = new LinkedHashMap<>();
         for (ImageBuild build : builds) {
             try {
                 images.put(build, build(build));
@@ -47,11 +48,16 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         return images;
     }
 
-    private String build(ImageBuild build) throws IOException {
+    private BuiltImage build(ImageBuild build) throws IOException {
         // Two deployments on one machine must not get each other's image.
         String temporary = build.repository() + ":" + UUID.randomUUID();
-        Process process = command(Stream.concat(Stream.of("build", "--tag", temporary), build.arguments().stream())
-                .toArray(String[]::new)).redirectErrorStream(true).start();
+        List<String> words = new ArrayList<>(List.of("build", "--tag", temporary));
+        // A builder of buildx may keep the result in its cache alone. The legacy builder does not know the flag.
+        if (run("build", "--help").contains("--load")) {
+            words.add("--load");
+        }
+        words.addAll(build.arguments());
+        Process process = command(words.toArray(String[]::new)).redirectErrorStream(true).start();
         try (OutputStream input = process.getOutputStream()) {
             input.write(build.input().getBytes(StandardCharsets.UTF_8));
         }
@@ -66,16 +72,18 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         if (process.onExit().join().exitValue() != 0) {
             throw new IOException(last);
         }
-        String image = build.repository() + ":" + ImageCopy.contentDigest(inspect(temporary)).substring(0, TAG_LENGTH);
+        JsonElement inspection = inspect(temporary);
+        String image = build.repository() + ":" + ImageCopy.contentDigest(inspection).substring(0, TAG_LENGTH);
         run("tag", temporary, image);
         run("rmi", temporary);
-        return image;
+        return new BuiltImage(image, inspection);
     }
 
-    void copyToNodes(ImageBuild build, String image) {
+    void copyToNodes(ImageBuild build, BuiltImage built) {
+        String image = built.name();
         List<ImageCopy.Outcome> outcomes;
         try {
-            outcomes = ImageCopy.copy(NodeEngines.of(session.client()), image, inspect(image),
+            outcomes = ImageCopy.copy(NodeEngines.of(session.client()), image, built.inspection(),
                     () -> save(image));
         } catch (IOException e) {
             throw failure(build, "image " + image + " cannot be read: " + e.getMessage());

@@ -11,6 +11,7 @@ import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.registry.StoredCredentials;
 import io.osmia.shell.internal.service.progress.WaitOptions;
+import io.osmia.stack.BuiltImage;
 import io.osmia.stack.DeployOptions;
 import io.osmia.stack.ImageBuild;
 import io.osmia.stack.Stack;
@@ -85,7 +86,7 @@ final class StackDeploy extends SessionCommand {
         Stack stack = files.readAsDeployed(name.isEmpty() ? name : StackName.checked(name), session);
         name = stack.name();
         ImageBuilds builds = new ImageBuilds(session, progress());
-        Map<ImageBuild, String> images = noBuild || session.isInNode() ? Map.of() : builds.build(stack.builds());
+        Map<ImageBuild, BuiltImage> images = noBuild || session.isInNode() ? Map.of() : builds.build(stack.builds());
         if (planned) {
             exitWith(preview.show(session,
                     () -> deployment(stack, images).changes().stream().map(StackChange::planned).toList()));
@@ -157,7 +158,7 @@ final class StackDeploy extends SessionCommand {
         return spec.getAnnotations().getName();
     }
 
-    private StackChanges deployment(Stack stack, Map<ImageBuild, String> images) {
+    private StackChanges deployment(Stack stack, Map<ImageBuild, BuiltImage> images) {
         StackChanges changes = steps().prepare(() -> stack.changes(session.client(),
                 new DeployOptions(prune, resolve, this::credentials, session.missingImages()::add, images),
                 steps()::warn));

@@ -71,6 +71,7 @@ final class Images {
                     .addAllPlatforms(stored.getTask().getPlacement().getPlatformsList());
         }
         boolean ask = options.resolve() == DeployOptions.Resolve.ALWAYS
+                || options.resolve() == DeployOptions.Resolve.DEFAULT
                 || (options.resolve() == DeployOptions.Resolve.CHANGED && !same);
         return ask && image.hasRegistry()
                 ? Optional.of(ResolveImageRequest.newBuilder().setImage(written)

@@ -5,6 +5,7 @@ import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.swarmkit.Annotations;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Map;
 
 /** The name of a stack, which prefixes and labels its objects as with {@code docker stack deploy}. */
@@ -23,6 +24,7 @@ public record Namespace(String name) {
 
     /** With the stack's name, a key of this length leaves room for a version or a prefix in the name of an object. */
     private static final int LONGEST_DERIVED = 55;
+    private static final int LONGEST_NAME = 63;
 
     /** The key of an object that stands for a path. Different paths get different keys. */
     public String keyFor(String kind, String path) {
@@ -30,9 +32,29 @@ public record Namespace(String name) {
         if (path.matches("[a-z0-9]+") && path.length() <= room) {
             return kind + "-" + path;
         }
-        String hash = "-" + HexFormat.of().formatHex(Sha256.of(path.getBytes(StandardCharsets.UTF_8)), 0, 4);
+        String hash = hash(path);
         String last = path.substring(path.lastIndexOf('/') + 1).replaceAll("[^A-Za-z0-9.]+", "-");
         return kind + "-" + last.substring(0, Math.clamp((long) room - hash.length(), 0, last.length())) + hash;
+    }
+
+    /** The key in the cluster of a service of a Compose project. Names have no dots, and a limited length. */
+    public String serviceKey(String written) {
+        String key = written.replace('.', '-');
+        int room = LONGEST_NAME - scoped("").length();
+        if (key.length() <= room) {
+            return key;
+        }
+        String hash = hash(key);
+        return key.substring(0, Math.max(1, room - hash.length())) + hash;
+    }
+
+    /** The repository of the images that are built or copied for a service. */
+    public String repository(String key) {
+        return "localhost/" + scoped(key).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    }
+
+    private static String hash(String text) {
+        return "-" + HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)), 0, 4);
     }
 
     public String scoped(String key) {
@@ -40,7 +62,7 @@ public record Namespace(String name) {
     }
 
     /** The name in the cluster of a network, volume, secret or config. */
-    String nameOf(Value definition) {
+    public String nameOf(Value definition) {
         String given = definition.get("name").text("");
         return !given.isEmpty() ? given
                 : definition.get("external").isTrue() ? definition.key() : scoped(definition.key());

@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.translate;
 
 import io.osmia.model.ImageReference;
+import io.osmia.stack.BuiltImage;
 import io.osmia.stack.FileSource;
 import io.osmia.stack.ImageBuild;
 import io.osmia.stack.internal.compose.LongForms;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -69,8 +69,8 @@ public final class Builds {
     }
 
     /** Without a built image a service gets that of its key {@code image}, or else keeps its present one. */
-    public Value withImage(Value service, Map<ImageBuild, String> built, Map<String, Service> stored) {
-        Optional<String> image = Optional.ofNullable(byService.get(service.key())).map(built::get);
+    public Value withImage(Value service, Map<ImageBuild, BuiltImage> built, Map<String, Service> stored) {
+        Optional<String> image = Optional.ofNullable(byService.get(service.key())).map(built::get).map(BuiltImage::name);
         if (image.isPresent() || service.has("image")) {
             return image.map(name -> service.put("image", name)).orElse(service);
         }
@@ -106,8 +106,7 @@ public final class Builds {
             words.add("--file=" + dockerfile(build).map(Path::toString).orElse(build.get("dockerfile").text("-")));
         }
         words.add(context(build));
-        String name = namespace.scoped(service.key()).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-        return new ImageBuild("localhost/" + name, build.position(), words, build.get("dockerfile_inline").text(""));
+        return new ImageBuild(namespace.repository(service.key()), build.position(), words, build.get("dockerfile_inline").text(""));
     }
 
     private static Stream<String> values(Value value) {
