@@ -6,6 +6,7 @@ import static io.osmia.settings.ValueType.TIME;
 import static io.osmia.settings.ValueType.matching;
 import static io.osmia.settings.ValueType.oneOf;
 import static io.osmia.settings.ValueType.text;
+
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.HostPorts;
 import io.osmia.settings.Setting.Flag.Kind;
@@ -98,6 +99,19 @@ public final class ServiceSettings {
                             spec -> !ServiceSettings.DEPENDS_ON.of(spec).isEmpty())
                     .describe("New tasks wait until these services run, or these jobs have completed.", "db,migrate"));
 
+    /** Has no level, so that a project stays deployable during an upgrade: an older leader only waits longer. */
+    public static final Setting<List<String>> DEPENDS_ON_STARTED =
+            add(label(AVAILABILITY, "osmia.depends-on.started", ValueType.of("SERVICES", Dependencies::parse))
+                    .byDefault("").rule((names, _) -> Dependencies.problem(names))
+                    .describe("Those of the dependencies that only have to be started, not healthy.", "db"));
+
+    /** {@link StartPeriod} has the default. */
+    public static final Setting<Duration> START_PERIOD = add(label(AVAILABILITY, "osmia.min-start-period", TIME)
+            .level(6, "a minimal start period",
+                    spec -> ServiceSettings.START_PERIOD.find(spec).filter(Duration::isPositive).isPresent())
+            .describe("The least start period of the health check. Default in Compose mode: 24h with a writable"
+                    + " volume or bind mount, else 5m.", "30m"));
+
     public static final Setting<MinRunning> MIN_RUNNING = add(label(AVAILABILITY, "osmia.min-running", MinRunning.TYPE)
             .flag("--min-running").modes(Modes.REPLICATED).level(3, "a minimum of running tasks")
             .refusedIf(MinRunning::hasClusterVolume,
@@ -136,6 +150,11 @@ public final class ServiceSettings {
             .describe(
                     "Set by 'stack up': services that have left the Compose file, and still write this one's volumes.",
                     "shop_db"));
+
+    /** Executors read it from the container. */
+    public static final Setting<String> ADOPTED_VOLUMES = add(label(HIDDEN, "osmia.volumes.adopted", oneOf("true"))
+            .ofContainer().level(6, "taking over an anonymous volume")
+            .describe("The tasks mount the anonymous volume of an earlier container by its name.", "true"));
 
     /** Needs no level: older nodes allow several writers anyway. */
     public static final Setting<String> VOLUME_WRITERS =
@@ -264,6 +283,12 @@ public final class ServiceSettings {
                     "a job is not restarted; give a signal or nothing")
             .describe("After a provider has renewed a secret's file: nothing, a signal, or a rolling restart.",
                     "SIGHUP"));
+
+    /** Executors read it. It has no level, so that a project stays deployable during an upgrade. */
+    public static final Setting<String> RELABEL = add(label(FILES, "osmia.selinux-relabel",
+            matching("TARGET:OPTION", "/[^,:]*+:[zZ](?:,/[^,:]*+:[zZ])*+", "give targets of bind mounts, each with :z or :Z"))
+            .describe("Bind mounts whose files get an SELinux label: z for a shared one, Z for a private one.",
+                    "/data:Z"));
 
     public static final Setting<PortAddresses> PORT_ADDRESSES =
             add(label(ACCESS, "osmia.port-addresses", ValueType.of("ADDRESS[:PORT]", PortAddresses::parse))

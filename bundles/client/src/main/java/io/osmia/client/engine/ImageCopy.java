@@ -156,7 +156,12 @@ public final class ImageCopy {
 
     private static List<Outcome> load(NodeEngines engines, String name, Archive archive) throws IOException {
         Set<Node> misnamed = ConcurrentHashMap.newKeySet();
+        Map<Node, String> unpacking = new ConcurrentHashMap<>();
         NodeEngines.Progress names = (node, message) -> {
+            // With containerd's store this failure is only a line of the progress, and the image stays listed.
+            if (GoJson.text(message, "stream").contains("Error unpacking image")) {
+                unpacking.put(node, GoJson.text(message, "stream").strip());
+            }
             if (GoJson.text(message, "stream").contains(" " + LOCAL + name)) {
                 misnamed.add(node);
             }
@@ -166,6 +171,11 @@ public final class ImageCopy {
             for (EngineReply reply : engines.stream(
                     EngineCall.request("", "POST", "/images/load").addQuery(EngineCall.pair("quiet", "1")), in,
                     names)) {
+                if (unpacking.get(reply.node()) instanceof String failure) {
+                    engines.only(reply.node()::equals).ask(EngineCall.request("", "DELETE", "/images/" + name));
+                    outcomes.add(new Outcome(reply.nodeName(), Result.FAILED, failure));
+                    continue;
+                }
                 if (reply.isOk() && misnamed.contains(reply.node())) {
                     rename(engines, reply.node(), name);
                 }

@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskRole;
@@ -83,8 +84,11 @@ final class AvailabilityRules {
             return runsAlready(view, task)
                     || tasks.anyMatch(other -> JobRules.isCurrent(dependency, other) && JobRules.isComplete(other));
         }
+        boolean startSuffices = view.get(Table.SERVICES, task.getServiceId()) instanceof Service own
+                && ServiceSettings.DEPENDS_ON_STARTED.of(own.getSpec()).contains(spec.getAnnotations().getName());
         return (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0)
-                || tasks.anyMatch(other -> serves(view, other) || JobRules.isComplete(other));
+                || tasks.anyMatch(other -> serves(view, other) || JobRules.isComplete(other)
+                        || (startSuffices && other.getStatus().getState() == TaskState.STARTING));
     }
 
     private static boolean runsAlready(View view, Task task) {

@@ -26,7 +26,9 @@ enum Program {
     /** Never starts. */
     BROKEN,
     /** Starts at the third attempt or so. */
-    FLAKY;
+    FLAKY,
+    /** Needs a minute to become healthy. */
+    INITIALIZING;
 
     private static final Duration NEVER = Duration.ofDays(365);
     private static final List<Program> ALL = List.of(values());
@@ -47,7 +49,7 @@ enum Program {
     Duration time(Step step, Chance chance) {
         return switch (step) {
             case PREPARE -> chance.millis(10, 2_000);
-            case START -> chance.millis(10, 500);
+            case START -> this == INITIALIZING ? Duration.ofMinutes(1) : chance.millis(10, 500);
             case AWAIT -> this == CRASHING || this == FINISHING ? chance.millis(2_000, 20_000) : NEVER;
             case SHUTDOWN -> switch (this) {
                 case STUBBORN -> NEVER;

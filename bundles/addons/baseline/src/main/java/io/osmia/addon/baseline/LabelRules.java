@@ -18,6 +18,7 @@ final class LabelRules {
             Pattern.compile("osmia\\.(update\\..*|promote|depends-on|min-running|on-node-lost|volumes|schedule.*"
                     + "|volumes\\.(first-node|former-writers|writers)|stack\\.compose"
                     + "|auto-update(\\.schedule)?"
+                    + "|depends-on\\.started|min-start-period|volumes\\.adopted|selinux-relabel"
                     + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"
                     + "|docker-socket|docker-socket\\.default|docker-api\\.old-networks|on-secret-renewal|stop-delay|backup(\\.command|\\.keep)?)");
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.osmia.api.executor.OtherContainers;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.shared.ContainerLabels;
+import io.osmia.executor.shared.MountLabels;
 import io.osmia.executor.shared.Pause;
 import io.osmia.executor.shared.engine.EngineFormats;
 import java.time.Duration;
@@ -208,6 +209,21 @@ final class Containers {
     void remove(String name) throws EngineException, InterruptedException {
         unlessGone(() -> engine.delete(
                 path(name, "?force=1&v=1"), engine.settings().work(), "remove container " + name));
+    }
+
+    /**
+     * Removes the ended task for which the engine has created an anonymous volume. Later, when no other container has the volume, that
+     * removal would delete it.
+     */
+    void removeCreatorOf(String volume) throws EngineException, InterruptedException {
+        String filters = Query.filters(
+                Map.of("volume", List.of(volume), "label", List.of(Labels.SPEC_DIGEST), "status", List.of("exited")));
+        for (JsonNode user : engine.get("/containers/json?all=1&filters=" + filters, "list the users of " + volume)) {
+            if (!user.path("Labels").has(MountLabels.ADOPTED)) {
+                String name = Query.name(user);
+                unlessGone(() -> engine.delete(path(name, ""), engine.settings().work(), "remove container " + name));
+            }
+        }
     }
 
     void createVolume(ObjectNode body) throws EngineException, InterruptedException {

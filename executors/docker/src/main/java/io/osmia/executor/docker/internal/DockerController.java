@@ -9,6 +9,7 @@ import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.docker.internal.ContainerTracker.Entry;
 import io.osmia.executor.shared.HealthOutput;
+import io.osmia.executor.shared.MountLabels;
 import io.osmia.executor.shared.Pause;
 import io.osmia.executor.shared.engine.ContainerEvents;
 import io.osmia.executor.shared.engine.Pulls;
@@ -388,6 +389,13 @@ final class DockerController implements TaskController, NamespaceAtStart {
     @Override
     public void remove() throws ExecutorException, InterruptedException {
         shutdown();
+        for (String volume : MountLabels.adoptedVolumes(task)) {
+            try {
+                host.containers().removeCreatorOf(volume);
+            } catch (EngineException e) {
+                throw new ExecutorException("docker: task " + id + ": " + e.getMessage(), true, e);
+            }
+        }
         remove(name, container -> container.isOf(id));
         // The pause container is always looked for, because the agent may know only the id of a task that it removes.
         releaseNamespace();

@@ -30,6 +30,10 @@ final class Images {
 
     /** Returns why the pull has failed; an existing image is then used (rule 6.15.5). */
     Optional<Pulls.Failure> pull(String image, String registryAuth) throws ExecutorException, InterruptedException {
+        // The engine would ask whichever program has port 443 of this machine.
+        if (image.startsWith("localhost/")) {
+            return Optional.of(new Pulls.Failure("localhost is no registry; copy it with 'osmia image push'", false));
+        }
         PullPolicy policy = engine.settings().pull();
         boolean asIs = policy == PullPolicy.NEVER || ((policy == PullPolicy.MISSING || image.contains("@"))
                 && engine.lookUp("/images/" + image + "/json", "inspect image " + image).isPresent());

@@ -6,10 +6,12 @@ import io.osmia.api.executor.Driver;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Mount;
+import io.osmia.executor.shared.MountLabels;
 import io.osmia.executor.shared.NetworkRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Converts the mounts of a task to the engine's format (rule 6.15.10). */
 final class Mounts {
@@ -27,7 +29,10 @@ final class Mounts {
             }
             switch (mount.type()) {
                 case BIND -> {
-                    if (hasShortForm(mount)) {
+                    Optional<String> relabel = MountLabels.relabel(task, mount);
+                    if (relabel.isPresent() && mount.source().matches("/[^:]*")) {
+                        host.withArray("Binds").add(relabelled(mount, relabel.get()));
+                    } else if (hasShortForm(mount)) {
                         host.withArray("Binds")
                                 .add(mount.source() + ":" + mount.target() + (mount.readOnly() ? ":ro" : ""));
                     } else {
@@ -50,6 +55,13 @@ final class Mounts {
         if (!tmpfs.isEmpty()) {
             host.set("Tmpfs", tmpfs);
         }
+    }
+
+    /** Only the short form has the options for SELinux. */
+    private static String relabelled(Mount mount, String option) {
+        String propagation = mount.bind().propagation();
+        return mount.source() + ":" + mount.target() + (mount.readOnly() ? ":ro," : ":") + option
+                + (propagation.equals(Mount.Bind.DEFAULT.propagation()) ? "" : "," + propagation);
     }
 
     /** In the short form, engines of all versions create a missing source. */

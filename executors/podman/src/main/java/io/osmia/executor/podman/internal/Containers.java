@@ -3,8 +3,10 @@ package io.osmia.executor.podman.internal;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.OtherContainers;
 import io.osmia.executor.shared.ContainerLabels;
+import io.osmia.executor.shared.MountLabels;
 import io.osmia.executor.shared.Pause;
 import io.osmia.executor.shared.engine.ContainerEvents;
 import java.time.Duration;
@@ -298,16 +300,45 @@ final class Containers {
      * Removes the container and its anonymous volumes, even if it is running. Podman may still be cleaning up after its
      * end.
      */
-    void delete(String name) throws ExecutorException, InterruptedException {
+    void delete(String name, ExecutorTask task) throws ExecutorException, InterruptedException {
+        List<String> adopted = MountLabels.adoptedVolumes(task);
+        for (String volume : adopted) {
+            deleteCreatorOf(volume);
+        }
+        // Podman also deletes an anonymous volume that is mounted by its name. Of some tasks the agent knows only the id.
+        boolean keepsVolumes = !adopted.isEmpty() || (task.workload().image().isEmpty() && hasAdopted(task.id()));
+        delete(name, !keepsVolumes);
+    }
+
+    private boolean hasAdopted(String taskId) throws ExecutorException, InterruptedException {
+        JsonObject filters = new JsonObject();
+        filters.add("label", Json.array(List.of(ContainerLabels.TASK_ID + "=" + taskId, MountLabels.ADOPTED)));
+        return !list(filters).isEmpty();
+    }
+
+    /** The ended task for which Podman has created an anonymous volume would later take it along. */
+    private void deleteCreatorOf(String volume) throws ExecutorException, InterruptedException {
+        JsonObject filters = new JsonObject();
+        filters.add("volume", Json.array(List.of(volume)));
+        filters.add("label", Json.array(List.of(ContainerLabels.TASK_ID)));
+        filters.add("status", Json.array(List.of("exited")));
+        for (JsonObject user : list(filters)) {
+            if (!Json.object(user, "Labels").has(MountLabels.ADOPTED)) {
+                delete(Json.texts(user, "Names").getFirst(), false);
+            }
+        }
+    }
+
+    private void delete(String name, boolean withVolumes) throws ExecutorException, InterruptedException {
         Instant giveUpAt = Instant.now().plus(BOUND);
-        String complaint = deleteOnce(name);
+        String complaint = deleteOnce(name, withVolumes);
         while (!complaint.isEmpty()) {
             if (Instant.now().isAfter(giveUpAt)) {
                 throw ExecutorException.temporary(
                         "podman: container " + name + " cannot be removed yet: " + complaint);
             }
             Pause.sleep(PAUSE);
-            complaint = deleteOnce(name);
+            complaint = deleteOnce(name, withVolumes);
         }
         forget(name);
     }
@@ -321,12 +352,12 @@ final class Containers {
     }
 
     /** Tries to remove the container. Returns the reason when it still exists; empty on success. */
-    private String deleteOnce(String name) throws ExecutorException, InterruptedException {
+    private String deleteOnce(String name, boolean withVolumes) throws ExecutorException, InterruptedException {
         Answer answer = api.delete(
                 PodmanApi.at("containers", name)
                         .addQueryParameter("force", "true")
-                        .addQueryParameter("v", "true")
-                        .addQueryParameter("volumes", "true")
+                        .addQueryParameter("v", Boolean.toString(withVolumes))
+                        .addQueryParameter("volumes", Boolean.toString(withVolumes))
                         .addQueryParameter("timeout", "0"),
                 LONG_BOUND);
         if (!answer.ok() && !answer.notFound()) {

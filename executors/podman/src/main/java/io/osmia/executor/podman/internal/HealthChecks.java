@@ -41,7 +41,7 @@ final class HealthChecks {
     private static final class Round {
         private final ReentrantLock running = new ReentrantLock();
         private volatile Instant due;
-        private volatile int hung;
+        private volatile int uncounted;
 
         Round(Instant due) {
             this.due = due;
@@ -55,7 +55,7 @@ final class HealthChecks {
 
     private static Duration interval(ContainerState state, Instant now) {
         HealthSettings health = state.health();
-        boolean starting = now.isBefore(state.startedAt().plus(health.startPeriod()));
+        boolean starting = !state.healthy() && now.isBefore(state.startedAt().plus(health.startPeriod()));
         return starting && health.startInterval().compareTo(health.interval()) < 0
                 ? health.startInterval()
                 : health.interval();
@@ -96,26 +96,28 @@ final class HealthChecks {
     private void run(String name, ContainerState state, Round round) throws ExecutorException, InterruptedException {
         Instant began = Instant.now();
         Duration bound = state.health().timeout().plus(SLACK);
+        boolean early = began.isBefore(state.startedAt().plus(state.health().startPeriod()));
         try {
-            // The response is not needed, because the result is stored with the container.
-            api.getAside(PodmanApi.at("containers", name, "healthcheck"), bound);
-            round.hung = 0;
+            Answer answer = api.getAside(PodmanApi.at("containers", name, "healthcheck"), bound);
+            // Docker ends the start period with the first success. Podman goes on ignoring failures, so they are counted here.
+            boolean ignored = early && state.healthy() && answer.ok()
+                    && Json.text(answer.object(), "Status").equals("unhealthy");
+            round.uncounted = ignored ? round.uncounted + 1 : 0;
         } catch (UnavailableException e) {
             if (api.isClosed() || Duration.between(began, Instant.now()).compareTo(bound) < 0) {
                 throw e;
             }
             // If this fails, it is Podman that hangs and not the check.
             api.ping(PING);
-            boolean starting = began.isBefore(state.startedAt().plus(state.health().startPeriod()));
-            round.hung = starting ? 0 : round.hung + 1;
+            round.uncounted = early && !state.healthy() ? 0 : round.uncounted + 1;
         }
     }
 
-    /** Whether Podman reports the container as unhealthy, or the allowed number of checks in a row did not return. */
+    /** Whether Podman reports the container as unhealthy, or the allowed number of checks in a row have failed uncounted. */
     boolean unhealthy(String name, ContainerState state) {
         Round round = rounds.get(name);
         return state.unhealthy()
-                || (state.health().exists() && round != null && round.hung >= state.health().retries());
+                || (state.health().exists() && round != null && round.uncounted >= state.health().retries());
     }
 
     /**

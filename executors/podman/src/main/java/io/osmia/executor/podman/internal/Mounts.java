@@ -6,6 +6,7 @@ import io.osmia.api.executor.Driver;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Mount;
+import io.osmia.executor.shared.MountLabels;
 import io.osmia.executor.shared.MountOptions;
 import io.osmia.executor.shared.NetworkRules;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class Mounts {
                         + "' is not a valid path");
             }
             switch (mount.type()) {
-                case BIND -> plain.add(mount("bind", mount.source(), mount.target(), OPTIONS.bind(mount)));
+                case BIND -> plain.add(mount("bind", mount.source(), mount.target(), bind(task, mount)));
                 case TMPFS -> plain.add(mount("tmpfs", "tmpfs", mount.target(), tmpfs(mount)));
                 case VOLUME -> volumes.add(volume(mount));
                 case NPIPE, CLUSTER -> throw Refusals.never("mount of type "
@@ -71,6 +72,12 @@ final class Mounts {
             }
             request.add("mounts", mounts);
         }
+    }
+
+    private static List<String> bind(ExecutorTask task, Mount mount) throws ExecutorException {
+        List<String> options = new ArrayList<>(OPTIONS.bind(mount));
+        MountLabels.relabel(task, mount).ifPresent(options::add);
+        return options;
     }
 
     /** A tmpfs starts empty, as with Docker; Podman would copy the image's files into it. */

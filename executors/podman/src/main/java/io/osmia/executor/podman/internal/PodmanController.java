@@ -98,7 +98,7 @@ final class PodmanController implements TaskController {
         try {
             DiscardedLimits.check(made, now);
         } catch (ExecutorException e) {
-            host.containers().delete(name);
+            host.containers().delete(name, task);
             throw e;
         }
     }
@@ -261,7 +261,7 @@ final class PodmanController implements TaskController {
             host.containers().forget(name);
         } else {
             // Also called when there is no container: it removes the remains of an interrupted creation.
-            host.containers().delete(name);
+            host.containers().delete(name, task);
         }
         host.health().forget(name);
         host.files().remove(task.id());

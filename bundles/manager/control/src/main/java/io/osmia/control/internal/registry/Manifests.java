@@ -5,6 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.osmia.model.ImageReference;
 import io.osmia.wire.osmia.ImagePlatform;
+import io.osmia.wire.osmia.ImageSettings;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -34,8 +35,9 @@ final class Manifests {
         return DIGEST.matcher(told).matches() ? told : resolve(registry, image).getDigest();
     }
 
-    /** When the image was built, in seconds since 1970; 0 if it does not say. The first image of an index stands for all. */
-    static long created(RegistrySession registry, ImageReference image) throws RegistryException {
+    /** The configuration of the first image of an index stands for all. */
+    private static JsonObject firstConfiguration(RegistrySession registry, ImageReference image)
+            throws RegistryException {
         String subject = "the manifest of " + image;
         JsonObject manifest = Json.object(registry.get(path(image), TYPES), subject);
         if (manifest.get("manifests") instanceof JsonArray index && !index.isEmpty()
@@ -43,9 +45,20 @@ final class Manifests {
             manifest = Json.object(registry.get(image.path() + "/manifests/" + Json.text(first, "digest"), TYPES),
                     subject);
         }
+        return configuration(registry, image, manifest);
+    }
+
+    static ImageSettings settings(RegistrySession registry, ImageReference image) throws RegistryException {
+        JsonObject config = Json.object(firstConfiguration(registry, image), "config");
+        return ImageSettings.newBuilder().addAllVolumes(Json.object(config, "Volumes").keySet())
+                .setHealthCheck(Json.object(config, "Healthcheck").has("Test")).build();
+    }
+
+    /** When the image was built, in seconds since 1970; 0 if it does not say. */
+    static long created(RegistrySession registry, ImageReference image) throws RegistryException {
         try {
             return Math.max(0,
-                    Instant.parse(Json.text(configuration(registry, image, manifest), "created")).getEpochSecond());
+                    Instant.parse(Json.text(firstConfiguration(registry, image), "created")).getEpochSecond());
         } catch (DateTimeParseException absent) {
             return 0;
         }

@@ -55,7 +55,7 @@ public final class RegistryCalls {
             if (request.getCreatedOnly()) {
                 return ResolveImageResponse.newBuilder().setCreated(client.created(image, credentials)).build();
             }
-            return client.resolve(image, credentials);
+            return request.getWithSettings() ? client.describe(image, credentials) : client.resolve(image, credentials);
         } catch (RegistryException e) {
             String advice = e.denied() ? " (see 'osmia registry login' and --with-registry-auth)" : "";
             return ResolveImageResponse.newBuilder().setProblem(e.getMessage() + advice).setMissing(e.missing())

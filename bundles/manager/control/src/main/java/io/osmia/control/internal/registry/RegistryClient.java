@@ -3,6 +3,7 @@ package io.osmia.control.internal.registry;
 import com.google.common.cache.CacheBuilder;
 import io.osmia.model.ImageReference;
 import io.osmia.model.RegistryAuth;
+import io.osmia.wire.osmia.ImageSettings;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import java.net.InetAddress;
 import java.net.URI;
@@ -40,6 +41,19 @@ public record RegistryClient(Set<String> plainHttp, List<Path> certificateFolder
             resolved.put(image, answer);
             return answer;
         });
+    }
+
+    /** As {@link #resolve}, with the settings of the image. */
+    ResolveImageResponse describe(ImageReference image, RegistryAuth auth) throws RegistryException {
+        ResolveImageResponse answer = resolve(image, auth);
+        if (!answer.hasSettings()) {
+            ImageReference pinned = new ImageReference(image.domain(), image.path(), "", answer.getDigest());
+            answer = answer.toBuilder()
+                    .setSettings(this.<ImageSettings>ask(image, auth, session -> Manifests.settings(session, pinned)))
+                    .build();
+            resolved.put(image, answer);
+        }
+        return answer;
     }
 
     /** The digest alone, without a pull if the registry allows that. */

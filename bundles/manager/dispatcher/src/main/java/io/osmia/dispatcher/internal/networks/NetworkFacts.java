@@ -226,6 +226,7 @@ public final class NetworkFacts {
                         .setNodeId(task.getNodeId())
                         .setAddress(address)
                         .setServing(serves(view, task))
+                        .setFallback(isFallback(task))
                         .setLeaving(leaves(view, task))
                         .setName(task.getServiceId().isEmpty() ? task.getAnnotations().getName()
                                 : data(task, Node.getDefaultInstance()).task().name())
@@ -269,6 +270,12 @@ public final class NetworkFacts {
     /** Whether nodes send new connections to the task. */
     public static boolean serves(View view, Task task) {
         return task.getStatus().getState() == TaskState.RUNNING && !leaves(view, task);
+    }
+
+    /** Under Compose a server can be reached before it is healthy, and may need a client to become so. */
+    private static boolean isFallback(Task task) {
+        return task.getStatus().getState() == TaskState.STARTING
+                && task.getServiceAnnotations().containsLabels(ServiceSettings.COMPOSE.key());
     }
 
     private static boolean leaves(View view, Task task) {

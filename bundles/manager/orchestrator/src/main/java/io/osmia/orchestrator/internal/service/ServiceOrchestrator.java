@@ -203,7 +203,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         updates.taskTouched(after, task, now);
         drains.touched(task.getServiceId());
         staged.touched(task.getServiceId());
-        if (TaskStates.observed(task) >= TaskState.RUNNING_VALUE) {
+        if (TaskStates.observed(task) >= TaskState.STARTING_VALUE) {
             order.touched(task.getServiceAnnotations().getName());
             order.ownTaskTouched(task.getServiceId());
         }

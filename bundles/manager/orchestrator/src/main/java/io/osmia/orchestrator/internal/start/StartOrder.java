@@ -45,7 +45,9 @@ public final class StartOrder {
     Optional<String> reason(View view, Service service, boolean runsAlready) {
         for (String name : ServiceSettings.DEPENDS_ON.of(service.getSpec())) {
             List<Service> found = view.find(Table.SERVICES, By.name(name));
-            Optional<String> lack = found.isEmpty() ? Optional.of("does not exist") : lack(view, found.getFirst());
+            boolean startSuffices = ServiceSettings.DEPENDS_ON_STARTED.of(service.getSpec()).contains(name);
+            Optional<String> lack =
+                    found.isEmpty() ? Optional.of("does not exist") : lack(view, found.getFirst(), startSuffices);
             if (lack.isPresent() && !(found.stream().anyMatch(Jobs::is) && runsAlready)) {
                 waiting.put(service.getId(), name);
                 return Optional.of("waiting for service " + name + ", which " + lack.get());
@@ -54,15 +56,21 @@ public final class StartOrder {
         return Optional.empty();
     }
 
-    private static Optional<String> lack(View view, Service dependency) {
+    private static Optional<String> lack(View view, Service dependency, boolean startSuffices) {
         if (Jobs.is(dependency)) {
             return completed(view, dependency) ? Optional.empty() : Optional.of("has not completed");
         }
         ServiceSpec spec = dependency.getSpec();
         boolean ready = (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0)
                 || view.find(Table.TASKS, By.service(dependency.getId())).stream()
-                        .anyMatch(task -> TaskStates.serves(view, task) || hasDoneItsWork(spec.getTask(), task));
+                        .anyMatch(task -> TaskStates.serves(view, task) || hasDoneItsWork(spec.getTask(), task)
+                                || (startSuffices && isStarting(view, task)));
         return ready ? Optional.empty() : Optional.of("has no running task");
+    }
+
+    private static boolean isStarting(View view, Task task) {
+        return task.getStatus().getState() == TaskState.STARTING && TaskStates.runnable(task)
+                && !TaskStates.onInvalidNode(view, task);
     }
 
     /** Whether the task has the spec, has ended well, and is not restarted. */

@@ -7,6 +7,7 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Port;
 import io.osmia.model.Sha256;
+import io.osmia.settings.StartPeriod;
 import io.osmia.settings.workload.ContainerParts;
 import io.osmia.settings.workload.Workloads;
 import io.osmia.templates.TaskData;
@@ -68,7 +69,8 @@ public final class TaskMapping {
                 task.getSlot(),
                 task.getAnnotations().getLabelsMap(),
                 task.getServiceAnnotations().getLabelsMap(),
-                HostAccessMapping.addTo(Workloads.of(task.getSpec().getGeneric().getKind(), container), task),
+                HostAccessMapping.addTo(Workloads.of(task.getSpec().getGeneric().getKind(),
+                        StartPeriod.extended(container, task)), task),
                 Workloads.resources(task.getSpec().getResources(), task.getAssignedGenericResourcesList()),
                 ports(task),
                 ContainerParts.driver(task.getLogDriver()));

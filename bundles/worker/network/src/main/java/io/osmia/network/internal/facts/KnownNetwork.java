@@ -236,13 +236,17 @@ public final class KnownNetwork {
     public Map<String, List<String>> backends() {
         Map<String, List<String>> backends = new TreeMap<>();
         Map<String, List<String>> onSilentNodes = new TreeMap<>();
+        Map<String, List<String>> fallbacks = new TreeMap<>();
         for (NetworkEndpoint endpoint : endpoints()) {
             if (endpoint.getServing()) {
                 (isSilent(endpoint.getNodeId()) ? onSilentNodes : backends)
                         .computeIfAbsent(endpoint.getServiceId(), any -> new ArrayList<>()).add(endpoint.getAddress());
+            } else if (endpoint.getFallback() && !endpoint.getLeaving()) {
+                fallbacks.computeIfAbsent(endpoint.getServiceId(), any -> new ArrayList<>()).add(endpoint.getAddress());
             }
         }
         onSilentNodes.forEach(backends::putIfAbsent);
+        fallbacks.forEach(backends::putIfAbsent);
         return backends;
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.network.internal.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkNews;
 import java.util.Map;
@@ -35,6 +36,16 @@ class NetworkStateTest {
         assertThat(state.get("back").orElseThrow().backends()).containsKey("db");
         assertThat(state.setSilent(new SilentNodes(Set.of("other"), Set.of()))).isTrue();
         assertThat(state.get("back").orElseThrow().backends()).doesNotContainKey("db");
+    }
+
+    @Test
+    void aFallbackGetsConnectionsOnlyWhileNoTaskServes() {
+        NetworkFact.Builder starting = Facts.task("back", "t4", "db", "other", "10.0.0.8", false).toBuilder();
+        starting.getEndpointBuilder().setFallback(true);
+        state.learn(Facts.news(starting.build()));
+        assertThat(state.get("back").orElseThrow().backends().get("db")).containsExactly("10.0.0.8");
+        state.learn(Facts.news(Facts.task("back", "t5", "db", "other", "10.0.0.9", true)));
+        assertThat(state.get("back").orElseThrow().backends().get("db")).containsExactly("10.0.0.9");
     }
 
     @Test

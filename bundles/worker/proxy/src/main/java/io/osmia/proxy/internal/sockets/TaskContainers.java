@@ -2,6 +2,7 @@ package io.osmia.proxy.internal.sockets;
 
 import static io.osmia.proxy.internal.engine.LocalEngine.encoded;
 import static io.osmia.wire.engine.EngineLabels.TASK_ID;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -92,8 +93,17 @@ final class TaskContainers {
         if (task != null && !PredefinedNetworks.overlays(task).isEmpty()) {
             GoJson.object(container, "NetworkSettings").add("Networks", TaskNetworksJson.endpoints(task));
             GoJson.object(container, "HostConfig").addProperty("NetworkMode", "default");
+            showExposedPorts(container);
         }
         return container;
+    }
+
+    /** A proxy finds the port of a container there, but the engine lists none for a container without its networks. */
+    private static void showExposedPorts(JsonObject container) {
+        if (GoJson.member(GoJson.member(container, "Config"), "ExposedPorts") instanceof JsonObject exposed) {
+            JsonObject ports = GoJson.object(GoJson.object(container, "NetworkSettings"), "Ports");
+            exposed.keySet().forEach(port -> ports.asMap().putIfAbsent(port, new JsonArray()));
+        }
     }
 
     /** An inspection has the labels under {@code Config}, an entry of a list has them itself. */

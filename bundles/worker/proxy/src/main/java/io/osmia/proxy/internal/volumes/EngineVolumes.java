@@ -26,9 +26,9 @@ record EngineVolumes(LocalEngine engine) {
     private static final Pattern ANONYMOUS = Pattern.compile("\\p{XDigit}{64}");
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /** The folders of the named local volumes. */
+    /** The folders of the local volumes. A service can have taken over an anonymous one. */
     Map<String, Path> list() throws IOException {
-        return named(volumes());
+        return local(volumes());
     }
 
     List<JsonElement> volumes() throws IOException {
@@ -39,9 +39,9 @@ record EngineVolumes(LocalEngine engine) {
         return new EngineMounts(engine.socket());
     }
 
-    static Map<String, Path> named(List<JsonElement> volumes) {
+    static Map<String, Path> local(List<JsonElement> volumes) {
         return EngineMounts.folders(volumes.stream()
-                .filter(volume -> !isAnonymous(volume) && NamedVolumes.isLocal(GoJson.text(volume, "Driver"),
+                .filter(volume -> NamedVolumes.isLocal(GoJson.text(volume, "Driver"),
                         GoJson.member(volume, "Options") instanceof JsonObject options ? options.keySet() : Set.of())));
     }
 

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,7 +50,12 @@ final class VolumeSurvey {
     NodeVolumeList take(NodeEngine.Current node, List<LocalData> records, boolean thorough) throws IOException {
         EngineVolumes engine = new EngineVolumes(node.engine());
         List<JsonElement> volumes = engine.volumes();
-        Map<String, Path> found = new TreeMap<>(EngineVolumes.named(volumes));
+        Map<String, Path> found = new TreeMap<>(EngineVolumes.local(volumes));
+        // An anonymous volume with a record was taken over by a service, and counts as named.
+        Set<String> present = volumes.stream().filter(EngineVolumes::isAnonymous)
+                .map(volume -> GoJson.text(volume, "Name")).collect(Collectors.toCollection(HashSet::new));
+        records.forEach(record -> present.remove(record.getName()));
+        found.keySet().removeAll(present);
         records.stream().map(LocalData::getName)
                 .filter(name -> NamedVolumes.isFolder(name) && Files.exists(Path.of(name)))
                 .forEach(name -> found.put(name, Path.of(name)));
@@ -70,8 +76,6 @@ final class VolumeSurvey {
                 }
             }
         });
-        Set<String> present = volumes.stream().filter(EngineVolumes::isAnonymous)
-                .map(volume -> GoJson.text(volume, "Name")).collect(Collectors.toSet());
         listingsLeft = present.equals(anonymous) ? Math.max(0, listingsLeft - 1) : LISTINGS;
         anonymous = present;
         if (listingsLeft > 0 || (thorough && !present.isEmpty())) {
