@@ -86,7 +86,7 @@ final class StackAction {
 
     private StackChanges deployment() {
         DeployOptions options = new DeployOptions(request.getPrune(),
-                request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.ALWAYS,
+                request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.DEFAULT,
                 _ -> Optional.empty());
         return Stack
                 .read(name,
@@ -150,7 +150,7 @@ final class StackAction {
         if (request.getAction() == PageStackRequest.Action.REMOVE) {
             // A removal places no task, so its plan is only the list of objects.
             GetPlanResponse.Builder plan = GetPlanResponse.newBuilder();
-            changes.forEach(change -> plan.addChangesBuilder().setAction(ObjectChange.Action.REMOVE)
+            changes.stream().filter(change -> change.action().equals("remove")).forEach(change -> plan.addChangesBuilder().setAction(ObjectChange.Action.REMOVE)
                     .setKind(change.kind()).setName(change.name()));
             return plan.build();
         }

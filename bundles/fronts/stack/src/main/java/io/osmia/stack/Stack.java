@@ -5,7 +5,10 @@ import io.osmia.stack.internal.compose.ComposeFiles;
 import io.osmia.stack.internal.compose.ProjectFiles;
 import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.mounts.ClusterFacts;
-import io.osmia.stack.internal.mounts.ProjectMounts;
+import io.osmia.stack.internal.project.NodeFacts;
+import io.osmia.stack.internal.project.Project;
+import io.osmia.stack.internal.project.ProjectDeployment;
+import io.osmia.stack.internal.project.ProjectRecord;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.translate.Builds;
@@ -14,9 +17,9 @@ import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.YamlWriter;
 import io.osmia.wire.swarmkit.ServiceSpec;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -93,18 +96,31 @@ public final class Stack {
         if (!input.compose()) {
             return new StackDiff(leader, specs, options, findings).changes();
         }
-        List<String> mounts = new ArrayList<>();
-        StackSpecs placed = placed(ClusterFacts.of(leader, namespace), options.built(), findings, mounts::add);
-        return new StackChanges(new StackDiff(leader, placed, options, findings).changes().changes(), mounts);
+        ProjectDeployment deployment = deployment(options, ClusterFacts.of(leader, namespace),
+                NodeFacts.of(leader, namespace), ProjectRecord.read(leader, namespace), findings);
+        StackChanges changes = new StackDiff(leader, placed(deployment), options, findings)
+                .changes(deployment::complete, deployment::recorded);
+        return new StackChanges(changes.changes(), deployment.report(), deployment.imageSupply(leader));
     }
 
-    /** The specs with their images, and with their mounts at the places that they have in this cluster. */
-    StackSpecs placed(ClusterFacts cluster, Map<ImageBuild, BuiltImage> built, Findings findings, Consumer<String> report) {
-        Value withImages = translated.change("services",
-                services -> services.changeEach(service -> builds.withImage(service, built, cluster.services())));
-        ProjectMounts mounts = new ProjectMounts(withImages, namespace, input, cluster, findings);
-        Value resolved = mounts.resolve();
-        mounts.report().forEach(report);
+    /**
+     * For commands that take the name of the stack from its folder.
+     *
+     * @throws StackException if the stack belongs to another project of the same name
+     */
+    public void requireOwner(OsmiaClient client, Consumer<String> warnings) {
+        new Project(namespace, input, new DeployOptions(false, DeployOptions.Resolve.DEFAULT, _ -> Optional.empty()),
+                ClusterFacts.of(client, namespace), NodeFacts.of(client, namespace),
+                ProjectRecord.read(client, namespace), new Findings(warnings)).requireOwner();
+    }
+
+    ProjectDeployment deployment(DeployOptions options, ClusterFacts cluster, NodeFacts nodes, ProjectRecord record,
+            Findings findings) {
+        return new ProjectDeployment(new Project(namespace, input, options, cluster, nodes, record, findings), document);
+    }
+
+    StackSpecs placed(ProjectDeployment deployment) {
+        Value resolved = deployment.place(translated, builds);
         // The first conversion has given the warnings.
         return StackSpecs.of(namespace, resolved, variables, input.source(), new Findings(_ -> {}));
     }

@@ -1,5 +1,6 @@
 package io.osmia.stack;
 
+import com.google.protobuf.ByteString;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -40,9 +41,21 @@ public record StackChange(String name, String origin, TrialRequest request, Serv
             case CREATE_SERVICE -> PlanChange.newBuilder().setCreateService(request.getCreateService());
             case UPDATE_SERVICE -> PlanChange.newBuilder().setUpdateService(request.getUpdateService());
             case REMOVE_SERVICE -> PlanChange.newBuilder().setRemoveService(request.getRemoveService());
-            default -> PlanChange.newBuilder().setOther(request);
+            default -> PlanChange.newBuilder().setOther(withoutContent());
         };
         return planned.setId(action().equals("create") ? provisionalId() : "").build();
+    }
+
+    /** A plan is one message of limited size, and does not depend on the data of new files. The trial has checked them. */
+    private TrialRequest withoutContent() {
+        TrialRequest.Builder small = request.toBuilder();
+        ByteString placeholder = ByteString.copyFromUtf8("-");
+        if (!request.getCreateSecret().getSpec().getData().isEmpty()) {
+            small.getCreateSecretBuilder().getSpecBuilder().setData(placeholder);
+        } else if (request.hasCreateConfig()) {
+            small.getCreateConfigBuilder().getSpecBuilder().setData(placeholder);
+        }
+        return small.build();
     }
 
     private String word(int index) {

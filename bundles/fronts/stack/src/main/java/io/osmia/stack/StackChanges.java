@@ -9,9 +9,10 @@ import java.util.function.Consumer;
 /**
  * The changes that bring a cluster to a wanted state, in their order.
  *
- * @param mounts in the Compose reading, a line for each mounted path that says whether it travels or stays
+ * @param mounts in Compose mode, the lines about mounted paths, copied images and pinned services
+ * @param imageSupply see {@link #supplyImages}
  */
-public record StackChanges(List<StackChange> changes, List<String> mounts) {
+public record StackChanges(List<StackChange> changes, List<String> mounts, Runnable imageSupply) {
 
     public StackChanges {
         changes = List.copyOf(changes);
@@ -19,7 +20,12 @@ public record StackChanges(List<StackChange> changes, List<String> mounts) {
     }
 
     public StackChanges(List<StackChange> changes) {
-        this(changes, List.of());
+        this(changes, List.of(), () -> {});
+    }
+
+    /** Copies the images that only one node has to the others. {@link #apply} does that unless it was done before. */
+    public void supplyImages() {
+        imageSupply.run();
     }
 
     /**
@@ -28,9 +34,11 @@ public record StackChanges(List<StackChange> changes, List<String> mounts) {
      * @param done told after each change, on this thread; after a failure, a few later services may have been created too
      */
     public void apply(OsmiaClient client, Consumer<StackChange> done) {
+        supplyImages();
         // Without an id, the removal of the last service also removes the history.
-        Writer writer = new Writer(client, changes.stream().allMatch(change -> change.action().equals("remove")) ? ""
-                : UUID.randomUUID().toString());
+        boolean onlyRemoves = changes.stream().filter(change -> change.kind().equals("service"))
+                .allMatch(change -> change.action().equals("remove"));
+        Writer writer = new Writer(client, onlyRemoves ? "" : UUID.randomUUID().toString());
         writer.write(changes, done);
     }
 }

@@ -7,6 +7,7 @@ import io.osmia.settings.StagingLabels;
 import io.osmia.stack.internal.deploy.Payloads;
 import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.deploy.StoredStack;
+import io.osmia.stack.internal.project.ProjectRecord;
 import io.osmia.stack.internal.spec.Exporter;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.NormalForm;
@@ -113,10 +114,13 @@ public final class Stacks {
                 .build()).getTasksList();
     }
 
-    /** Removes services, secrets, configs and networks. Volumes stay, and so do the configs with the places of folders. */
+    /** Removes services, secrets, configs and networks. Volumes stay, and so do the configs with the places of folders and the {@link ProjectRecord}. */
     public StackChanges removal(String stack) {
         Namespace namespace = new Namespace(stack);
-        List<StackChange> changes = new ArrayList<>(services(stack).stream().map(StackDiff::removal).toList());
+        List<Service> services = services(stack);
+        List<StackChange> changes = new ArrayList<>(
+                ProjectRecord.read(client, namespace).beforeRemoving(services.stream().map(Service::getSpec).toList()));
+        services.forEach(service -> changes.add(StackDiff.removal(service)));
         for (PayloadKind kind : PayloadKind.values()) {
             kind.list(client, ListSecretsRequest.Filters.newBuilder().putAllLabels(namespace.filter())).stream()
                     .map(PayloadKind::asSecret)

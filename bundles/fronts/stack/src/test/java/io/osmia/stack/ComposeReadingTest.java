@@ -1,9 +1,12 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.StartPeriod;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +34,7 @@ class ComposeReadingTest {
             mem_limit: 1g                     | deploy: {resources: {limits: {memory: 1g}}}
             cpus: 0.5                         | deploy: {resources: {limits: {cpus: 0.5}}}
             scale: 2                          | deploy: {replicas: 2}
+        environment: {A: False, B: 'True'} | environment: [A=false, B=True]
             shm_size: 1kb                     | labels: [osmia.shm-size=1024]
             privileged: true                  | labels: [osmia.privileged=true]
             devices: [/dev/dri/, /dev/a:/b:r] | labels: ['osmia.devices=/dev/dri,/dev/a:/b:r']
@@ -115,16 +119,47 @@ class ComposeReadingTest {
     }
 
     @Test
+    void aLargeFileThatIncludesItselfIsRefusedByItsSize() {
+        String file = "include: [a.yml]\n" + StackFolder.service("command: [" + "a,".repeat(115_000) + "]");
+        assertThat(folder.problems(file)).contains("leads in a circle", "8 MiB");
+    }
+
+    @Test
+    void aLongNameIsShortenedAndStaysAnAlias() {
+        String key = "consumer-".repeat(7).substring(0, 62);
+        List<ServiceSpec> specs = folder.read(folder.write("a.yml",
+                "services: {%s: {image: a}, web: {image: a, depends_on: [%1$s]}}".formatted(key))).services();
+        assertThat(specs.get(0).getAnnotations().getName()).hasSize(63).isEqualTo(Stacks.serviceName("s", key));
+        assertThat(specs.get(0).getTask().getNetworks(0).getAliasesList()).contains(key);
+        assertThat(ServiceSettings.DEPENDS_ON.of(specs.get(1))).containsExactly(Stacks.serviceName("s", key));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        user: a                                             | 300
+        volumes: [/data]                                    | 86400
+        healthcheck: {start_period: 1h}                     | 3600
+        deploy: {labels: [osmia.min-start-period=7s]}       | 7
+        deploy: {update_config: {failure_action: rollback}} | 0
+        """)
+    void aTaskGetsTimeForItsFirstStart(String key, long seconds) {
+        ServiceSpec spec = folder.spec(key);
+        Task task = Task.newBuilder().setSpec(spec.getTask()).setServiceAnnotations(spec.getAnnotations()).build();
+        assertThat(StartPeriod.extended(spec.getTask().getContainer(), task).getHealthcheck().getStartPeriod()
+                .getSeconds()).isEqualTo(seconds);
+    }
+
+    @Test
     void equalBuildsAreMadeOnceAndAnImageStandsInForMissingSources() {
         Stack stack = folder.read(folder.write("a.yml", """
                 services:
-                  web: {build: &build {context: app, dockerfile: Other, args: [A=1], target: last}}
+                  web: {build: &build {context: app, dockerfile: Other, args: [A=1], target: last, no_cache_filter: last}}
                   worker: {build: *build}
                   published: {build: ., image: app}
                 """));
 
         assertThat(stack.builds()).map(ImageBuild::arguments)
                 .containsExactly(
-                        List.of("--build-arg=A=1", "--target=last", "--file=" + dir + "/app/Other", dir + "/app"));
+                        List.of("--build-arg=A=1", "--target=last", "--no-cache-filter=last", "--file=" + dir + "/app/Other", dir + "/app"));
     }
 }

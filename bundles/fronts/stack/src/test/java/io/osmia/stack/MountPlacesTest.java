@@ -2,16 +2,23 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.osmia.client.engine.NodePath;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.mounts.ClusterFacts;
+import io.osmia.stack.internal.project.NodeFacts;
+import io.osmia.stack.internal.project.ProjectDeployment;
+import io.osmia.stack.internal.project.ProjectRecord;
+import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.wire.engine.PathState;
 import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.ByteArrayInputStream;
@@ -25,6 +32,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,10 +87,10 @@ class MountPlacesTest {
     private String deploy(String file) {
         List<String> lines = new ArrayList<>();
         try {
-            StackSpecs specs = folder.read(folder.write("a.yml", file)).placed(
-                    new ClusterFacts(services, places, Map.of("n1", "n1", "n2", "n2"), this::ask, () -> copies),
-                    Map.of(),
-                    new Findings(warnings::add), lines::add);
+            Stack stack = folder.read(folder.write("a.yml", file));
+            ProjectDeployment deployment = deployment(stack);
+            StackSpecs specs = stack.placed(deployment);
+            lines.addAll(deployment.report());
             specs.services().forEach(
                     service -> services.put(service.name(), Service.newBuilder().setSpec(service.spec()).build()));
             specs.configs().forEach(config -> places.put(config.name(), config.spec().getData().toStringUtf8()));
@@ -90,6 +98,13 @@ class MountPlacesTest {
             lines.addAll(e.problems());
         }
         return String.join("\n", lines).replace(dir.toString(), "");
+    }
+
+    private ProjectDeployment deployment(Stack stack) {
+        return stack.deployment(new DeployOptions(false, DeployOptions.Resolve.NEVER, _ -> Optional.empty()),
+                new ClusterFacts(services, places, Map.of("n1", "n1", "n2", "n2"), this::ask, () -> copies),
+                new NodeFacts(List.of(), List.of(), _ -> List.of(), _ -> ResolveImageResponse.getDefaultInstance()),
+                new ProjectRecord(new Namespace("s"), Secret.getDefaultInstance()), new Findings(warnings::add));
     }
 
     private String mount(String mounts) {
@@ -142,6 +157,25 @@ class MountPlacesTest {
 
         assertThat(spec("web")).isEqualTo(before);
         assertThat(ServiceSettings.VOLUMES.find(before)).contains("stay");
+    }
+
+    @Test
+    void anotherCheckoutIsToldThatItsFilesAreNotDeployed() {
+        mount("./conf:/www");
+        mount("./conf:/www");
+        assertThat(warnings).isEmpty();
+        enter("copy");
+        folder.write("conf/a.conf", "changed");
+        mount("./conf:/www");
+        assertThat(warnings).singleElement().asString().contains("./conf here are not deployed", "/shop/conf on n1");
+    }
+
+    @Test
+    void aVolumeWithARelativeDeviceIsAFolderOfTheProject() {
+        assertThat(deploy(StackFolder.service("volumes: ['v:/etc/app:Z', './site.conf:/b:z']")
+                + "volumes: {v: {driver: local, driver_opts: {type: none, o: bind, device: ./conf}}}"))
+                .contains("./conf stays in /shop/conf, found on n1");
+        assertThat(ServiceSettings.RELABEL.find(spec("web"))).contains("/etc/app:Z");
     }
 
     @Test
@@ -302,8 +336,7 @@ class MountPlacesTest {
         first = _ -> NOTHING;
 
         assertThatThrownBy(
-                () -> stack.placed(new ClusterFacts(services, places, Map.of(), this::ask, () -> copies), Map.of(),
-                        new Findings(warnings::add), warnings::add))
+                () -> stack.placed(deployment(stack)))
                 .hasMessageContaining("/shop/conf was not uploaded; add it");
     }
 }

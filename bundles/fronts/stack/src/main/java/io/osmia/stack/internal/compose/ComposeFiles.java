@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -22,7 +21,6 @@ public final class ComposeFiles {
 
     private static final String STANDARD_INPUT = "-";
     private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
-    private static final int MOST_INCLUDES = 100;
     private static final int LONGEST_EXTENSION = 10;
     private static final List<String> DEFINITIONS = List.of("networks", "volumes", "secrets", "configs");
 
@@ -32,14 +30,14 @@ public final class ComposeFiles {
     private final StackInput input;
     private final Findings findings;
     private final Variables variables;
-    private final AtomicInteger includes;
+    private final Includes includes;
     private final Map<Path, Source> extended = new HashMap<>();
 
     public ComposeFiles(StackInput input, Findings findings) {
-        this(input, findings, variables(input, input.environment(), input.envFiles(), findings), new AtomicInteger());
+        this(input, findings, variables(input, input.environment(), input.envFiles(), findings), new Includes());
     }
 
-    private ComposeFiles(StackInput input, Findings findings, Variables variables, AtomicInteger includes) {
+    private ComposeFiles(StackInput input, Findings findings, Variables variables, Includes includes) {
         this.input = input;
         this.findings = findings;
         this.variables = variables;
@@ -115,9 +113,6 @@ public final class ComposeFiles {
 
     /** An included project has its own folder and its own {@code .env}. */
     private Value included(Value written, LongForms forms) {
-        if (includes.incrementAndGet() > MOST_INCLUDES) {
-            throw written.problem("'include' leads in a circle, or to more than " + MOST_INCLUDES + " projects");
-        }
         Value entry = written.isText() ? written.with(null).put("path", written.text()) : written;
         List<Path> files = LongForms.asList(entry.get("path")).list().stream().map(forms::path).toList();
         if (files.isEmpty()) {
@@ -130,8 +125,10 @@ public final class ComposeFiles {
                 : Stream.of(folder.resolve(".env"))
                         .filter(file -> file.isAbsolute() || input.source() instanceof TreeFiles)
                         .filter(input.source()::exists).toList();
+        List<Value> documents =
+                files.stream().map(file -> includes.count(entry, written(file, entry.position() + ": "))).toList();
         return new ComposeFiles(input, findings, variables(input, variables(), envFiles, findings), includes)
-                .merged(files.stream().map(file -> written(file, entry.position() + ": ")).toList(), folder);
+                .merged(documents, folder);
     }
 
     private Value written(Path file, String origin) {

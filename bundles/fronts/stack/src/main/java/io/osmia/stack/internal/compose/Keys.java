@@ -30,7 +30,7 @@ final class Keys {
             Map.entry(SERVICE + ".depends_on.*", "condition required"),
             Map.entry("include", "path project_directory env_file"),
             Map.entry(SERVICE + ".build",
-                    "context dockerfile dockerfile_inline args labels target network no_cache pull"
+                    "context dockerfile dockerfile_inline args labels target network no_cache no_cache_filter pull"
                             + " cache_from cache_to extra_hosts shm_size additional_contexts ssh secrets platforms"),
             Map.entry(SERVICE + ".extends", "file service"),
             Map.entry(SERVICE + ".env_file", "path required"),
@@ -94,7 +94,8 @@ final class Keys {
     private static final Set<String> OF_COMPOSE = Set.of("name", "include", "build", "container_name", "links", "cpus",
             "mem_limit", "mem_reservation", "pids_limit", "scale", "devices", "privileged", "network_mode", "shm_size",
             "tmpfs",
-            "ipc", "pid", "security_opt", "volumes_from", "platform", "format", "create_host_path");
+            "ipc", "pid", "security_opt", "volumes_from", "platform", "format", "create_host_path", "selinux",
+            "pull_policy");
 
     private static final String GPUS = "gpus";
 

@@ -27,6 +27,8 @@ public final class LongForms {
     /** In the Compose reading, the key of a bind mount with its source relative to the project or to {@code ~}. */
     public static final String PROJECT_PATH = "x-project-path";
 
+    /** The key of a mount with the option z or Z of its short form. */
+    public static final String RELABEL = "x-relabel";
     /** The key of a build with the folder of its file, which is the default context. */
     public static final String BUILD_FOLDER = "x-folder";
 
@@ -98,7 +100,17 @@ public final class LongForms {
                         .put(external.has("name") ? external.get("name") : definition.get("name"))
                 : definition;
         return result.change("labels", this::pairs).change("driver_opts", this::pairs)
-                .change("file", file -> file.with(path(file).toString()));
+                .change("driver_opts", this::boundDevice).change("file", file -> file.with(path(file).toString()));
+    }
+
+    /** Compose resolves the folder of a volume that is a bind mount. */
+    private Value boundDevice(Value options) {
+        Value device = options.get("device");
+        if (!compose || !options.get("o").text("").equals("bind") || device.text("/").startsWith("/")) {
+            return options;
+        }
+        Value mount = ofProject(device.with(null).put(device.named("source")), device.text());
+        return options.put(mount.get("source").named("device")).put(mount.get(PROJECT_PATH));
     }
 
     Path path(Value name) {
@@ -320,6 +332,7 @@ public final class LongForms {
                 case "nocopy" -> mount = mount.put(mount.get("volume").put("nocopy", true));
                 case "private", "rprivate", "shared", "rshared", "slave", "rslave" ->
                     mount = mount.put(mount.get("bind").put("propagation", option));
+                case String label when compose && label.matches("[zZ]") -> mount = mount.put(RELABEL, label);
                 default -> findings.harmless(written, "the mount option " + option);
             }
         }

@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.model.ImageReference;
 import io.osmia.stack.DeployOptions;
+import io.osmia.stack.LocalPlatforms;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ResolveImageRequest;
@@ -21,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /** Gives services the credentials for their images, and pins the images to digests. */
-final class Images {
+public final class Images {
 
     private static final int PARALLEL_REQUESTS = 8;
 
@@ -44,9 +45,11 @@ final class Images {
         }
         List<ResolveImageRequest> requests = List.copyOf(wanted.keySet());
         List<ResolveImageResponse> answers =
-                requests.stream().gather(Gatherers.mapConcurrent(PARALLEL_REQUESTS, this::resolve)).toList();
+                requests.stream().gather(Gatherers.mapConcurrent(PARALLEL_REQUESTS, (ResolveImageRequest request) -> resolve(client, request))).toList();
         wanted.forEach((request, tasks) -> tasks
                 .forEach(task -> pin(task, request.getImage(), answers.get(requests.indexOf(request)))));
+        services.forEach(service -> LocalPlatforms.restrict(service.getTaskBuilder(), client,
+                options.resolve() == DeployOptions.Resolve.ALWAYS || options.resolve() == DeployOptions.Resolve.DEFAULT));
     }
 
     /** Takes over what the stored spec knows of the same image. Returns the question for the registry, if there is one. */
@@ -55,15 +58,7 @@ final class Images {
         ContainerSpec former = stored.getTask().getContainer();
         String written = container.getImage();
         ImageReference image = ImageReference.parse(written).orElseThrow();
-        // The password of one registry must not be sent to another.
-        if (former.hasPullOptions() && ImageReference.parse(former.getImage())
-                .filter(old -> old.domain().equals(image.domain())).isPresent()) {
-            container.setPullOptions(former.getPullOptions());
-        }
-        if (image.hasRegistry()) {
-            options.registryAuth().apply(image)
-                    .ifPresent(auth -> container.getPullOptionsBuilder().setRegistryAuth(auth));
-        }
+        credentials(image, former, options).ifPresent(container::setPullOptions);
         boolean same = (former.getImage() + "@").startsWith(written + "@");
         if (same) {
             container.setImage(former.getImage());
@@ -79,7 +74,19 @@ final class Images {
                 : Optional.empty();
     }
 
-    private ResolveImageResponse resolve(ResolveImageRequest request) {
+    /** Those of the command, or else the stored ones. The password of one registry must not be sent to another. */
+    public static Optional<ContainerSpec.PullOptions> credentials(ImageReference image, ContainerSpec former,
+            DeployOptions options) {
+        Optional<String> given = image.hasRegistry() ? options.registryAuth().apply(image) : Optional.empty();
+        if (given.isPresent()) {
+            return Optional.of(ContainerSpec.PullOptions.newBuilder().setRegistryAuth(given.get()).build());
+        }
+        return ImageReference.parse(former.getImage())
+                .filter(old -> former.hasPullOptions() && old.domain().equals(image.domain()))
+                .map(_ -> former.getPullOptions());
+    }
+
+    public static ResolveImageResponse resolve(OsmiaClient client, ResolveImageRequest request) {
         try {
             return RegistriesGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
                     .resolveImage(request);

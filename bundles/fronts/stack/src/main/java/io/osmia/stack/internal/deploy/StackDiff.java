@@ -47,6 +47,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +84,18 @@ public final class StackDiff {
     }
 
     public StackChanges changes() {
+        return changes(new Images(client, options, findings)::complete, _ -> List.of());
+    }
+
+    /** Gives the wanted services their images. */
+    public interface Completion {
+
+        /** @param stored the present spec for the name of a service; an empty one for a new service */
+        void complete(List<ServiceSpec.Builder> services, Function<String, ServiceSpec> stored);
+    }
+
+    /** @param preceding the changes that have to be made before the given ones */
+    public StackChanges changes(Completion completion, UnaryOperator<List<StackChange>> preceding) {
         Map<String, Network> networks = client.networks().list().stream()
                 .collect(Collectors.toMap(network -> network.getSpec().getAnnotations().getName(), network -> network));
         specs.networks().forEach(network -> findings.attempt(() -> network(network, networks.get(network.name()))));
@@ -92,8 +106,9 @@ public final class StackDiff {
         findings.throwIfAny();
         changes.addAll(secrets.changes());
         changes.addAll(configs.changes());
-        services();
+        services(completion);
         removeOldVersions();
+        changes.addAll(0, preceding.apply(changes));
         return checked(client, changes, findings, this::position);
     }
 
@@ -154,11 +169,11 @@ public final class StackDiff {
         }
     }
 
-    private void services() {
+    private void services(Completion completion) {
         Map<String, Service> stored = new StoredStack(client, specs.namespace()).services();
         List<ServiceSpec.Builder> wanted =
                 specs.services().stream().map(service -> withReferences(service.spec())).toList();
-        new Images(client, options, findings).complete(wanted,
+        completion.complete(wanted,
                 name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec());
         VolumePolicy.advice(wanted.stream().map(ServiceSpec.Builder::build)
                 .filter(spec -> !stored.containsKey(spec.getAnnotations().getName())).toList(),
@@ -256,8 +271,7 @@ public final class StackDiff {
     private static Optional<TrialRequest> update(ServiceSpec.Builder wanted, boolean namesReplicas, Service stored) {
         ServiceSpec present = stored.getSpec();
         wanted.getTaskBuilder().setForceUpdate(present.getTask().getForceUpdate());
-        if (NormalForm.differences(wanted.getTask(), present.getTask()).stream()
-                .allMatch(path -> path.matches("placement.*|container\\.pull_options.*"))) {
+        if (keepsTasks(wanted.getTask(), present.getTask())) {
             wanted.setTask(withPlacementAndCredentials(present.getTask(), wanted.getTask()));
         }
         if (NormalForm.differences(wanted.getEndpoint(), present.getEndpoint()).isEmpty()) {
@@ -271,6 +285,12 @@ public final class StackDiff {
                 : Optional.of(TrialRequest.newBuilder().setUpdateService(UpdateServiceRequest.newBuilder()
                         .setServiceId(stored.getId()).setServiceVersion(stored.getMeta().getVersion()).setSpec(spec))
                         .build());
+    }
+
+    /** Whether running tasks can stay. */
+    public static boolean keepsTasks(TaskSpec wanted, TaskSpec present) {
+        return NormalForm.differences(wanted, present).stream()
+                .allMatch(path -> path.matches("force_update|placement.*|container\\.pull_options.*"));
     }
 
     /** The orchestrator keeps running tasks whose spec differs only in one of these two. */

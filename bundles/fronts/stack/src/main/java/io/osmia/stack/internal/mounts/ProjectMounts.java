@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.mounts;
 
 import io.osmia.settings.ServiceSettings;
+import io.osmia.stack.FileSource;
 import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.compose.LongForms;
 import io.osmia.stack.internal.compose.TreeFiles;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 /** Rewrites the bind mounts of one deployment to their places, and keeps services with their data. */
 public final class ProjectMounts {
 
-    private static final String FIRST_NODE = "deploy/labels/" + ServiceSettings.FIRST_NODE.key();
+    public static final String FIRST_NODE = "deploy/labels/" + ServiceSettings.FIRST_NODE.key();
 
     private final Namespace namespace;
     private final StackInput input;
@@ -108,6 +109,7 @@ public final class ProjectMounts {
                             + ", since they mount a path of their node; after"
                             + " 'osmia config rm " + stored.name(path, place) + "' these files take its place");
         }
+        warnOfUnusedCopy(path, place);
         chosen.put(path.key(), place);
         stored.config(path, place).ifPresent(config -> define("configs", config));
         path.uses().forEach(use -> change(use.service().key(), service -> mounted(service, use, path, place, local)));
@@ -141,6 +143,20 @@ public final class ProjectMounts {
                         path + " was in " + former + ", and that project is gone; put it back, or run " + forget
                                 + " and deploy from its new folder");
             }
+        }
+    }
+
+    /** Under Compose, tasks would see the files of this checkout. */
+    private void warnOfUnusedCopy(MountedPath path, Place place) {
+        if (!path.isOfProject() || place.nodeId().isEmpty() || !input.source().equals(FileSource.LOCAL)) {
+            return;
+        }
+        PathState here = PathState.of(Path.of(path.source()));
+        if (here.hasContent() && cluster.paths().apply(place.path()).where(state -> !state.equals(here)).stream()
+                .anyMatch(node -> node.getId().equals(place.nodeId()))) {
+            findings.warn(path.at(), "the files of " + path + " here are not deployed: tasks mount " + place.path()
+                    + " on " + cluster.nodeName(place.nodeId()) + "; change them there, or add ':ro' and run 'osmia config rm "
+                    + stored.name(path, place) + "' to upload them with each deployment");
         }
     }
 

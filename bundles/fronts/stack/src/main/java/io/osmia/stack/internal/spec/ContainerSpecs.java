@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts the keys of a service that describe its container. */
-final class ContainerSpecs {
+public final class ContainerSpecs {
 
     private static final Pattern HOST = Pattern.compile("([^:=\\s]+)[:=]\\s*\\[?([^\\]\\s]+)]?");
     private static final String ALL_CAPABILITIES = "ALL";
@@ -105,7 +105,7 @@ final class ContainerSpecs {
     }
 
     /** Docker's short name, with a tag unless there is a digest. */
-    static String image(String text) {
+    public static String image(String text) {
         ImageReference image = ImageReference.parse(text)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "'" + text + "' is not the name of an image, such as nginx:1.27"));

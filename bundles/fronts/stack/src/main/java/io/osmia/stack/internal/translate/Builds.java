@@ -68,13 +68,21 @@ public final class Builds {
                 service -> service.has("build") ? service.byDefault("image", UNBUILT) : service));
     }
 
-    /** Without a built image a service gets that of its key {@code image}, or else keeps its present one. */
-    public Value withImage(Value service, Map<ImageBuild, BuiltImage> built, Map<String, Service> stored) {
+    /**
+     * Without a built image a service gets that of its key {@code image}, or else keeps its present one.
+     *
+     * @param runs whether it will get the image that it runs under Compose
+     */
+    public Value withImage(Value service, Map<ImageBuild, BuiltImage> built, Map<String, Service> stored,
+            boolean runs) {
         Optional<String> image = Optional.ofNullable(byService.get(service.key())).map(built::get).map(BuiltImage::name);
         if (image.isPresent() || service.has("image")) {
             return image.map(name -> service.put("image", name)).orElse(service);
         }
         Service present = stored.get(namespace.scoped(service.key()));
+        if (runs) {
+            return service.put("image", namespace.repository(service.key()));
+        }
         if (present == null) {
             throw service.get("build").problem("the image of " + service.key()
                     + " is not built; run 'osmia stack up' on a machine with Docker or Podman, or name an 'image'");
@@ -97,6 +105,7 @@ public final class Builds {
         Value build = service.get("build");
         List<String> words = new ArrayList<>();
         FLAGS.forEach((key, flag) -> values(build.get(key)).forEach(value -> words.add(flag + "=" + value)));
+        values(build.get("no_cache_filter")).forEach(stage -> words.add("--no-cache-filter=" + stage));
         Stream.of("no_cache", "pull").filter(key -> build.get(key).isTrue())
                 .forEach(key -> words.add("--" + key.replace('_', '-')));
         Stream.concat(values(service.get("platform")), values(build.get("platforms"))).limit(1)

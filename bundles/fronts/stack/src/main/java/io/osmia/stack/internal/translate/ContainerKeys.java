@@ -6,6 +6,7 @@ import io.osmia.settings.Setting;
 import io.osmia.stack.internal.compose.LongForms;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -73,6 +74,9 @@ final class ContainerKeys {
     }
 
     private static Value literal(Value variable) {
+        if (variable.isBoolean()) {
+            return variable.with(variable.text().toLowerCase(Locale.ROOT));
+        }
         return !variable.isSet() || OWN_TEMPLATE.matcher(variable.text()).find() ? variable
                 : variable.with(variable.text().replace("{{", LITERAL_BRACES));
     }

@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.translate;
 
 import io.osmia.model.PredefinedNetworks;
+import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.PortNames;
@@ -19,10 +20,12 @@ final class NetworkKeys {
     private static final Pattern CLOSING = Pattern.compile(
             ".*\\.(enable_(icc|ip_masquerade)=(false|0)|host_binding_ipv4=(?!0\\.0\\.0\\.0).*)");
 
+    private final Namespace namespace;
     private final Findings findings;
     private final List<Value> added = new ArrayList<>();
 
-    NetworkKeys(Findings findings) {
+    NetworkKeys(Namespace namespace, Findings findings) {
+        this.namespace = namespace;
         this.findings = findings;
     }
 
@@ -32,9 +35,9 @@ final class NetworkKeys {
         services.map().forEach((name, service) -> findings.attempt(() -> {
             Value result = withAliases(withMode(withDependencies(service, services)), aliases(service, services))
                     .change("ports", ports -> ports.changeEach(NetworkKeys::withSource));
-            if (renamed.put(plain(name), result.named(plain(name))) != null) {
+            if (renamed.put(namespace.serviceKey(name), result.named(namespace.serviceKey(name))) != null) {
                 throw service
-                        .problem("two services get the name " + plain(name) + " in the cluster; rename one of them");
+                        .problem("two services get the name " + namespace.serviceKey(name) + " in the cluster; rename one of them");
             }
         }));
         Value networks =
@@ -48,29 +51,29 @@ final class NetworkKeys {
                 : port.byDefault("name", PortNames.PRESERVE_SOURCE);
     }
 
-    /** Names of services and networks have no dots. */
+    /** Names of networks have no dots. */
     private static String plain(String name) {
         return name.replace('.', '-');
     }
 
-    private static Value withDependencies(Value service, Value services) {
+    private Value withDependencies(Value service, Value services) {
         Value dependencies = service.child("depends_on", null);
         for (Value link : service.get("links").list()) {
             String name = link.text().split(":", 2)[0];
             if (!services.has(name)) {
                 throw link.problem("the stack has no service '" + name + "'; correct the link, or remove it");
             }
-            dependencies = dependencies.put(link.child(plain(name), null));
+            dependencies = dependencies.put(link.child(namespace.serviceKey(name), null));
         }
         return service.put(service.get("depends_on").map().values().stream()
-                .map(dependency -> dependency.named(plain(dependency.key()))).reduce(dependencies, Value::put));
+                .map(dependency -> dependency.named(namespace.serviceKey(dependency.key()))).reduce(dependencies, Value::put));
     }
 
-    private static Set<String> aliases(Value service, Value services) {
+    private Set<String> aliases(Value service, Value services) {
         Set<String> names = new TreeSet<>(List.of(service.key(), service.get("container_name").text("")));
         services.map().values().stream().flatMap(other -> other.get("links").texts().stream())
                 .filter(link -> link.startsWith(service.key() + ":")).forEach(link -> names.add(link.split(":", 2)[1]));
-        names.removeAll(List.of("", plain(service.key())));
+        names.removeAll(List.of("", namespace.serviceKey(service.key())));
         return names;
     }
 
@@ -96,7 +99,7 @@ final class NetworkKeys {
         }
         added.add(switch (mode.text()) {
             case "host" -> mode.child(PredefinedNetworks.HOST, null).put("external", true);
-            case "none" -> mode.child(plain(service.key()) + "-alone", null).put("internal", true);
+            case "none" -> mode.child(namespace.serviceKey(service.key() + "-alone"), null).put("internal", true);
             default -> throw mode.problem("a service cannot have 'network_mode: " + mode.text()
                     + "'; join the same network and use the other's name, or run 'docker compose up' at the cluster's socket");
         });

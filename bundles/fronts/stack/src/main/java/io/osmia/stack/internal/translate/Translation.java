@@ -17,12 +17,19 @@ public final class Translation {
 
     public static Value of(Value project, Namespace namespace, Findings findings) {
         Value keys = project.change("services", services -> findings.changeEach(services,
-                service -> withRestart(ContainerKeys.translate(service, findings), services)
+                service -> withRestart(withStartPeriod(ContainerKeys.translate(service, findings)), services)
                         .byDefault("deploy/labels/" + ServiceSettings.COMPOSE.key(), "true")));
         findings.throwIfAny();
-        Value result = new NetworkKeys(findings).translate(new VolumeKeys(namespace).translate(keys));
+        Value result = new NetworkKeys(namespace, findings).translate(new VolumeKeys(namespace).translate(keys));
         findings.throwIfAny();
         return withoutUnused(withoutUnused(result, "secrets"), "configs");
+    }
+
+    /** A file that asks for automatic rollbacks relies on the limits of its health check. */
+    private static Value withStartPeriod(Value service) {
+        return service.get("deploy").get("update_config").get("failure_action").text("").equals("rollback")
+                ? service.byDefault("deploy/labels/" + ServiceSettings.START_PERIOD.key(), "0s")
+                : service;
     }
 
     private static Value withRestart(Value service, Value services) {

@@ -1,12 +1,16 @@
 package io.osmia.stack.internal.translate;
 
+import io.osmia.stack.internal.compose.LongForms;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Value;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Names the anonymous volumes, so that they outlast a task, and resolves {@code volumes_from}. */
-final class VolumeKeys {
+public final class VolumeKeys {
+
+    /** The key of a mount that has no source in the file. */
+    public static final String ANONYMOUS = "x-anonymous";
 
     private final Namespace namespace;
     private final List<Value> added = new ArrayList<>();
@@ -29,20 +33,36 @@ final class VolumeKeys {
         }
         if (!mount.get("source").text("").isEmpty()) {
             Value volume = volumes.get(mount.get("source").text());
-            return isFolder(volume) ? mount.without("volume").put("type", "bind")
-                    .put("source", volume.get("driver_opts").get("device").text()) : mount;
+            return isFolder(volume) ? bound(mount, volume.get("driver_opts")) : mount;
         }
-        String key = namespace.keyFor(service.key(), mount.get("target").text().replaceAll("^/|/$", ""));
+        added.add(anonymous(namespace, service, service.key(), mount.get("target")));
+        return mount.put("source", added.getLast().key()).put(ANONYMOUS, true);
+    }
+
+    /**
+     * The definition of the volume that stands for an anonymous one.
+     *
+     * @param writtenKey that of the service in the file
+     */
+    public static Value anonymous(Namespace namespace, Value service, String writtenKey, Value target) {
+        String key = namespace.keyFor(writtenKey, target.text().replaceAll("^/|/$", ""));
         boolean slots = service.get("deploy").get("mode").text("replicated").equals("replicated");
-        added.add(mount.child(key, null).put("name", namespace.scoped(key) + (slots ? "-{{.Task.Slot}}" : "")));
-        return mount.put("source", key);
+        return target.child(key, null).put("name", namespace.scoped(key) + (slots ? "-{{.Task.Slot}}" : ""));
+    }
+
+    /** A volume holds data, so a folder of the project counts as declared writable. */
+    private static Value bound(Value mount, Value options) {
+        Value bind = mount.without("volume").put("type", "bind").put("source", options.get("device").text());
+        return options.has(LongForms.PROJECT_PATH)
+                ? bind.put(options.get(LongForms.PROJECT_PATH)).byDefault("read_only", "false")
+                : bind;
     }
 
     /** Such a volume is a bind mount under another name, and has to find its node like one. */
     private static boolean isFolder(Value volume) {
         Value options = volume.get("driver_opts");
         return volume.get("driver").text("local").equals("local") && options.get("o").text("").equals("bind")
-                && options.get("device").text("").startsWith("/");
+                && (options.has(LongForms.PROJECT_PATH) || options.get("device").text("").startsWith("/"));
     }
 
     private static Value withVolumesFrom(Value service, Value services) {
@@ -57,6 +77,7 @@ final class VolumeKeys {
                     result.get("volumes").list().stream().map(mount -> mount.get("target").text()).toList();
             result = result.append("volumes", other.get("volumes").list().stream()
                     .filter(mount -> mount.has("source") && !taken.contains(mount.get("target").text()))
+                    .map(mount -> mount.without(ANONYMOUS))
                     .map(mount -> entry.text().endsWith(":ro") ? mount.put("read_only", true) : mount).toList())
                     .byDefault("depends_on/" + other.key() + "/condition", "service_started");
         }

@@ -118,6 +118,11 @@ public record Value(String file, int line, String key, @Nullable Object content,
         return content instanceof String;
     }
 
+    /** Whether YAML reads it as a boolean, and not as a text. */
+    public boolean isBoolean() {
+        return style == Style.PLAIN && text("").matches("true|True|TRUE|false|False|FALSE");
+    }
+
     public boolean isList() {
         return content instanceof List;
     }

@@ -9,6 +9,7 @@ import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.registry.StoredCredentials;
+import io.osmia.stack.LocalPlatforms;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -62,6 +63,9 @@ public final class ImageFlags {
         }
         if (imageGiven && !noResolve && image.hasRegistry()) {
             pin(task, image, session);
+        }
+        if (imageGiven) {
+            LocalPlatforms.restrict(task, session.client(), !noResolve);
         }
     }
 

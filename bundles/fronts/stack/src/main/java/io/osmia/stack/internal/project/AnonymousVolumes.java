@@ -1,0 +1,221 @@
+package io.osmia.stack.internal.project;
+
+import io.osmia.orchestrator.JobIteration;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.stack.RunningService;
+import io.osmia.stack.Stacks;
+import io.osmia.stack.internal.deploy.StackDiff;
+import io.osmia.stack.internal.mounts.ProjectMounts;
+import io.osmia.stack.internal.spec.NormalForm;
+import io.osmia.stack.internal.translate.VolumeKeys;
+import io.osmia.stack.internal.yaml.Value;
+import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.ImageSettings;
+import io.osmia.wire.swarmkit.Mount;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Gives each {@code VOLUME} of an image a named volume, and takes over the anonymous volumes of running containers. */
+final class AnonymousVolumes {
+
+    private final Project project;
+    private final List<Value> definitions = new ArrayList<>();
+    /** By the name of a service, the mounts that only its image asks for. */
+    private final Map<String, List<Value>> ofImages = new HashMap<>();
+    /** By the name of a service, the lines about the volumes that this deployment adds or takes over. */
+    private final Map<String, List<String>> report = new TreeMap<>();
+    private final Set<String> adoptedKeys = new HashSet<>();
+
+    AnonymousVolumes(Project project) {
+        this.project = project;
+    }
+
+    /** @param writtenKey that of the service in the file */
+    Value addTo(Value service, String writtenKey, ChosenImage image) {
+        List<Value> added = new ArrayList<>();
+        for (String target : targets(service, writtenKey, image)) {
+            Value at = service.get("image").child("target", target);
+            added.add(at.with(null).put(at).put("type", "volume").put(VolumeKeys.ANONYMOUS, true)
+                    .put("source", VolumeKeys.anonymous(project.namespace(), service, writtenKey, at).key()));
+        }
+        ofImages.put(project.name(service), added);
+        Value result = service.append("volumes", added);
+        for (Value mount : result.get("volumes").list()) {
+            if (mount.has(VolumeKeys.ANONYMOUS)) {
+                define(service, VolumeKeys.anonymous(project.namespace(), service, writtenKey, mount.get("target")),
+                        target(mount));
+            }
+        }
+        return result;
+    }
+
+    /** Completes the document after {@link #addTo} has seen all services. */
+    Value complete(Value document) {
+        return document.put(definitions.stream().reduce(document.get("volumes"), Value::put))
+                .change("services", services -> services.changeEach(service -> marked(withVolumesFrom(service))));
+    }
+
+    List<String> report() {
+        return report.values().stream().flatMap(List::stream).toList();
+    }
+
+    private Set<String> targets(Value service, String writtenKey, ChosenImage image) {
+        Set<String> targets = new TreeSet<>();
+        if (service.get("deploy").get("labels").get(ServiceSettings.VOLUMES.key()).text("").equals("disposable")) {
+            return targets;
+        }
+        if (image.settings() instanceof ImageSettings settings) {
+            settings.getVolumesList().stream().filter(path -> !path.contains("{{"))
+                    .forEach(path -> targets.add(normalized(path)));
+        } else {
+            // An outage of the registry must not take a volume away.
+            for (Mount mount : mounts(project.former(service))) {
+                Value usual = VolumeKeys.anonymous(project.namespace(), service, writtenKey,
+                        service.with(mount.getTarget()));
+                if (mount.getSource().contains(usual.get("name").text()) || AdoptedNames.isAnonymous(mount.getSource())) {
+                    targets.add(normalized(mount.getTarget()));
+                }
+            }
+        }
+        service.get("volumes").list().forEach(mount -> targets.remove(target(mount)));
+        return targets;
+    }
+
+    private void define(Value service, Value definition, String target) {
+        SortedMap<Integer, String> adopted = ofContainers(service, target);
+        boolean isNew = !adopted.isEmpty() || mountAt(project.deployed(service), target).isEmpty();
+        mountAt(project.former(service), target)
+                .ifPresent(mount -> AdoptedNames.parse(mount.getSource()).forEach(adopted::putIfAbsent));
+        String usual = definition.get("name").text();
+        if (adopted.isEmpty()) {
+            definitions.add(definition);
+        } else {
+            definitions.add(definition.put("name", AdoptedNames.source(adopted, usual)));
+            adoptedKeys.add(definition.key());
+        }
+        if (isNew) {
+            report.computeIfAbsent(project.name(service), _ -> new ArrayList<>())
+                    .add("mount " + target + " of " + service.key() + " stays in the volume "
+                            + adopted.getOrDefault(1, usual.replace("{{.Task.Slot}}", "1")));
+        }
+    }
+
+    /** The anonymous volumes of Compose's containers, or else of tasks that were deployed without a volume at this target. */
+    private SortedMap<Integer, String> ofContainers(Value service, String target) {
+        SortedMap<Integer, String> bySlot = new TreeMap<>();
+        Optional<RunningService> running = project.running(service);
+        if (running.isPresent()) {
+            // The numbers of containers can have gaps, and slots have none.
+            for (Map<String, String> volumes : new TreeMap<>(running.get().volumes()).values()) {
+                volumes.forEach((path, name) -> {
+                    if (normalized(path).equals(target)) {
+                        bySlot.put(bySlot.size() + 1, name);
+                    }
+                });
+            }
+        } else if (project.deployed(service).hasReplicated() && mountAt(project.deployed(service), target).isEmpty()) {
+            for (Task task : project.nodes().tasksOf(project.name(service))) {
+                volumeOf(task, target).ifPresent(name -> bySlot.put((int) task.getSlot(), name));
+            }
+        }
+        return bySlot;
+    }
+
+    private Optional<String> volumeOf(Task task, String target) {
+        String id = task.getStatus().getContainer().getContainerId();
+        if (!id.matches("[0-9a-f]+")) {
+            return Optional.empty();
+        }
+        return project.nodes().found("/containers/" + id + "/json").stream()
+                .flatMap(reply -> GoJson.list(reply.json(), "Mounts").stream())
+                .filter(mount -> normalized(GoJson.text(mount, "Destination")).equals(target))
+                .map(mount -> GoJson.text(mount, "Name")).filter(AdoptedNames::isAnonymous).findFirst();
+    }
+
+    /** The volume of the other service wins over that of the own image, and loses to a mount of the file. */
+    private Value withVolumesFrom(Value service) {
+        Value result = service;
+        List<Value> own = ofImages.computeIfAbsent(project.name(service), _ -> new ArrayList<>());
+        for (String entry : service.get("volumes_from").texts()) {
+            String other = Stacks.serviceName(project.namespace().name(), entry.replaceFirst(":r[ow]$", ""));
+            for (Value shared : ofImages.getOrDefault(other, List.of())) {
+                Predicate<Value> sameTarget = mount -> target(mount).equals(target(shared));
+                result = result.change("volumes", all -> all.filter(sameTarget.and(own::contains).negate()));
+                if (result.get("volumes").list().stream().noneMatch(sameTarget)) {
+                    own.add(shared.put("read_only", entry.endsWith(":ro")));
+                    result = result.append("volumes", List.of(own.getLast()));
+                }
+            }
+        }
+        return result;
+    }
+
+    /** Nodes do not report an anonymous volume before it has a record, so the scheduler has to be told where it is. */
+    private Value marked(Value service) {
+        if (service.get("volumes").list().stream().noneMatch(mount -> adoptedKeys.contains(mount.get("source").text("")))) {
+            return service;
+        }
+        Value result = service.byDefault("labels/" + ServiceSettings.ADOPTED_VOLUMES.key(), "true");
+        List<String> nodes = project.nodesOf(service);
+        boolean first = project.running(service).isPresent()
+                || !ServiceSettings.ADOPTED_VOLUMES.isSet(project.deployed(service));
+        if (first && nodes.size() > 1) {
+            project.findings().warn(service, "only the replicas of " + service.key() + " on "
+                    + project.nodeName(nodes.getFirst()) + " can keep the files of their anonymous volumes");
+        }
+        return first && !nodes.isEmpty() ? result.byDefault(ProjectMounts.FIRST_NODE, nodes.getFirst()) : result;
+    }
+
+    /** Takes the volumes of the image out again if they would be the only reason to replace the tasks of an earlier release. */
+    void postpone(ServiceSpec.Builder wanted, ServiceSpec deployed) {
+        String name = wanted.getAnnotations().getName();
+        List<String> added = ofImages.getOrDefault(name, List.of()).stream().map(AnonymousVolumes::target)
+                .filter(target -> mountAt(deployed, target).isEmpty()).toList();
+        if (added.isEmpty() || project.nodes().tasksOf(name).isEmpty() || JobIteration.isJob(deployed)) {
+            return;
+        }
+        TaskSpec.Builder without = wanted.getTask().toBuilder();
+        without.getContainerBuilder().removeLabels(ServiceSettings.ADOPTED_VOLUMES.key()).clearMounts().addAllMounts(
+                mounts(wanted.build()).stream().filter(mount -> !added.contains(mount.getTarget())).toList());
+        if (!StackDiff.keepsTasks(without.build(), deployed.getTask())
+                || !NormalForm.differences(wanted.getEndpoint(), deployed.getEndpoint()).isEmpty()) {
+            return;
+        }
+        wanted.setTask(without);
+        Stream.of(ServiceSettings.VOLUMES, ServiceSettings.FIRST_NODE).filter(label -> !label.isSet(deployed))
+                .forEach(label -> wanted.getAnnotationsBuilder().removeLabels(label.key()));
+        report.remove(name);
+        project.findings().warn("service " + name + " loses the files in " + String.join(", ", added)
+                + " with its task; list that under 'volumes' and deploy as an operator, which keeps them and restarts it once");
+    }
+
+    private static List<Mount> mounts(ServiceSpec spec) {
+        return spec.getTask().getContainer().getMountsList();
+    }
+
+    private static Optional<Mount> mountAt(ServiceSpec spec, String target) {
+        return mounts(spec).stream().filter(mount -> normalized(mount.getTarget()).equals(target)).findFirst();
+    }
+
+    private static String target(Value mount) {
+        return normalized(mount.get("target").text());
+    }
+
+    private static String normalized(String path) {
+        return NamedVolumes.normalized("/" + path);
+    }
+}

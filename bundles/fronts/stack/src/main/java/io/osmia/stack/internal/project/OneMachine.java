@@ -1,0 +1,106 @@
+package io.osmia.stack.internal.project;
+
+import io.osmia.client.engine.NodeEngines;
+import io.osmia.settings.DockerSocket;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.stack.internal.yaml.Value;
+import io.osmia.wire.swarmkit.NodeSpec;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Pins the services that rely on Compose's single machine to one node. A file that places a service itself is left alone. */
+final class OneMachine {
+
+    private static final String ON_NODE = "node.id==";
+
+    private final Project project;
+    private final Consumer<String> report;
+    /** By the key of a service. */
+    private final Map<String, String> reasons = new TreeMap<>();
+
+    /** @param services as the file has them, before their mounts have added constraints */
+    OneMachine(Project project, Value services, Consumer<String> report) {
+        this.project = project;
+        this.report = report;
+        Collection<Value> free = services.filter(service -> !isPlaced(service)).map().values();
+        Optional<String> watched = free.stream().filter(OneMachine::watchesEngine).findFirst()
+                .map(watcher -> watcher.key() + " sees only the containers of its own machine");
+        for (Value service : free) {
+            watched.or(() -> reason(service)).ifPresent(reason -> reasons.put(service.key(), reason));
+        }
+    }
+
+    private static boolean isPlaced(Value service) {
+        Value deploy = service.get("deploy");
+        return deploy.has("placement") || deploy.get("mode").text("").startsWith("global")
+                || service.get("image").text("").startsWith("osmia/host");
+    }
+
+    private static boolean watchesEngine(Value service) {
+        return service.get("volumes").list().stream().anyMatch(mount -> DockerSocket.isSource(mount.get("source").text("")))
+                && !service.get("deploy").get("labels").get(ServiceSettings.DOCKER_SOCKET.key()).text("").equals("viewer")
+                && service.get("command").texts().stream()
+                        .noneMatch(word -> word.matches("(?i)--providers\\.(docker\\.)?swarm.*"));
+    }
+
+    private static Optional<String> reason(Value service) {
+        if (service.get("extra_hosts").texts().stream().anyMatch(host -> host.endsWith("host-gateway"))) {
+            return Optional.of("it uses host-gateway");
+        }
+        if (service.get("network_mode").text("").equals("host")) {
+            return Optional.of("it uses the network of its machine");
+        }
+        if (service.get("environment").has("VIRTUAL_HOST")
+                || service.get("labels").map().keySet().stream().anyMatch(key -> key.matches("(traefik\\.|caddy).*"))) {
+            return Optional.of("a proxy looks for it among the containers of its machine");
+        }
+        return Optional.empty();
+    }
+
+    Value pin(Value services) {
+        if (reasons.isEmpty()) {
+            return services;
+        }
+        Optional<String> node = node(reasons.keySet().stream().map(services::get).toList());
+        return node.isEmpty() ? services
+                : services.changeEach(service -> reasons.containsKey(service.key()) ? pin(service, node.get()) : service);
+    }
+
+    private Optional<String> node(List<Value> services) {
+        List<String> candidates = new ArrayList<>();
+        for (Value service : services) {
+            project.deployed(service).getTask().getPlacement().getConstraintsList().stream()
+                    .filter(constraint -> constraint.startsWith(ON_NODE))
+                    .forEach(constraint -> candidates.add(constraint.substring(ON_NODE.length())));
+        }
+        services.forEach(service -> candidates.addAll(presentNodes(service)));
+        candidates.addAll(project.machines());
+        project.nodes().nodes().stream()
+                .filter(node -> !NodeEngines.isDown(node) && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE)
+                .forEach(node -> candidates.add(node.getId()));
+        return candidates.stream().filter(project.cluster().nodeNames()::containsKey).findFirst();
+    }
+
+    /** Where the service runs, or else where its bind mounts are. */
+    private List<String> presentNodes(Value service) {
+        Value first = service.get("deploy").get("labels").get(ServiceSettings.FIRST_NODE.key());
+        return project.nodesOf(service).isEmpty() && first.isSet() ? List.of(first.text()) : project.nodesOf(service);
+    }
+
+    /** A constraint would stop a task on another node, or part it from its data. */
+    private Value pin(Value service, String node) {
+        String why = project.nodeName(node) + ", since " + reasons.get(service.key());
+        if (!presentNodes(service).stream().allMatch(node::equals)) {
+            project.findings().warn(service, service.key() + " should run on " + why
+                    + ", but it is on another node; choose one with deploy.placement.constraints");
+            return service;
+        }
+        report.accept("service " + service.key() + " is pinned to " + why);
+        return service.byDefault("deploy/placement/constraints", service.with(List.of(service.with(ON_NODE + node))));
+    }
+}

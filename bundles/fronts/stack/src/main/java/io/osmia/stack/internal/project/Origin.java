@@ -1,0 +1,81 @@
+package io.osmia.stack.internal.project;
+
+import io.osmia.client.engine.NodePath;
+import io.osmia.model.Sha256;
+import io.osmia.stack.StackException;
+import io.osmia.stack.StackInput;
+import io.osmia.stack.internal.compose.InputFiles;
+import io.osmia.wire.engine.PathState;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The folder to which a stack belongs. Compose tells two projects of one name apart by their machines; a cluster has one stack of that
+ * name.
+ *
+ * @param nodeId {@link #NO_NODE} for a machine outside the cluster
+ * @param variables a checksum of {@code .env}, too short to confirm a guessed password
+ */
+record Origin(String nodeId, String variables, String folder) {
+
+    private static final String NO_NODE = "-";
+
+    static Optional<Origin> parse(String text) {
+        String[] words = text.split(" ", 3);
+        return words.length == 3 && words[2].matches("/[^\\x00]*")
+                ? Optional.of(new Origin(words[0], words[1], words[2]))
+                : Optional.empty();
+    }
+
+    String text() {
+        return nodeId + " " + variables + " " + folder;
+    }
+
+    /**
+     * The origin after this deployment.
+     *
+     * @throws StackException if the stack belongs to another project
+     */
+    static Origin checked(Project project) {
+        Origin own = new Origin(project.nodeOfFolder().orElse(NO_NODE), checksum(project.input()),
+                project.folder().toString());
+        Origin recorded = project.record().origin().orElse(own);
+        if (project.options().takeOver() || recorded.equals(own) || !recorded.isAnotherFolder(project)) {
+            return own;
+        }
+        String owner = "stack " + project.namespace().name() + " belongs to the project in " + recorded.folder
+                + (recorded.nodeId.equals(NO_NODE) ? "" : " on " + project.nodeName(recorded.nodeId));
+        if (!recorded.variables.equals(own.variables) || !project.options().running().isEmpty()) {
+            throw new StackException(owner + ", and this one has "
+                    + (project.options().running().isEmpty() ? "another .env" : "containers of its own")
+                    + "; give it another name with -p, or deploy it on that stack's data with --take-over");
+        }
+        project.findings().warn(owner + "; if this is not a checkout of it, give it another name with -p");
+        return recorded;
+    }
+
+    /** A pipe cannot be read a second time. */
+    private static String checksum(StackInput input) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        input.envFiles().stream().filter(Files::isRegularFile)
+                .forEach(file -> all.writeBytes(InputFiles.bytes(input.source(), file, "")));
+        return HexFormat.of().formatHex(Sha256.of(all.toByteArray()), 0, 2);
+    }
+
+    /** A folder that is gone was moved, or was the checkout of a pipeline. */
+    private boolean isAnotherFolder(Project project) {
+        PathState own = PathState.of(project.folder());
+        Predicate<PathState> other = state -> state.hasContent() && !state.equals(own);
+        if (nodeId.equals(NO_NODE)) {
+            return other.test(PathState.of(Path.of(folder)));
+        }
+        NodePath found = project.cluster().paths().apply(folder);
+        return Stream.concat(found.where(other).stream(), found.silent().stream())
+                .anyMatch(node -> node.getId().equals(nodeId));
+    }
+}
