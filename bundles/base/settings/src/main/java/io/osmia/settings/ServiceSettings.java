@@ -335,6 +335,15 @@ public final class ServiceSettings {
             .level(5, "a stack in Compose mode")
             .describe("The files of the service's stack are read as Docker Compose reads them.", "true"));
 
+    /** See {@link OneOffJobs}. It is a label of the container, because the executor has to know it too. */
+    public static final Setting<String> ONE_OFF = add(label(HIDDEN, "osmia.stack.run", oneOf("true"))
+            .ofContainer().modes(Modes.JOBS).level(6, "a command of 'stack run'")
+            .describe("The task starts when a client has attached to its input and output.", "true"));
+
+    /** See {@link StoppedSpecs}. Needs no level, since the rest of the spec stops the tasks. */
+    public static final Setting<String> STOPPED = add(label(HIDDEN, "osmia.stack.stopped", text("SETTINGS"))
+            .describe("The settings that 'stack start' restores.", "replicas=3"));
+
     /** Has to follow all declarations. */
     public static final SettingsTable TABLE = new SettingsTable(DECLARED);
 

@@ -2,8 +2,10 @@ package io.osmia.orchestrator;
 
 import static io.osmia.store.RecordKind.FORMER_SPECS;
 import static io.osmia.store.RecordKind.REVISIONS;
+
 import com.google.protobuf.CodedOutputStream;
 import io.osmia.model.TaskCredentials;
+import io.osmia.settings.StoppedSpecs;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -38,7 +40,7 @@ public final class SpecHistory {
         put(tx, created.getId(), List.of(revision(tx, 1, created.getSpec(), author)));
     }
 
-    /** Records that the spec replaces that of the service, unless they differ only in replicas, credentials or empty parts. */
+    /** Records that the spec replaces that of the service, unless they differ only by 'stack stop', or in replicas, credentials or empty parts. */
     public static void add(Tx tx, Service former, ServiceSpec spec, String author) {
         if (comparable(former.getSpec()).equals(comparable(spec))) {
             return;
@@ -50,7 +52,8 @@ public final class SpecHistory {
         }
         long last = revisions.getLast().getNumber();
         if (former.getSpec().getSerializedSize() <= MOST_BYTES) {
-            FORMER_SPECS.putIfRoom(tx, key(former.getId(), last), withoutCredentials(former.getSpec()));
+            FORMER_SPECS.putIfRoom(tx, key(former.getId(), last), 
+                    withoutCredentials(StoppedSpecs.started(former.getSpec())));
         }
         revisions.add(revision(tx, last + 1, spec, author));
         while (revisions.size() > LENGTH) {
@@ -125,7 +128,7 @@ public final class SpecHistory {
     }
 
     private static ServiceSpec comparable(ServiceSpec spec) {
-        ServiceSpec.Builder rest = withoutCredentials(spec).toBuilder().clearReplicated();
+        ServiceSpec.Builder rest = withoutCredentials(StoppedSpecs.started(spec)).toBuilder().clearReplicated();
         if (spec.getTask().hasContainer()) {
             rest.getTaskBuilder().getContainerBuilder().clearPullOptions();
         }

@@ -1,6 +1,8 @@
 package io.osmia.orchestrator;
 
+import io.osmia.settings.OneOffJobs;
 import io.osmia.settings.Schedule;
+import io.osmia.settings.StoppedSpecs;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
@@ -57,7 +59,7 @@ public record StackHistory(String author, String deployment) {
      */
     public void add(Tx tx, @Nullable ServiceSpec before, @Nullable ServiceSpec after) {
         ServiceSpec named = before != null ? before : after;
-        if (named == null || stack(named).isEmpty()) {
+        if (named == null || stack(named).isEmpty() || OneOffJobs.is(named.getTask())) {
             return;
         }
         String stack = stack(named);
@@ -66,7 +68,7 @@ public record StackHistory(String author, String deployment) {
             RECORDS.remove(tx, key(stack));
             return;
         }
-        StackServiceChange change = change(name, before, after);
+        StackServiceChange change = change(name, before == null ? null : StoppedSpecs.started(before), after);
         if (change.getBefore() == change.getAfter() && (deployment.isEmpty() || !change.hasFormerReplicas())) {
             return;
         }
@@ -164,6 +166,7 @@ public record StackHistory(String author, String deployment) {
 
     private static boolean isLastService(View view, String stack, String name) {
         return view.find(Table.SERVICES, By.namePrefix(stack + "_")).stream().map(Service::getSpec)
+                .filter(spec -> !OneOffJobs.is(spec.getTask()))
                 .noneMatch(spec -> stack(spec).equals(stack) && !spec.getAnnotations().getName().equals(name));
     }
 

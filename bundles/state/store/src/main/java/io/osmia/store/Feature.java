@@ -8,6 +8,7 @@ import io.osmia.model.SecretVariables;
 import io.osmia.settings.BackupSettings;
 import io.osmia.settings.ClusterLimit;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.OneOffJobs;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.RenewalAction;
 import io.osmia.settings.RouteLabels;
@@ -120,6 +121,9 @@ public record Feature(int level, String text) {
         if (task.getSpec().getContainer().containsLabels(ServiceSettings.ON_SECRET_RENEWAL.key())
                 && !RenewalAction.of(task.getSpec()).restarts()) {
             used.add(of(ServiceSettings.ON_SECRET_RENEWAL.gate()));
+        }
+        if (OneOffJobs.is(task.getSpec())) {
+            used.add(of(ServiceSettings.ONE_OFF.gate()));
         }
         if (ContainerTasks.is(task)) {
             used.add(CONTAINERS);

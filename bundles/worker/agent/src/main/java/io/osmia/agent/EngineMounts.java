@@ -6,8 +6,11 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.transport.HttpCall;
+import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +41,16 @@ public record EngineMounts(Path socket) {
         return get("/containers/json?all=1") instanceof JsonArray all
                 ? all.asList().stream().filter(container -> ALIVE.contains(GoJson.text(container, "State"))).toList()
                 : List.of();
+    }
+
+    /** The id of the task's container, in any state. */
+    public String containerOf(String taskId) throws IOException {
+        String filter = "{\"label\":[\"" + EngineLabels.TASK_ID + "=" + taskId + "\"]}";
+        if (get("/containers/json?all=1&filters=" + URLEncoder.encode(filter, StandardCharsets.UTF_8))
+                instanceof JsonArray found && !found.isEmpty()) {
+            return GoJson.text(found.get(0), "Id");
+        }
+        throw new IOException("it has no container");
     }
 
     /** The names of the container's volumes, and the paths of all its mounts on the machine. */

@@ -17,6 +17,7 @@ final class LabelRules {
     private static final Pattern OPEN =
             Pattern.compile("osmia\\.(update\\..*|promote|depends-on|min-running|on-node-lost|volumes|schedule.*"
                     + "|volumes\\.(first-node|former-writers|writers)|stack\\.compose"
+                    + "|stack\\.(run|stopped)"
                     + "|auto-update(\\.schedule)?"
                     + "|depends-on\\.started|min-start-period|volumes\\.adopted|selinux-relabel"
                     + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"

@@ -58,6 +58,8 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         strings(body, "Labels", Labels.of(task, specDigest));
         flag(body, "Tty", workload.tty());
         flag(body, "OpenStdin", workload.openStdin());
+        // The program of 'stack run' has to see the end of its client's input.
+        flag(body, "StdinOnce", workload.labels().containsKey("osmia.stack.run"));
         healthCheck(body, workload.healthCheck());
         hostConfig(body, task);
         RequiredApi needs = RequiredApi.of(workload);

@@ -8,6 +8,7 @@ import io.osmia.dispatcher.rendezvous.Protocol;
 import io.osmia.dispatcher.rendezvous.Rendezvous;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
+import io.osmia.settings.OneOffJobs;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.TeamScope;
@@ -16,6 +17,7 @@ import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.AttendExecsRequest;
 import io.osmia.wire.osmia.ExecInput;
 import io.osmia.wire.osmia.ExecOutput;
+import io.osmia.wire.osmia.ExecStart;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.WaitingExec;
 import io.osmia.wire.swarmkit.Task;
@@ -63,15 +65,17 @@ public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase impl
         if (task == null) {
             throw Status.NOT_FOUND.withDescription("task " + taskId + " not found").asException();
         }
-        String objection = objection(task);
+        String objection = objection(task, start.getStart());
         if (!objection.isEmpty()) {
             throw Status.FAILED_PRECONDITION.withDescription("task " + taskId + objection).asException();
         }
         return new Rendezvous.Destination<>(task.getNodeId(), start);
     }
 
-    private String objection(Task task) {
-        if (task.getStatus().getState() != TaskState.RUNNING) {
+    private String objection(Task task, ExecStart start) {
+        boolean attaches = start.getCommandCount() == 0 && OneOffJobs.is(task.getSpec())
+                && task.getStatus().getState() == TaskState.STARTING;
+        if (!attaches && task.getStatus().getState() != TaskState.RUNNING) {
             return " is " + task.getStatus().getState() + "; programs can only be run beside a running one";
         }
         return rendezvous.isConnected(task.getNodeId())

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.task.OneOffTask;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskExec;
@@ -147,8 +148,11 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
         }
     }
 
-    private static Session begin(ExecStart start, TaskHandle handle, ExecutorRegistry.Offer offer)
+    private Session begin(ExecStart start, TaskHandle handle, ExecutorRegistry.Offer offer)
             throws ExecutorException, InterruptedException {
+        if (start.getCommandCount() == 0 && worker.oneOff(start.getTaskId()).orElse(null) instanceof OneOffTask task) {
+            return AttachedProgram.start(task, offer.executor(), start.getSize());
+        }
         if (!(offer.executor() instanceof TaskExec exec)) {
             throw ExecutorException.permanent(
                     "executor " + handle.executorKind() + " cannot run programs beside a task");

@@ -12,6 +12,7 @@ import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.OneOffJobs;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -48,6 +49,7 @@ final class TaskLifecycle {
     private boolean connectedAhead;
     private volatile boolean endedWithEngine;
     private volatile boolean evicted;
+    private volatile boolean attached;
 
     /**
      * @param entry the task's journal entry
@@ -104,6 +106,11 @@ final class TaskLifecycle {
     /** Thread-safe. */
     void markEvicted() {
         evicted = true;
+    }
+
+    /** Thread-safe. */
+    void markAttached() {
+        attached = true;
     }
 
     /** Kills the workload. Thread-safe. */
@@ -214,7 +221,7 @@ final class TaskLifecycle {
             requests.awaitChange(request.version());
             return;
         }
-        if ((step == Step.BEGIN_START && waitsForPredecessor())
+        if ((step == Step.BEGIN_START && waitsForPredecessor()) || (step == Step.START && waitsForClient())
                 || ((step == Step.PREPARE || step == Step.START) && waitsForAdmission())) {
             pause(request);
             return;
@@ -284,6 +291,14 @@ final class TaskLifecycle {
         boolean waits = !context.mayStart().getAsBoolean();
         if (waits) {
             known.complain("waits until a manager has accepted this machine");
+        }
+        return waits;
+    }
+
+    private boolean waitsForClient() {
+        boolean waits = !attached && OneOffJobs.is(known.task().getSpec());
+        if (waits) {
+            known.complain(OneOffTask.WAITING);
         }
         return waits;
     }

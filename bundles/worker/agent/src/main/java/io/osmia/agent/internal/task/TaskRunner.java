@@ -87,6 +87,12 @@ final class TaskRunner {
         requests.nudge(Force.PROGRESS);
     }
 
+    /** Lets a {@link OneOffTask} start. */
+    void attached() {
+        life.markAttached();
+        requests.nudge(Force.NONE);
+    }
+
     /** Kills the workload for lack of memory; the task fails with that reason. */
     void evict() {
         life.markEvicted();

@@ -8,6 +8,7 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.roles.Clock;
 import io.osmia.roles.loops.RunningTime;
+import io.osmia.settings.OneOffJobs;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
@@ -329,6 +330,12 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     public Optional<TaskHandle> handle(String taskId) {
         TaskRunner runner = runners.get(taskId);
         return runner == null ? Optional.empty() : runner.handle();
+    }
+
+    /** Empty unless the task is one of {@code stack run}. */
+    public Optional<OneOffTask> oneOff(String taskId) {
+        return Optional.ofNullable(runners.get(taskId)).filter(runner -> OneOffJobs.is(runner.task().getSpec()))
+                .map(OneOffTask::new);
     }
 
     public boolean knows(String taskId) {
