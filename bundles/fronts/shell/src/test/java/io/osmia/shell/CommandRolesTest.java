@@ -1,6 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandTree;
@@ -78,7 +79,7 @@ class CommandRolesTest {
                 .containsExactly("cluster certificate", "cluster import", "cluster recover", "cluster restore",
                         "completion", "dashboard", "docker context", "docker env", "image push", "login", "node doctor",
                         "node leave", "node log-level", "node report",
-                        "quickstart", "shell");
+                        "quickstart", "shell", "stack pull");
     }
 
     @Test

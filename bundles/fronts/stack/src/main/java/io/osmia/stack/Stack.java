@@ -1,6 +1,8 @@
 package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
+import io.osmia.model.ImageReference;
+import io.osmia.stack.internal.compose.CommandWords;
 import io.osmia.stack.internal.compose.ComposeFiles;
 import io.osmia.stack.internal.compose.ProjectFiles;
 import io.osmia.stack.internal.deploy.StackDiff;
@@ -20,6 +22,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -33,15 +36,19 @@ public final class Stack {
     private final Value translated;
     private final Builds builds;
     private final StackSpecs specs;
+    private final List<String> keys;
+    private final ChosenServices chosen;
 
-    private Stack(String name, StackInput input, Findings findings) {
+    private Stack(String name, StackInput input, ServiceChoice choice, Findings findings) {
         ComposeFiles files = new ComposeFiles(input, findings);
         this.input = input;
-        this.document = files.read(name);
+        this.document = files.read(name, choice.keys());
+        this.keys = files.keys();
         this.variables = files.variables();
         this.namespace = new Namespace(document.get("name").text(name));
         this.translated = input.compose() ? Translation.of(document, namespace, findings) : document;
         this.specs = StackSpecs.of(namespace, Builds.unbuilt(translated), variables, input.source(), findings);
+        this.chosen = ChosenServices.of(choice, namespace, keys, translated.get("services"));
         this.builds =
                 new Builds(translated.get("services"), document.get("secrets"), namespace, input.source(), findings);
     }
@@ -52,12 +59,65 @@ public final class Stack {
      * @throws StackException if the files have mistakes
      */
     public static Stack read(String name, StackInput input, Consumer<String> warnings) {
+        return read(name, input, ServiceChoice.ALL, warnings);
+    }
+
+    /** For a deployment of some of the services. */
+    public static Stack read(String name, StackInput input, ServiceChoice choice, Consumer<String> warnings) {
         Findings findings = new Findings(warnings);
         try {
-            return new Stack(name, input.files().isEmpty() ? ProjectFiles.find(input, findings) : input, findings);
+            return new Stack(name, withFiles(input, findings), choice, findings);
         } finally {
             findings.summarize();
         }
+    }
+
+    private static StackInput withFiles(StackInput input, Findings findings) {
+        return input.files().isEmpty() ? ProjectFiles.find(input, findings) : input;
+    }
+
+    /** Whether the input names files, or Compose would find some. */
+    public static boolean hasFiles(StackInput input) {
+        try {
+            return !withFiles(input, new Findings(_ -> {})).files().isEmpty();
+        } catch (StackException none) {
+            return false;
+        }
+    }
+
+    /** The name that Compose gives the project. */
+    public static String projectName(StackInput input) {
+        Findings findings = new Findings(_ -> {});
+        return new ComposeFiles(withFiles(input, findings), findings).projectName();
+    }
+
+    /** Divides a command into words as Compose does. */
+    public static List<String> words(String command) {
+        return CommandWords.of(command, true);
+    }
+
+    /** The names that the files give their services, including those of inactive profiles. */
+    public List<String> keys() {
+        return keys;
+    }
+
+    /** The key {@code image} of an active service, as it is written. */
+    public Optional<String> image(String key) {
+        return Optional.of(document.get("services").get(key).get("image")).filter(Value::isSet).map(Value::text);
+    }
+
+    private boolean isChosen(Value service) {
+        return !chosen.left().contains(namespace.scoped(service.key()));
+    }
+
+    /** The images that {@code docker compose pull} would request. */
+    public List<String> pulledImages() {
+        return chosen.in(specs).services().stream()
+                .filter(service -> builds.of(service.source().key()).isEmpty()
+                        && !service.source().get("pull_policy").text("").matches("never|build"))
+                .map(service -> service.spec().getTask().getContainer().getImage())
+                .filter(image -> ImageReference.parse(image).filter(ImageReference::hasRegistry).isPresent())
+                .distinct().toList();
     }
 
     public String name() {
@@ -72,7 +132,14 @@ public final class Stack {
     }
 
     public List<ImageBuild> builds() {
-        return builds.all();
+        return buildsExcept(Set.of());
+    }
+
+    /** @param withImage the keys of services that need no build */
+    public List<ImageBuild> buildsExcept(Set<String> withImage) {
+        List<String> skipped = withImage.stream().map(namespace::serviceKey).toList();
+        return translated.get("services").filter(this::isChosen).map().keySet().stream()
+                .filter(key -> !skipped.contains(key)).flatMap(key -> builds.of(key).stream()).distinct().toList();
     }
 
     /** The files as one, in long form and with their variables expanded. */
@@ -82,7 +149,7 @@ public final class Stack {
 
     /** The services, sorted by name, but each after its dependencies. They refer to networks, secrets and configs by name. */
     public List<ServiceSpec> services() {
-        return specs.services().stream().map(StackSpecs.Declared::spec).toList();
+        return chosen.in(specs).services().stream().map(StackSpecs.Declared::spec).toList();
     }
 
     /**
@@ -94,11 +161,11 @@ public final class Stack {
         Findings findings = new Findings(warnings);
         OsmiaClient leader = client.linearizable();
         if (!input.compose()) {
-            return new StackDiff(leader, specs, options, findings).changes();
+            return new StackDiff(leader, chosen.in(specs), chosen.left(), options, findings).changes();
         }
         ProjectDeployment deployment = deployment(options, ClusterFacts.of(leader, namespace),
                 NodeFacts.of(leader, namespace), ProjectRecord.read(leader, namespace), findings);
-        StackChanges changes = new StackDiff(leader, placed(deployment), options, findings)
+        StackChanges changes = new StackDiff(leader, chosen.in(placed(deployment)), chosen.left(), options, findings)
                 .changes(deployment::complete, deployment::recorded);
         return new StackChanges(changes.changes(), deployment.report(), deployment.imageSupply(leader));
     }
@@ -108,8 +175,9 @@ public final class Stack {
      *
      * @throws StackException if the stack belongs to another project of the same name
      */
-    public void requireOwner(OsmiaClient client, Consumer<String> warnings) {
-        new Project(namespace, input, new DeployOptions(false, DeployOptions.Resolve.DEFAULT, _ -> Optional.empty()),
+    public static void requireOwner(String name, StackInput input, OsmiaClient client, Consumer<String> warnings) {
+        Namespace namespace = new Namespace(name);
+        new Project(namespace, withFiles(input, new Findings(_ -> {})), new DeployOptions(false, DeployOptions.Resolve.DEFAULT, _ -> Optional.empty()),
                 ClusterFacts.of(client, namespace), NodeFacts.of(client, namespace),
                 ProjectRecord.read(client, namespace), new Findings(warnings)).requireOwner();
     }
@@ -120,7 +188,7 @@ public final class Stack {
     }
 
     StackSpecs placed(ProjectDeployment deployment) {
-        Value resolved = deployment.place(translated, builds);
+        Value resolved = deployment.place(translated, builds, this::isChosen);
         // The first conversion has given the warnings.
         return StackSpecs.of(namespace, resolved, variables, input.source(), new Findings(_ -> {}));
     }

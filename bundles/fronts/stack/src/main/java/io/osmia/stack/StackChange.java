@@ -1,6 +1,8 @@
 package io.osmia.stack;
 
 import com.google.protobuf.ByteString;
+import io.osmia.client.OsmiaClient;
+import io.osmia.stack.internal.deploy.CreatedIds;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -30,9 +32,19 @@ public record StackChange(String name, String origin, TrialRequest request, Serv
         return word(1);
     }
 
+    /** The new spec of a service; the default instance for any other change. */
+    public ServiceSpec spec() {
+        return request.hasCreateService() ? request.getCreateService().getSpec() : request.getUpdateService().getSpec();
+    }
+
     /** Stands for the id of a created object until that is known. */
     public String provisionalId() {
         return "new " + kind() + " " + name;
+    }
+
+    /** The change with real ids, after the objects that it refers to were created apart from it. */
+    public StackChange withStoredIds(OsmiaClient client) {
+        return new StackChange(name, origin, CreatedIds.stored(this, client.linearizable()), former);
     }
 
     /** The change as a part of a plan. */

@@ -5,6 +5,7 @@ import io.osmia.stack.internal.deploy.Writer;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The changes that bring a cluster to a wanted state, in their order.
@@ -26,6 +27,11 @@ public record StackChanges(List<StackChange> changes, List<String> mounts, Runna
     /** Copies the images that only one node has to the others. {@link #apply} does that unless it was done before. */
     public void supplyImages() {
         imageSupply.run();
+    }
+
+    /** Some of the changes. The others then need {@link StackChange#withStoredIds}. */
+    public StackChanges only(Predicate<StackChange> wanted) {
+        return new StackChanges(changes.stream().filter(wanted).toList(), mounts, imageSupply);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.ExitCode;
 import io.osmia.shell.Surroundings;
+import io.osmia.shell.internal.stack.ComposeFlags;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.text.Terminal;
 import io.osmia.text.VisibleText;
@@ -36,7 +37,7 @@ public final class CommandRunner {
 
     /** Runs the command that the words name; errors are one line on standard error, folded at a terminal. Returns the exit code. */
     public int run(String... given) {
-        String[] words = CommandTree.withoutHelpCommand(given);
+        String[] words = ComposeFlags.afterCommand(CommandTree.withoutHelpCommand(given));
         CommandTree tree = CommandTree.of(surroundings, PluginLookup.contextFor(surroundings, context, words), words);
         return prepared(tree).execute(words);
     }
@@ -137,7 +138,9 @@ public final class CommandRunner {
 
     public static String whatIsWrong(ParameterException e) {
         if (e instanceof UnmatchedArgumentException unmatched) {
-            return UnknownWords.in(e.getCommandLine().getCommandSpec(), unmatched.getUnmatched());
+            CommandSpec command = e.getCommandLine().getCommandSpec();
+            return ComposeFlags.advice(command, unmatched.getUnmatched())
+                    .orElseGet(() -> UnknownWords.in(command, unmatched.getUnmatched()));
         }
         String message =
                 String.valueOf(e.getMessage()).replaceFirst("positional parameter at index \\S+ \\((\\S+)\\)", "$1");

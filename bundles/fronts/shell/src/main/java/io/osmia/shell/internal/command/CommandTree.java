@@ -50,6 +50,9 @@ public final class CommandTree {
     private static final List<String> FLAGS_OF_THE_COMMAND_LINE =
             List.of("--socket", "--tls", "--host", "--certificates", "--version");
 
+    /** In a shell of the node, they would let a viewer read the node's files. */
+    private static final List<String> FILES_OF_A_PROJECT = List.of("--file", "--env-file");
+
     /** The built-in group to which a plugin can add commands. */
     static final Entry OPEN_GROUP = DockerCommands.IMAGES;
 
@@ -173,6 +176,9 @@ public final class CommandTree {
             withoutFlagsOfNodes(spec);
         }
         ClientRole role = inNode ? entry.role() : null; // the command line need not load the table of rights
+        if (role == ClientRole.VIEWER) {
+            withoutFlags(spec, FILES_OF_A_PROJECT);
+        }
         if (role != null) {
             roles.put(spec, role);
         } else if (inNode) {

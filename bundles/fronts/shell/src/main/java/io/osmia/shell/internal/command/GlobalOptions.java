@@ -20,6 +20,7 @@ public final class GlobalOptions implements Runnable {
 
     private @Nullable Path socket;
     boolean inNode;
+    boolean forThinClient;
     private boolean discovered;
     private boolean noResolve;
     private boolean noTrunc;
@@ -98,6 +99,7 @@ public final class GlobalOptions implements Runnable {
 
     /** Takes the socket that a thin client has chosen. */
     void chosenByClient(Path chosen, boolean wasDiscovered) {
+        forThinClient = true;
         socket = chosen;
         discovered = wasDiscovered;
     }

@@ -78,6 +78,15 @@ public final class NodeConnection {
         return new NodeConnection(surroundings, options.at(socket));
     }
 
+    /** The same connection with another standard output. */
+    public NodeConnection printingTo(PrintStream out) {
+        NodeConnection other = new NodeConnection(new Surroundings(surroundings.in(), out, surroundings.err(),
+                surroundings.environment(), surroundings.home(), surroundings.clock(), surroundings.pause(),
+                surroundings.connector()), options);
+        other.channel = channel();
+        return other;
+    }
+
     public Surroundings surroundings() {
         return surroundings;
     }
@@ -98,6 +107,11 @@ public final class NodeConnection {
     /** Whether the command runs in a shell of the node, whose files are not the user's. */
     public boolean isInNode() {
         return options.inNode;
+    }
+
+    /** False if a node runs the command, in one of its shells or for the thin client. */
+    public boolean isInUsersFolder() {
+        return !options.inNode && !options.forThinClient;
     }
 
     /** False with {@code --no-resolve}, which shows ids instead of names. */

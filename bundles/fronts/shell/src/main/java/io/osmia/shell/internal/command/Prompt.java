@@ -13,7 +13,7 @@ public final class Prompt {
 
     private Prompt() {}
 
-    private static boolean hasPerson(NodeConnection session) {
+    public static boolean hasPerson(NodeConnection session) {
         InputStream in = session.surroundings().in();
         boolean typed = in instanceof TableSource pipe ? !pipe.isPiped() : in.equals(System.in) && Terminal.is(0);
         return typed && AtTerminal.is(session.err());
@@ -24,12 +24,17 @@ public final class Prompt {
         if (hasPerson(session) && VolumeWriters.of(after, () -> session.client().clusters().list()).secondWriter(before)
                 .orElse(null) instanceof String warning) {
             Warning.print(session, warning);
-            session.err().print("Go on? [y/N] ");
-            session.err().flush();
-            if (!readLine(session.surroundings().in()).matches("(?i)\\s*y(es)?\\s*")) {
+            if (!agrees(session)) {
                 throw Failure.refused("service " + after.getAnnotations().getName() + " was not changed");
             }
         }
+    }
+
+    /** Only for a session with a person. */
+    public static boolean agrees(NodeConnection session) {
+        session.err().print("Go on? [y/N] ");
+        session.err().flush();
+        return readLine(session.surroundings().in()).matches("(?i)\\s*y(es)?\\s*");
     }
 
     /** Without a buffer, which would take the input of the next command. */

@@ -18,14 +18,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * Builds images with the user's {@code docker} or {@code podman}, and copies them to the nodes. The tag of an image comes from its
@@ -119,31 +116,11 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
     }
 
     private String run(String... words) throws IOException {
-        Process process = command(words).start();
-        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
-                BufferedReader err = process.errorReader(StandardCharsets.UTF_8)) {
-            String output = out.readAllAsString();
-            String errors = err.readAllAsString();
-            if (process.onExit().join().exitValue() != 0) {
-                throw new IOException(errors.strip());
-            }
-            return output;
-        }
+        return new UserEngine(session.surroundings().environment()).run(words);
     }
 
     private ProcessBuilder command(String... words) throws IOException {
-        Map<String, String> environment = session.surroundings().environment();
-        Path program = Stream.of("docker", "podman")
-                .flatMap(name -> Stream.of(environment.getOrDefault("PATH", "").split(":"))
-                        .map(folder -> Path.of(folder, name)))
-                .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file)).findFirst()
-                .orElseThrow(() -> new IOException("neither docker nor podman is on the PATH"));
-        ProcessBuilder command =
-                new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(words)).toList());
-        command.environment().clear();
-        command.environment().put("BUILDAH_FORMAT", "docker"); // Podman's own format drops HEALTHCHECK
-        command.environment().putAll(environment);
-        return command;
+        return new UserEngine(session.surroundings().environment()).command(words);
     }
 
     private static Failure failure(ImageBuild build, String text) {

@@ -2,6 +2,7 @@ package io.osmia.shell.internal.stack;
 
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.stack.ServiceChoice;
 import io.osmia.stack.Stack;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +23,7 @@ final class StackConfig extends SessionCommand {
 
     @Override
     protected void run() {
-        Stack stack = files.read(files.isCompose() ? "" : "STACK", session, files.isCompose());
+        Stack stack = files.read(files.isCompose() || !files.name.isEmpty() ? files.name : "STACK", session, files.isCompose(), ServiceChoice.ALL);
         if (!quiet) {
             session.out().print(stack.toYaml());
         }

@@ -3,17 +3,17 @@ package io.osmia.shell.internal.stack;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.ConvergenceWait;
 import io.osmia.client.OsmiaClient;
-import io.osmia.model.ImageReference;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.PlanOptions;
-import io.osmia.shell.internal.registry.StoredCredentials;
 import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.stack.BuiltImage;
 import io.osmia.stack.DeployOptions;
 import io.osmia.stack.ImageBuild;
+import io.osmia.stack.RunningService;
+import io.osmia.stack.ServiceChoice;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
@@ -23,10 +23,12 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,8 +41,17 @@ import picocli.CommandLine.Parameters;
     "  osmia stack deploy -c stack.yml --wait shop"})
 final class StackDeploy extends SessionCommand {
 
-    @Parameters(paramLabel = "STACK", arity = "0..1", description = "Name of the stack. It prefixes the names of its objects. Default in Compose mode: that of the project.")
-    private String name = "";
+    @Parameters(paramLabel = "STACK", arity = "0..*", description = "Name of the stack. It prefixes the names of its objects. Default in Compose mode: that of the project. Several names, or any with -p or -f, are services.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(names = "--service", paramLabel = "NAME", description = "Deploy only this service of the files, with its dependencies. Repeatable.")
+    private List<String> keys = new ArrayList<>();
+
+    @Option(names = "--no-deps", description = "Leave the dependencies of these services as they are.")
+    private boolean noDependencies;
+
+    @Option(names = {"-y", "--yes"}, description = "Replace the containers of a project that runs under Compose, without asking.")
+    private boolean agreed;
 
     @Mixin
     private final FileOptions files = new FileOptions();
@@ -48,17 +59,17 @@ final class StackDeploy extends SessionCommand {
     @Option(names = "--prune", description = "Remove services of the stack that the files do not have.")
     private boolean prune;
 
-    @Option(names = "--resolve-image", paramLabel = "always|changed|never", description = "When to ask the registry for the digest of an image. Default: always.")
-    private DeployOptions.Resolve resolve = DeployOptions.Resolve.ALWAYS;
+    @Option(names = "--remove-orphans", description = "As --prune, but services of inactive profiles stay.")
+    private boolean removeOrphans;
 
-    @Option(names = "--with-registry-auth", description = "Store the credentials of 'docker login' or 'podman login' in the services, in place of those of 'osmia registry login'.")
-    private boolean withAuth;
+    @Option(names = "--take-over", description = "Replace the stack although it belongs to another folder with another .env.")
+    private boolean takeOver;
+
+    @Mixin
+    private final ImageOptions imageOptions = new ImageOptions();
 
     @Option(names = {"-q", "--quiet"}, description = "No progress of builds and of --wait.")
     private boolean quiet;
-
-    @Option(names = "--no-build", description = "Build no image. A service with 'build' gets its 'image', or else keeps its present one.")
-    private boolean noBuild;
 
     @Option(names = "--atomic", description = "Wait, and take all services back if one of them fails.")
     private boolean atomic;
@@ -68,6 +79,8 @@ final class StackDeploy extends SessionCommand {
 
     @Mixin
     private final PlanOptions preview = new PlanOptions();
+
+    private String name = "";
 
     StackDeploy(NodeConnection session) {
         super(session);
@@ -80,32 +93,64 @@ final class StackDeploy extends SessionCommand {
         }
         wait.check();
         boolean planned = preview.isAsked(wait.isAsked());
-        if (name.isEmpty() && !files.isCompose()) {
-            throw Failure.usage("give the name of the stack, or --compose for that of the project");
-        }
-        Stack stack = files.readAsDeployed(name.isEmpty() ? name : StackName.checked(name), session);
+        Stack stack = read();
         name = stack.name();
+        Optional<ComposeMove> move = ComposeMove.find(steps(), stack);
+        if (!keys.isEmpty()) {
+            move.ifPresent(ComposeMove::refusePart);
+        }
+        Map<String, RunningService> running = move.map(ComposeMove::running).orElse(Map.of());
         ImageBuilds builds = new ImageBuilds(session, progress());
-        Map<ImageBuild, BuiltImage> images = noBuild || session.isInNode() ? Map.of() : builds.build(stack.builds());
+        Map<ImageBuild, BuiltImage> images =
+                imageOptions.builds(session) ? builds.build(stack.buildsExcept(running.keySet())) : Map.of();
+        Supplier<StackChanges> preparation = () -> {
+            StackChanges changes = deployment(stack, imageOptions.options(session, prune || removeOrphans, images)
+                    .withRunning(running).withTakeOver(takeOver));
+            move.ifPresent(project -> project.show(changes, report()));
+            return changes;
+        };
         if (planned) {
-            exitWith(preview.show(session,
-                    () -> deployment(stack, images).changes().stream().map(StackChange::planned).toList()));
+            exitWith(preview.show(session, () -> preparation.get().changes().stream().map(StackChange::planned).toList()));
             return;
         }
-        StackChanges deployment = deployment(stack, images);
+        StackChanges deployment = preparation.get();
+        move.ifPresent(project -> project.confirm(deployment, agreed));
         images.forEach(builds::copyToNodes);
+        move.ifPresentOrElse(project -> project.run(deployment, () -> await(stack, deployment, true)),
+                () -> deploy(stack, deployment));
+    }
+
+    /** A single argument has always named the stack. */
+    private Stack read() {
+        boolean namesStack = words.size() == 1 && files.name.isEmpty() && !files.namesProjectFiles();
+        String given = namesStack ? words.getFirst() : files.name;
+        if (given.isEmpty() && !files.isCompose()) {
+            throw Failure.usage("give the name of the stack, or --compose for that of the project");
+        }
+        keys.addAll(namesStack ? List.of() : words);
+        Stack stack = files.readAsDeployed(given.isEmpty() ? given : StackName.checked(given), session,
+                new ServiceChoice(keys, !noDependencies, !prune && (removeOrphans || files.isCompose())));
+        if (namesStack && files.isCompose() && stack.keys().contains(given)
+                && files.peek(session).filter(project -> !project.name().equals(given)).isPresent()
+                && new StackRun(session, given).services().isEmpty()) {
+            throw Failure.usage(("'%1$s' is a service of this project, but a single argument names the stack; write"
+                    + " 'osmia stack up --service %1$s' for the service, or 'osmia stack up -p %1$s' for a second stack")
+                    .formatted(given));
+        }
+        return stack;
+    }
+
+    private void deploy(Stack stack, StackChanges deployment) {
         if (deployment.changes().isEmpty()) {
             session.out().println("stack " + name + " is up to date");
         }
         deployment.changes()
-                .forEach(change -> Prompt.forSecondWriter(session, change.former(), change.request().hasCreateService()
-                        ? change.request().getCreateService().getSpec()
-                        : change.request().getUpdateService().getSpec()));
+                .forEach(change -> Prompt.forSecondWriter(session, change.former(), change.spec()));
         long before = atomic ? steps().history().current() : 0;
         try {
             steps().apply(deployment, "deploy again to make them");
             if (wait.isAsked()) {
-                await(stack, deployment);
+                await(stack, deployment, atomic);
             }
         } catch (Failure | StatusRuntimeException e) {
             if (!atomic) {
@@ -140,7 +185,7 @@ final class StackDeploy extends SessionCommand {
         return quiet ? new PrintStream(OutputStream.nullOutputStream()) : session.err();
     }
 
-    private void await(Stack stack, StackChanges deployment) {
+    private void await(Stack stack, StackChanges deployment, boolean endsAtFirstFailure) {
         Set<String> declared = stack.services().stream().map(StackDeploy::name).collect(Collectors.toSet());
         Set<String> changed = deployment.changes().stream().filter(change -> change.kind().equals("service"))
                 .map(StackChange::name).collect(Collectors.toSet());
@@ -151,27 +196,21 @@ final class StackDeploy extends SessionCommand {
             ConvergenceWait waiting = wait.waitFor(session, service);
             boolean rolledBack = service.getUpdateStatus().getState().name().startsWith("ROLLBACK_");
             return rolledBack && !changed.contains(name(service.getSpec())) ? waiting.expectRollback() : waiting;
-        }, progress(), atomic);
+        }, progress(), endsAtFirstFailure);
     }
 
     private static String name(ServiceSpec spec) {
         return spec.getAnnotations().getName();
     }
 
-    private StackChanges deployment(Stack stack, Map<ImageBuild, BuiltImage> images) {
-        StackChanges changes = steps().prepare(() -> stack.changes(session.client(),
-                new DeployOptions(prune, resolve, this::credentials, session.missingImages()::add, images),
-                steps()::warn));
-        changes.mounts().stream().map(VisibleText::line)
-                .forEach((preview.isJson() ? session.err() : session.out())::println);
+    private StackChanges deployment(Stack stack, DeployOptions options) {
+        StackChanges changes = steps().prepare(() -> stack.changes(session.client(), options, steps()::warn));
+        changes.mounts().stream().map(VisibleText::line).forEach(report()::println);
         session.out().flush();
         return changes;
     }
 
-    private Optional<String> credentials(ImageReference image) {
-        return !withAuth ? Optional.empty()
-                : new StoredCredentials(session.surroundings().environment())
-                        .find(image.domain(), image.path()).map(auth -> auth.encode(image.domain()));
+    private PrintStream report() {
+        return preview.isJson() ? session.err() : session.out();
     }
-
 }

@@ -5,6 +5,8 @@ import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.task.LogOptions;
 import io.osmia.shell.internal.task.LogOutput;
 import io.osmia.wire.osmia.ReadLogsRequest;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -12,8 +14,11 @@ import picocli.CommandLine.Parameters;
 @Command(name = "logs", description = "Show what the tasks of a stack print.")
 final class StackLogs extends SessionCommand {
 
-    @Parameters(paramLabel = "STACK", description = "Name of the stack.")
-    private String name = "";
+    @Parameters(paramLabel = "STACK|SERVICE", arity = "0..*", description = "A stack, or services of the Compose project in this folder. Default: all of that project.")
+    private List<String> words = new ArrayList<>();
+
+    @Mixin
+    private final ProjectOptions project = new ProjectOptions();
 
     @Mixin
     private final LogOptions options = new LogOptions();
@@ -25,7 +30,8 @@ final class StackLogs extends SessionCommand {
     @Override
     protected void run() {
         ReadLogsRequest.Builder request = options.request();
-        StackName.services(session, name).forEach(service -> request.addServiceIds(service.getId()));
+        StackPart.ofStackOrServices(session, project, words).services()
+                .forEach(service -> request.addServiceIds(service.getId()));
         new LogOutput(session, options, request.build()).print();
     }
 }

@@ -3,18 +3,22 @@ package io.osmia.shell.internal.stack;
 import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskListCommand;
-import io.osmia.stack.Stacks;
 import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "ps", description = "List the tasks of a stack.")
 final class StackPs extends TaskListCommand {
 
-    @Parameters(paramLabel = "STACK", description = "Name of the stack.")
-    private String name = "";
+    @Parameters(paramLabel = "STACK|SERVICE", arity = "0..*", description = "A stack, or services of the Compose project in this folder. Default: all of that project.")
+    private List<String> words = new ArrayList<>();
+
+    @Mixin
+    private final ProjectOptions project = new ProjectOptions();
 
     StackPs(NodeConnection session) {
         super(session);
@@ -22,9 +26,10 @@ final class StackPs extends TaskListCommand {
 
     @Override
     protected List<Task> ask() {
-        List<Task> tasks = new Stacks(session.client()).tasks(StackName.checked(name));
+        StackPart part = StackPart.ofStackOrServices(session, project, words);
+        List<Task> tasks = part.tasks();
         if (tasks.isEmpty()) {
-            StackName.services(session, name);
+            part.services(); // refuses unknown names
         }
         return tasks.stream().filter(this::isShown)
                 .sorted(Comparator.comparing((Task task) -> task.getServiceAnnotations().getName())

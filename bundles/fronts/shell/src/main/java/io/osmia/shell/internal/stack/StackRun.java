@@ -13,13 +13,19 @@ import io.osmia.stack.StackRollback;
 import io.osmia.stack.Stacks;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The steps that deployments and rollbacks of a stack have in common. */
+/** The steps that the commands which change a stack have in common. */
 record StackRun(NodeConnection session, String name) {
+
+    private static final Duration POLL = Duration.ofMillis(100);
 
     StackRollback history() {
         try {
@@ -39,6 +45,25 @@ record StackRun(NodeConnection session, String name) {
         return client.retry(() -> new Stacks(client).services(name));
     }
 
+    /** Waits until no task of the services with these names is left on a node. */
+    void awaitStop(Predicate<String> services, Instant end) {
+        OsmiaClient client = session.client().linearizable().retryingFor(OsmiaClient.RETRY_TIME);
+        while (client.retry(() -> new Stacks(client).tasks(name)).stream()
+                .anyMatch(task -> services.test(task.getServiceAnnotations().getName()) && !task.getNodeId().isEmpty()
+                        && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)) {
+            if (session.now().isAfter(end)) {
+                throw Failure.timedOut(
+                        "tasks of stack " + name + " have not stopped yet; see 'osmia stack ps --all " + name + "'");
+            }
+            client.sleep(POLL);
+        }
+    }
+
+    void say(String line) {
+        session.out().println(VisibleText.line(line));
+        session.out().flush();
+    }
+
     void warn(String warning) {
         Warning.print(session, warning);
     }
@@ -54,6 +79,7 @@ record StackRun(NodeConnection session, String name) {
 
     /** @param remedy the advice if it stops halfway */
     void apply(StackChanges changes, String remedy) {
+        changes.supplyImages();
         Deque<StackChange> left = new ArrayDeque<>(changes.changes());
         try {
             changes.apply(session.client(), change -> {

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.thin;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,21 @@ final class ShortCommands {
     /** Whether the command may ask a person before it gives a volume a second writer. A manager cannot read the answer. */
     static boolean mayAsk(List<String> listed) {
         return listed.getFirst().equals("service") && Set.of("create", "update", "scale").contains(listed.get(1));
+    }
+
+    /** Whether the command may take the stack's name from a Compose project of the caller. */
+    static boolean mayReadProject(List<String> listed, Map<String, String> environment) {
+        if (!listed.getFirst().equals("stack") || listed.get(1).equals("ls")) {
+            return false;
+        }
+        for (Path folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
+            for (String name : List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml")) {
+                if (Files.exists(folder.resolve(name))) {
+                    return true;
+                }
+            }
+        }
+        return environment.containsKey("COMPOSE_FILE") || Files.exists(Path.of(".env"));
     }
 
     static boolean hasNoLocalFlag(ParseResult parsed) {

@@ -45,6 +45,7 @@ public final class ThinClient {
         List<String> words = named ? given.subList(2, given.size()) : given;
         boolean remote = !named && !environment.getOrDefault(GlobalOptions.HOST_VARIABLE, "").isBlank();
         if (remote || !ShortCommands.isListed(words) || namesAnotherNode(words)
+                || ShortCommands.mayReadProject(words, environment)
                 || (AtTerminal.is(err) && ShortCommands.mayAsk(words) && Terminal.is(0))) {
             return OptionalInt.empty();
         }

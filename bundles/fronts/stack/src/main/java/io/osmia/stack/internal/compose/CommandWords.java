@@ -7,12 +7,12 @@ import java.util.List;
  * Divides a command into words as {@code docker stack deploy} does. Unlike in a shell, a backslash within double quotes escapes any
  * character.
  */
-final class CommandWords {
+public final class CommandWords {
 
     private CommandWords() {}
 
     /** @param compose whether {@code #} is text and an operator of the shell ends the command, as with Compose */
-    static List<String> of(String command, boolean compose) {
+    public static List<String> of(String command, boolean compose) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         boolean inWord = false;

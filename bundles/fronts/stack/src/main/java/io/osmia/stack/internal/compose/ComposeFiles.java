@@ -7,6 +7,7 @@ import io.osmia.stack.internal.yaml.Value;
 import io.osmia.text.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,6 +33,8 @@ public final class ComposeFiles {
     private final Variables variables;
     private final Includes includes;
     private final Map<Path, Source> extended = new HashMap<>();
+
+    private List<String> keys = List.of();
 
     public ComposeFiles(StackInput input, Findings findings) {
         this(input, findings, variables(input, input.environment(), input.envFiles(), findings), new Includes());
@@ -63,8 +66,9 @@ public final class ComposeFiles {
      * In the Compose reading, the key {@code name} of the result has the name of the stack.
      *
      * @param name empty to take the name that Compose gives the project
+     * @param named services whose profiles become active
      */
-    public Value read(String name) {
+    public Value read(String name, List<String> named) {
         Path folder = input.source().workingFolder().resolve(input.folder()).normalize();
         List<Value> files = input.files().stream().map(file -> written(file, "")).toList();
         String project = name.isEmpty() ? projectName(files, folder) : name;
@@ -76,7 +80,7 @@ public final class ComposeFiles {
                             override + ", which is read if -c is left out"));
         }
         Value merged = merged(files, folder).change("services", services -> findings.changeEach(
-                ofActiveProfiles(services),
+                ofActiveProfiles(services, named),
                 input.compose() ? new EnvFiles(input.source(), variables(), findings)::resolve : Merge::withEnvFiles));
         if (input.compose()) {
             merged = merged.put("name", project);
@@ -87,6 +91,12 @@ public final class ComposeFiles {
             throw merged.problem("there are no services; a stack file has them below 'services:'");
         }
         return merged;
+    }
+
+    /** Needs none of the variables and files of the services. */
+    public String projectName() {
+        return projectName(input.files().stream().map(file -> written(file, "")).toList(),
+                input.source().workingFolder().resolve(input.folder()).normalize());
     }
 
     private String projectName(List<Value> files, Path folder) {
@@ -197,8 +207,16 @@ public final class ComposeFiles {
                 .services(service(found, other, depth + 1), source.forms().service(service.without("extends"))).map());
     }
 
-    private Value ofActiveProfiles(Value services) {
-        List<String> active = List.of(variables.values().getOrDefault("COMPOSE_PROFILES", "").split("\\s*,\\s*", -1));
+    /** After {@link #read}: the names of all services, including those of inactive profiles. */
+    public List<String> keys() {
+        return keys;
+    }
+
+    private Value ofActiveProfiles(Value services, List<String> named) {
+        keys = List.copyOf(services.map().keySet());
+        List<String> active = new ArrayList<>(
+                List.of(variables.values().getOrDefault("COMPOSE_PROFILES", "").split("\\s*,\\s*", -1)));
+        named.forEach(key -> active.addAll(services.get(key).get("profiles").texts()));
         Map<String, Value> kept = new LinkedHashMap<>();
         services.map().forEach((name, service) -> {
             List<String> profiles = service.get("profiles").texts();

@@ -1,5 +1,6 @@
 package io.osmia.stack.internal.deploy;
 
+import io.osmia.client.OsmiaClient;
 import io.osmia.model.SpecReferences;
 import io.osmia.stack.StackChange;
 import io.osmia.wire.osmia.TrialRequest;
@@ -8,7 +9,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** Replaces provisional ids by the ids of the objects that earlier changes have created. */
-final class CreatedIds {
+public final class CreatedIds {
 
     private final Map<String, String> ids = new HashMap<>();
 
@@ -18,6 +19,18 @@ final class CreatedIds {
 
     TrialRequest request(StackChange change) {
         return withIds(change, id -> ids.getOrDefault(id, id));
+    }
+
+    /** Looks the objects up by the names in their provisional ids. */
+    public static TrialRequest stored(StackChange change, OsmiaClient client) {
+        return withIds(change, id -> {
+            String[] words = id.split(" ", 3);
+            return words.length < 3 ? id : switch (words[1]) {
+                case "network" -> client.networks().get(words[2]).getId();
+                case "secret" -> client.secrets().get(words[2]).getId();
+                default -> client.configs().get(words[2]).getId();
+            };
+        });
     }
 
     /** Real ids have no blanks. */

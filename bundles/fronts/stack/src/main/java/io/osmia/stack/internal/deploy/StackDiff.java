@@ -10,6 +10,7 @@ import io.osmia.model.PredefinedNetworks;
 import io.osmia.model.SpecReferences;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.DockerUpdate;
+import io.osmia.settings.OneOffJobs;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.VolumePolicy;
@@ -61,6 +62,7 @@ public final class StackDiff {
 
     private final OsmiaClient client;
     private final StackSpecs specs;
+    private final Set<String> left;
     private final DeployOptions options;
     private final Findings findings;
     private final Payloads secrets;
@@ -68,9 +70,11 @@ public final class StackDiff {
     private final Map<String, String> networkIds = new HashMap<>();
     private final List<StackChange> changes = new ArrayList<>();
 
-    public StackDiff(OsmiaClient client, StackSpecs specs, DeployOptions options, Findings findings) {
+    /** @param left the names of further services of the files, which stay as they are */
+    public StackDiff(OsmiaClient client, StackSpecs specs, Set<String> left, DeployOptions options, Findings findings) {
         this.client = client;
         this.specs = specs;
+        this.left = left;
         this.options = options;
         this.findings = findings;
         this.secrets = new Payloads(PayloadKind.SECRET, client, specs.namespace());
@@ -171,6 +175,7 @@ public final class StackDiff {
 
     private void services(Completion completion) {
         Map<String, Service> stored = new StoredStack(client, specs.namespace()).services();
+        stored.keySet().removeAll(left);
         List<ServiceSpec.Builder> wanted =
                 specs.services().stream().map(service -> withReferences(service.spec())).toList();
         completion.complete(wanted,
@@ -179,7 +184,10 @@ public final class StackDiff {
                 .filter(spec -> !stored.containsKey(spec.getAnnotations().getName())).toList(),
                 () -> client.clusters().list())
                 .ifPresent(findings::warn);
-        new OtherWriters(stored, options.prune(), findings).note(wanted, () -> client.services().list());
+        new OtherWriters(stored, options.prune(), findings).note(wanted, () -> client.services().list().stream()
+                .filter(other -> !left.contains(other.getSpec().getAnnotations().getName())
+                        && !OneOffJobs.is(other.getSpec().getTask()))
+                .toList());
         // A port or route that moves to another service has to be free first.
         List<StackChange> releasing = new ArrayList<>();
         List<StackChange> others = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.deploy;
 
 import io.osmia.client.OsmiaClient;
+import io.osmia.settings.OneOffJobs;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.wire.osmia.ListStackRevisionsRequest;
 import io.osmia.wire.osmia.RevisionsGrpc;
@@ -16,6 +17,12 @@ public record StoredStack(OsmiaClient client, Namespace namespace) {
 
     /** By name, sorted. The caller may change the map. */
     public Map<String, Service> services() {
+        Map<String, Service> services = withOneOffJobs();
+        services.values().removeIf(service -> OneOffJobs.is(service.getSpec().getTask()));
+        return services;
+    }
+
+    public Map<String, Service> withOneOffJobs() {
         Map<String, Service> services = new TreeMap<>();
         client.control().listServices(ListServicesRequest.newBuilder()
                 .setFilters(ListServicesRequest.Filters.newBuilder().putAllLabels(namespace.filter())).build())

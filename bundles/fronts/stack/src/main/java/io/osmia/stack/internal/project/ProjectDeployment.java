@@ -26,6 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,15 +58,20 @@ public final class ProjectDeployment {
                 .forEach((key, service) -> written.put(project.namespace().serviceKey(key), service));
     }
 
-    /** The document with its images, and with its mounts and services at the places that they have in this cluster. */
-    public Value place(Value translated, Builds builds) {
+    /**
+     * The document with its images, and with its mounts and services at the places that they have in this cluster.
+     *
+     * @param deployed the other services only count for the places, and need neither their images nor their external volumes
+     */
+    public Value place(Value translated, Builds builds, Predicate<Value> deployed) {
         Value services = translated.get("services")
-                .changeEach(service -> builds.withImage(service, project.options().built(), project.cluster().services(),
+                .changeEach(service -> !deployed.test(service) ? service.byDefault("image", Builds.UNBUILT)
+                        : builds.withImage(service, project.options().built(), project.cluster().services(),
                         project.running(service).filter(running -> !running.imageId().isEmpty()).isPresent()));
-        chooseImages(services);
+        chooseImages(services, deployed);
         ExternalVolumes external = new ExternalVolumes(project, translated.get("volumes"));
         Value withVolumes = project.findings().changeEach(services,
-                service -> volumes.addTo(external.checked(service), written(service).key(), image(service.key())));
+                service -> volumes.addTo(deployed.test(service) ? external.checked(service) : service, written(service).key(), image(service.key())));
         project.findings().throwIfAny();
         ProjectMounts mounts = new ProjectMounts(volumes.complete(translated.put(withVolumes)), project.namespace(),
                 project.input(), project.cluster(), project.findings());
@@ -75,13 +81,17 @@ public final class ProjectDeployment {
                 .changeEach(service -> asDeployed(withRelabelling(withStartOrder(service)))));
     }
 
-    private void chooseImages(Value services) {
+    private void chooseImages(Value services, Predicate<Value> deployed) {
         List<String> machines = project.machines();
         services.map().forEach((key, service) -> choices.put(key, new ImageChoice(project, service, machines)));
         Iterator<ChosenImage> chosen = choices.values().stream()
                 .gather(Gatherers.mapConcurrent(PARALLEL_IMAGES, ImageChoice::choose)).toList().iterator();
         choices.forEach((key, choice) -> {
             ChosenImage image = chosen.next();
+            if (!deployed.test(services.get(key))) {
+                images.put(key, new ChosenImage(image.reference(), image.platforms(), image.settings(), null));
+                return;
+            }
             images.put(key, image);
             project.findings().attempt(() -> choice.report(image));
             if (image.original() instanceof EngineReply original) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class Builds {
 
     /** Stands for the image of a service without the key {@code image} until it is built. */
-    private static final String UNBUILT = "localhost/unbuilt";
+    public static final String UNBUILT = "localhost/unbuilt";
 
     /** The keys with a text, a list or a mapping, and the flag for each value. */
     private static final Map<String, String> FLAGS = new TreeMap<>(Map.of("args", "--build-arg", "labels", "--label",
@@ -58,8 +58,9 @@ public final class Builds {
         return ImageReference.localName(service.get("image").text(""));
     }
 
-    public List<ImageBuild> all() {
-        return byService.values().stream().distinct().toList();
+    /** The build that makes the image of the service with this key. */
+    public Optional<ImageBuild> of(String key) {
+        return Optional.ofNullable(byService.get(key));
     }
 
     /** The document with some image for each service, so that it can be checked before a build. */

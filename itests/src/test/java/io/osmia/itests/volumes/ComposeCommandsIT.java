@@ -1,0 +1,137 @@
+package io.osmia.itests.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.NodeLogs;
+import io.osmia.itests.harness.OnDisk;
+import io.osmia.wire.swarmkit.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The daily commands in the folder of a project, on one machine with Docker and one with Podman. */
+@LongTest
+@ExtendWith(NodeLogs.class)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class ComposeCommandsIT {
+
+    private static final String PROJECT = """
+            x-box: &box
+              image: %s
+              stop_signal: KILL
+              restart: always
+            services:
+              db:
+                <<: *box
+                command: sh -c 'echo db is up; echo rows >/tmp/index.html; exec httpd -f -h /tmp'
+              web:
+                <<: *box
+                command: sh -c 'echo web is up; exec sleep 9999'
+                environment: {COLOUR: "${COLOUR:-red}"}
+                secrets: [token]
+                volumes: ["files:/files", "./site.conf:/etc/site.conf:ro"]
+                depends_on: [db]
+              agent:
+                <<: *box
+                command: sleep 9999
+                profiles: [agents]
+                deploy: {mode: global}
+              tool:
+                <<: *box
+                entrypoint: sh -c
+                secrets: [token]
+                profiles: [tools]
+                deploy: {placement: {constraints: ["node.hostname==${NODE:-n1}"]}}
+            secrets:
+              token: {file: token}
+            volumes:
+              files:
+            """.formatted(PrivateDocker.IMAGE);
+
+    @TempDir(factory = OnDisk.class)
+    private Path dir;
+
+    private VolumeHosts hosts;
+    private ProjectShell user;
+
+    @Test
+    void theOwnerOfAProjectKeepsTheirHabits() throws Exception {
+        try (VolumeHosts machines = new VolumeHosts(dir, 2, 2)) {
+            hosts = machines;
+            machines.start();
+            user = new ProjectShell(hosts, 1, Files.createDirectory(dir.resolve("shop")));
+            Files.writeString(user.folder().resolve("compose.yaml"), PROJECT);
+            user.sh("echo secret >token; echo one >site.conf");
+            assertAll(this::up, () -> runOn("n1"), () -> runOn("n2"), this::run, this::asDeployer, this::stopAndStart, this::down);
+        }
+    }
+
+    private void up() throws Exception {
+        assertThat(user.sh(2, "osmia stack up -d db")).contains("stack up --service db", "stack up -p db");
+        assertThat(user.sh("osmia stack up -d --service db")).contains("shop_db created").doesNotContain("service shop_web");
+        user.sh("osmia stack --profile agents up --build --pull never --wait");
+        assertThat(user.sh("osmia stack -f compose.yaml up -d --remove-orphans db")).contains("up to date");
+        assertThat(user.sh("osmia stack ps")).contains("shop_db", "shop_web", "shop_agent");
+        assertThat(user.sh("osmia stack ps db; osmia stack logs db")).contains("db is up").doesNotContain("web");
+    }
+
+    private void runOn(String node) throws Exception {
+        String run = "NODE=" + node + " osmia stack run --rm tool ";
+        assertThat(user.sh(7, "echo in | " + run + "'cat - /run/secrets/token; wget -qO- db; echo oops >&2; exit 7' 2>../err"))
+                .isEqualTo("in\nsecret\nrows");
+        assertThat(dir.resolve("err")).content().contains("oops");
+        user.sh("head -c 2000000 /dev/urandom >../bytes; " + run + "cat <../bytes | cmp - ../bytes");
+        assertThat(user.sh(3, "script -qec \"" + run + "'tty; exit 3'\" /dev/null")).contains("/dev/pts/");
+        assertThat(user.sh("! " + run.replace("--rm", "--rm --entrypoint absent"))).contains("absent");
+    }
+
+    private void run() throws Exception {
+        String history = hosts.osmia("stack history --format json shop");
+        Task web = hosts.task("shop_web");
+        user.sh("COLOUR=blue osmia stack run --rm -e SIZE=9 web sh -c 'echo $COLOUR $SIZE >/files/a'");
+        assertThat(user.sh(4, "echo in | osmia stack exec web sh -c 'cat - /files/a; exit 4'")).isEqualTo("in\nblue 9");
+        user.endAfter("web is up", false, "osmia stack run web");
+
+        assertThat(hosts.osmia("service ls") + hosts.osmia("volume local")).doesNotContain("-run-");
+        assertThat(hosts.osmia("stack history --format json shop")).isEqualTo(history);
+        assertThat(hosts.task("shop_web").getId()).isEqualTo(web.getId());
+    }
+
+    private void asDeployer() throws Exception {
+        hosts.osmia("team create shop");
+        for (String role : List.of("deployer", "viewer")) {
+            hosts.osmia("cluster certificate --team shop --role %s %1$s %s".formatted(role, dir.resolve(role)));
+        }
+        String osmia = "osmia --host " + hosts.cluster().hosts().address(1) + ":4242 --certificates " + dir;
+        assertThat(user.sh(osmia + "/deployer stack run --rm web cat /run/secrets/token")).endsWith("secret");
+        assertThat(user.sh(1, "cd /; " + osmia + "/viewer stack -p shop run --rm web true")).contains("does not allow");
+    }
+
+    private void stopAndStart() throws Exception {
+        String history = hosts.osmia("stack history --format json shop");
+        assertThat(user.sh("osmia stack stop")).containsSubsequence("shop_web stopped", "shop_db stopped");
+        assertThat(hosts.osmia("stack ps shop")).doesNotContain("RUNNING");
+        assertThat(user.sh("osmia stack start web").lines()).containsExactly("service shop_db started", "service shop_web started");
+        assertThat(user.sh("osmia stack start")).isEqualTo("service shop_agent started");
+        assertThat(hosts.osmia("stack history --format json shop")).isEqualTo(history);
+
+        user.sh("echo two >site.conf; COLOUR=blue osmia stack restart web");
+        assertThat(user.sh("osmia stack exec -T web sh -c 'echo $COLOUR; cat /etc/site.conf /files/a'")).isEqualTo("red\ntwo\nblue 9");
+        assertThat(user.sh("osmia stack up")).contains("up to date");
+    }
+
+    private void down() throws Exception {
+        assertThat(user.sh("osmia stack run tool true")).contains("the job stays");
+        assertThat(user.sh("osmia stack down web")).isEqualTo("service shop_web removed");
+        user.sh("osmia stack down --remove-orphans");
+        assertThat(hosts.osmia("service ls") + hosts.osmia("network ls")).doesNotContain("shop");
+    }
+}

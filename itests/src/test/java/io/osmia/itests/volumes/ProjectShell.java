@@ -1,0 +1,64 @@
+package io.osmia.itests.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.itests.harness.Distribution;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** A shell in the folder of a Compose project, on one of the machines, with its engine and the manager's socket. */
+record ProjectShell(VolumeHosts hosts, int host, Path folder) {
+
+    ProcessBuilder command(String script) {
+        List<String> words = new ArrayList<>(hosts.cluster().hosts().node(host));
+        words.addAll(List.of("sh", "-ec", "cd " + folder + "; " + script));
+        ProcessBuilder shell = new ProcessBuilder(words).redirectErrorStream(true).redirectInput(new File("/dev/null"));
+        shell.environment().putAll(Map.of(
+                "PATH", Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + System.getProperty("osmia.programs"),
+                "DOCKER_HOST", "unix://" + hosts.engine(host).socket(),
+                "DOCKER_CONFIG", folder.resolveSibling("docker").toString(),
+                "DOCKER_BUILDKIT", "0",
+                "SWARM_SOCKET", hosts.cluster().manager().socket().toString()));
+        return shell;
+    }
+
+    /** Returns both outputs. */
+    String sh(String script) throws IOException, InterruptedException {
+        return sh(0, script);
+    }
+
+    String sh(int exitCode, String script) throws IOException, InterruptedException {
+        Path file = folder.resolveSibling("output");
+        Process process = command(script).redirectOutput(file.toFile()).start();
+        try {
+            int code = process.waitFor(4, TimeUnit.MINUTES) ? process.exitValue() : -1;
+            String output = Files.readString(file).strip();
+            System.err.println("$ " + script + "\n" + output);
+            assertThat(code).as("%s: %s", script, output).isEqualTo(exitCode);
+            return output;
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+
+    /** Sends the command SIGKILL or SIGTERM as soon as it has printed the line, and waits for its end. */
+    void endAfter(String line, boolean killed, String command) throws IOException, InterruptedException {
+        Process process = command("echo $$; exec " + command).start();
+        try (BufferedReader output = process.inputReader()) {
+            ProcessHandle program = ProcessHandle.of(Long.parseLong(output.readLine())).orElseThrow();
+            assertThat(output.lines().peek(System.err::println).anyMatch(line::equals)).as("it prints %s", line).isTrue();
+            assertThat(killed ? program.destroyForcibly() : program.destroy()).isTrue();
+            assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
