@@ -51,8 +51,10 @@ class GuidesIT {
         Path nginx = images.with("nginx", "nginx");
         cluster.hosts().sh(1, "cd " + nginx + "\n" + NGINX);
         images.build("nginx", nginx, "nginx");
-        images.build("redis", images.with("redis", "redis-server", "redis-cli"), "redis-server", "--protected-mode",
-                "no");
+        Path redis = images.with("redis", "redis-server", "redis-cli");
+        Files.createDirectory(redis.resolve("data"));
+        images.build("redis", redis, "redis-server", "--protected-mode",
+                "no", "--dir", "/data");
         for (String tag : List.of("alpine", "1.27-alpine", "1.28-alpine")) {
             docker.post("/images/nginx/tag?repo=nginx&tag=" + tag, "");
         }

@@ -17,6 +17,7 @@ import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,8 +34,9 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
         OsmiaClient client = project.steps().session().client();
         List<Node> nodes = client.nodes().list();
         List<String> lines = new ArrayList<>();
-        lines.add("the Compose project in " + project.containers().getFirst().folder() + " becomes the stack "
-                + project.steps().name());
+        String folder = project.containers().getFirst().folder();
+        lines.add("the Compose project " + project.steps().name() + " becomes a stack"
+                + (Path.of("").toAbsolutePath().startsWith(folder) ? "" : "; it was started in another folder, " + folder));
         for (ServiceSpec spec : specs()) {
             List<ComposeContainer> containers = containers(spec);
             for (ComposeContainer container : containers) {
