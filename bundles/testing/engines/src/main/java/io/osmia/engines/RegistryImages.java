@@ -1,12 +1,14 @@
 package io.osmia.engines;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.hash.Hashing;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.StringJoiner;
 import java.util.zip.GZIPOutputStream;
 
@@ -24,6 +26,16 @@ public record RegistryImages(Path data) {
      */
     public String push(String repository, byte[] layer, String version) throws IOException {
         return tag(repository, manifest(repository, layer, version, "linux", architecture()));
+    }
+
+    /** The same for an image with a {@code VOLUME}, which was built later than those with smaller versions. */
+    public String push(String repository, byte[] layer, int version, String volume) throws IOException {
+        return tag(repository, manifest(repository, layer, """
+            {"created": "%s", "os": "linux", "architecture": "%s",
+             "config": {"Env": ["PATH=/bin", "VERSION=%d"], "Volumes": {"%s": {}}},
+             "rootfs": {"type": "layers", "diff_ids": ["%s"]}}"""
+                .formatted(Instant.EPOCH.plusSeconds(version), architecture(), version, volume, digest(layer))
+                .getBytes(UTF_8)));
     }
 
     /** Name of this machine's architecture in images. */
@@ -53,6 +65,10 @@ public record RegistryImages(Path data) {
                  "os": "%s", "architecture": "%s", "config": {"Env": ["PATH=/bin", "VERSION=%s"]},
                  "rootfs": {"type": "layers", "diff_ids": ["%s"]}}"""
                 .formatted(os, architecture, version, digest(layer)).getBytes(UTF_8);
+        return manifest(repository, layer, config);
+    }
+
+    private byte[] manifest(String repository, byte[] layer, byte[] config) throws IOException {
         ByteArrayOutputStream zipped = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(zipped)) {
             out.write(layer);
