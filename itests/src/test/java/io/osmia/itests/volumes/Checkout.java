@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.felix.service.command.Process;
 
 /** The folder of a project on one machine, with a user's shell. The cluster's certificate and Docker's settings are in {@code dir}. */
 record Checkout(Hosts hosts, int host, PrivateEngine engine, Path dir, Path folder) {

@@ -95,7 +95,7 @@ class ComposeBehaviourIT {
         Checkout project = project("old", """
             services:
               podman: &server
-                image: uploads
+                image: localhost/uploads
                 pull_policy: never
                 command: sleep 9999
                 stop_signal: KILL
@@ -105,7 +105,7 @@ class ComposeBehaviourIT {
                 deploy: {labels: [osmia.volumes=disposable], placement: {constraints: [node.hostname==n2]}}
             """);
         project.write("Dockerfile", "FROM " + PrivateDocker.IMAGE + "\nVOLUME /uploads");
-        project.sh("docker build -t uploads .; docker tag uploads localhost/old-docker:0123456789ab; " + UP);
+        project.sh("docker build -t localhost/uploads .; docker tag localhost/uploads localhost/old-docker:0123456789ab; " + UP);
         assertThat(hosts.engine(2).get("/images/json")).contains("old-docker:").doesNotContain("0123456789ab");
         List<Task> first = ENGINES.stream().map(engine -> hosts.task("old_" + engine)).toList();
         for (Task task : first) {

@@ -1,6 +1,5 @@
 package io.osmia.stack.internal.project;
 
-import io.osmia.orchestrator.JobIteration;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.RunningService;
@@ -185,7 +184,7 @@ final class AnonymousVolumes {
         String name = wanted.getAnnotations().getName();
         List<String> added = ofImages.getOrDefault(name, List.of()).stream().map(AnonymousVolumes::target)
                 .filter(target -> mountAt(deployed, target).isEmpty()).toList();
-        if (added.isEmpty() || project.nodes().tasksOf(name).isEmpty() || JobIteration.isJob(deployed)) {
+        if (added.isEmpty() || project.nodes().tasksOf(name).isEmpty() || deployed.hasReplicatedJob() || deployed.hasGlobalJob()) {
             return;
         }
         TaskSpec.Builder without = wanted.getTask().toBuilder();
