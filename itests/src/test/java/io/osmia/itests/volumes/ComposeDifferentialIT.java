@@ -8,6 +8,7 @@ import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
+import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.network.HostCluster;
@@ -144,6 +145,7 @@ class ComposeDifferentialIT {
         osmia = side(SERVER, "osmia stack");
         cluster.hosts().sh(1, "mount -t tmpfs tmpfs " + osmia.checkout().folder());
         cluster.start(JoinTokens::getWorker).logIn(registry);
+        cluster.osmia("cluster", "update", "--heartbeat-period", "60s");
         assertThat(cluster.manager().cli("cluster", "certificate", "--role", "operator", "admin", dir + "/me").code()).isZero();
         compose.checkout().sh("docker login -u %s -p %s %s".formatted(PrivateRegistry.USER, PrivateRegistry.PASSWORD,
                 registry.address()));
@@ -276,7 +278,7 @@ class ComposeDifferentialIT {
     }
 
     private void awaitEqual() {
-        Awaitility.await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofSeconds(1)).untilAsserted(
+        Awaitility.await().atMost(Node.SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(
                 () -> assertThat(osmia.state()).as("seed %d after %s", seed, played).isEqualTo(compose.state()));
     }
 

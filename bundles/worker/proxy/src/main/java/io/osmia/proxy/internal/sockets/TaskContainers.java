@@ -11,12 +11,14 @@ import io.osmia.model.PredefinedNetworks;
 import io.osmia.model.TaskNetworksJson;
 import io.osmia.proxy.internal.engine.Reply;
 import io.osmia.roles.DockerSockets;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -95,7 +97,19 @@ final class TaskContainers {
             GoJson.object(container, "HostConfig").addProperty("NetworkMode", "default");
             showExposedPorts(container);
         }
+        if (task != null && task.getServiceAnnotations().containsLabels(ServiceSettings.COMPOSE.key())) {
+            showProject(container, task);
+        }
         return container;
+    }
+
+    /** Traefik recognizes replicas by these labels. On the real container they would make Compose take it for its own. */
+    private static void showProject(JsonObject container, Task task) {
+        String stack = label(container, "com.docker.stack.namespace");
+        JsonObject labels = GoJson.object(labelled(container), "Labels");
+        labels.addProperty("com.docker.compose.project", stack);
+        labels.addProperty("com.docker.compose.service",
+                task.getServiceAnnotations().getName().replaceFirst("^" + Pattern.quote(stack + "_"), ""));
     }
 
     /** A proxy finds the port of a container there, but the engine lists none for a container without its networks. */
@@ -107,8 +121,12 @@ final class TaskContainers {
     }
 
     /** An inspection has the labels under {@code Config}, an entry of a list has them itself. */
+    private static JsonObject labelled(JsonObject container) {
+        return container.get("Config") instanceof JsonObject config ? config : container;
+    }
+
     static String label(JsonObject container, String name) {
-        JsonObject holder = container.get("Config") instanceof JsonObject config ? config : container;
+        JsonObject holder = labelled(container);
         return holder.get("Labels") instanceof JsonObject labels && labels.has(name) ? labels.get(name).getAsString()
                 : "";
     }
