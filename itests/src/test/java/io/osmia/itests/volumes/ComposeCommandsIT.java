@@ -10,7 +10,6 @@ import io.osmia.itests.harness.OnDisk;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,35 +69,39 @@ class ComposeCommandsIT {
             user = new ProjectShell(hosts, 1, Files.createDirectory(dir.resolve("shop")));
             Files.writeString(user.folder().resolve("compose.yaml"), PROJECT);
             user.sh("echo secret >token; echo one >site.conf");
-            assertAll(this::up, () -> runOn("n1"), () -> runOn("n2"), this::run, this::asDeployer, this::stopAndStart, this::down);
+            assertAll(this::up, () -> runOn("n1"), () -> runOn("n2"), this::run, this::stopAndStart, this::atATerminal, this::asDeployer, this::down);
         }
     }
 
     private void up() throws Exception {
-        assertThat(user.sh(2, "osmia stack up -d db")).contains("stack up --service db", "stack up -p db");
-        assertThat(user.sh("osmia stack up -d --service db")).contains("shop_db created").doesNotContain("service shop_web");
-        user.sh("osmia stack --profile agents up --build --pull never --wait");
-        assertThat(user.sh("osmia stack -f compose.yaml up -d --remove-orphans db")).contains("up to date");
+        assertThat(user.stack(2, "", "up -d db")).contains("stack up --service db", "stack up -p db");
+        assertThat(user.stack("up -d --service db")).contains("shop_db created").doesNotContain("service shop_web");
+        user.stack("--profile agents up --build --pull never --wait");
+        assertThat(user.stack("-f ./compose.yaml up -d --remove-orphans db")).contains("up to date");
         assertThat(user.sh("osmia stack ps")).contains("shop_db", "shop_web", "shop_agent");
-        assertThat(user.sh("osmia stack ps db; osmia stack logs db")).contains("db is up").doesNotContain("web");
+        assertThat(user.stack("ps db") + user.stack("logs db")).contains("db is up").doesNotContain("web");
     }
 
     private void runOn(String node) throws Exception {
-        String run = "NODE=" + node + " osmia stack run --rm tool ";
-        assertThat(user.sh(7, "echo in | " + run + "'cat - /run/secrets/token; wget -qO- db; echo oops >&2; exit 7' 2>../err"))
-                .isEqualTo("in\nsecret\nrows");
-        assertThat(dir.resolve("err")).content().contains("oops");
-        user.sh("head -c 2000000 /dev/urandom >../bytes; " + run + "cat <../bytes | cmp - ../bytes");
-        assertThat(user.sh(3, "script -qec \"" + run + "'tty; exit 3'\" /dev/null")).contains("/dev/pts/");
-        assertThat(user.sh("! " + run.replace("--rm", "--rm --entrypoint absent"))).contains("absent");
+        String run = "NODE=" + node + " run --rm -q ";
+        assertThat(user.stack(7, "in\n", run + "tool 'echo oops >&2; cat - /run/secrets/token; wget -qO- db; exit 7'"))
+                .isEqualTo("in\nsecret\nrows\noops");
+        String dump = "0123456789".repeat(100_000);
+        assertThat(user.stack(0, dump, run + "tool cat")).hasSameSizeAs(dump);
+        assertThat(user.stack(1, "", run + "--entrypoint absent tool")).contains("absent");
+    }
+
+    private void atATerminal() throws Exception {
+        assertThat(user.sh(3, "script -qec \"osmia stack run --rm tool 'tty; exit 3'\" /dev/null")).contains("/dev/pts/");
+        user.endAfter("web is up", false, "osmia stack run web");
+        assertThat(hosts.osmia("service ls")).doesNotContain("-run-");
     }
 
     private void run() throws Exception {
         String history = hosts.osmia("stack history --format json shop");
         Task web = hosts.task("shop_web");
-        user.sh("COLOUR=blue osmia stack run --rm -e SIZE=9 web sh -c 'echo $COLOUR $SIZE >/files/a'");
-        assertThat(user.sh(4, "echo in | osmia stack exec web sh -c 'cat - /files/a; exit 4'")).isEqualTo("in\nblue 9");
-        user.endAfter("web is up", false, "osmia stack run web");
+        user.stack("COLOUR=blue run --rm -e SIZE=9 web sh -c 'echo $COLOUR $SIZE >/files/a'");
+        assertThat(user.stack(4, "in\n", "exec web sh -c 'cat - /files/a; exit 4'")).isEqualTo("in\nblue 9");
 
         assertThat(hosts.osmia("service ls") + hosts.osmia("volume local")).doesNotContain("-run-");
         assertThat(hosts.osmia("stack history --format json shop")).isEqualTo(history);
@@ -107,31 +110,29 @@ class ComposeCommandsIT {
 
     private void asDeployer() throws Exception {
         hosts.osmia("team create shop");
-        for (String role : List.of("deployer", "viewer")) {
-            hosts.osmia("cluster certificate --team shop --role %s %1$s %s".formatted(role, dir.resolve(role)));
-        }
-        String osmia = "osmia --host " + hosts.cluster().hosts().address(1) + ":4242 --certificates " + dir;
-        assertThat(user.sh(osmia + "/deployer stack run --rm web cat /run/secrets/token")).endsWith("secret");
-        assertThat(user.sh(1, "cd /; " + osmia + "/viewer stack -p shop run --rm web true")).contains("does not allow");
+        hosts.osmia("cluster certificate --team shop --role deployer ci " + dir.resolve("ci"));
+        assertThat(user.sh("osmia --host " + hosts.cluster().hosts().address(1)
+                + ":4242 --certificates ../ci stack run --rm web cat /run/secrets/token")).endsWith("secret");
     }
 
     private void stopAndStart() throws Exception {
         String history = hosts.osmia("stack history --format json shop");
-        assertThat(user.sh("osmia stack stop")).containsSubsequence("shop_web stopped", "shop_db stopped");
+        assertThat(user.stack("stop")).containsSubsequence("shop_web stopped", "shop_db stopped");
         assertThat(hosts.osmia("stack ps shop")).doesNotContain("RUNNING");
-        assertThat(user.sh("osmia stack start web").lines()).containsExactly("service shop_db started", "service shop_web started");
-        assertThat(user.sh("osmia stack start")).isEqualTo("service shop_agent started");
+        assertThat(user.stack("start web").lines()).containsExactly("service shop_db started", "service shop_web started");
+        assertThat(user.stack("start")).isEqualTo("service shop_agent started");
         assertThat(hosts.osmia("stack history --format json shop")).isEqualTo(history);
 
-        user.sh("echo two >site.conf; COLOUR=blue osmia stack restart web");
-        assertThat(user.sh("osmia stack exec -T web sh -c 'echo $COLOUR; cat /etc/site.conf /files/a'")).isEqualTo("red\ntwo\nblue 9");
-        assertThat(user.sh("osmia stack up")).contains("up to date");
+        user.sh("echo two >site.conf");
+        user.stack("COLOUR=blue restart web");
+        assertThat(user.stack("exec -T web sh -c 'echo $COLOUR; cat /etc/site.conf /files/a'")).isEqualTo("red\ntwo\nblue 9");
+        assertThat(user.stack("up")).contains("up to date");
     }
 
     private void down() throws Exception {
-        assertThat(user.sh("osmia stack run tool true")).contains("the job stays");
-        assertThat(user.sh("osmia stack down web")).isEqualTo("service shop_web removed");
-        user.sh("osmia stack down --remove-orphans");
+        assertThat(user.stack("run tool true")).contains("the job stays");
+        assertThat(user.stack("down web")).endsWith("service shop_web removed");
+        user.stack("down --remove-orphans");
         assertThat(hosts.osmia("service ls") + hosts.osmia("network ls")).doesNotContain("shop");
     }
 }

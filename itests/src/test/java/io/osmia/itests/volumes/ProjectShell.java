@@ -3,12 +3,20 @@ package io.osmia.itests.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.osmia.itests.harness.Distribution;
+import io.osmia.shell.Shell;
+import io.osmia.shell.Surroundings;
+import io.osmia.stack.Stack;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -20,13 +28,46 @@ record ProjectShell(VolumeHosts hosts, int host, Path folder) {
         List<String> words = new ArrayList<>(hosts.cluster().hosts().node(host));
         words.addAll(List.of("sh", "-ec", "cd " + folder + "; " + script));
         ProcessBuilder shell = new ProcessBuilder(words).redirectErrorStream(true).redirectInput(new File("/dev/null"));
-        shell.environment().putAll(Map.of(
+        shell.environment().putAll(environment());
+        return shell;
+    }
+
+    private Map<String, String> environment() {
+        return Map.of(
                 "PATH", Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + System.getProperty("osmia.programs"),
                 "DOCKER_HOST", "unix://" + hosts.engine(host).socket(),
                 "DOCKER_CONFIG", folder.resolveSibling("docker").toString(),
                 "DOCKER_BUILDKIT", "0",
-                "SWARM_SOCKET", hosts.cluster().manager().socket().toString()));
-        return shell;
+                "SWARM_SOCKET", hosts.cluster().manager().socket().toString());
+    }
+
+    String stack(String line) {
+        return stack(0, "", line);
+    }
+
+    /**
+     * Runs {@code osmia stack} in this JVM, which saves a start. Returns standard output, and then standard error.
+     *
+     * @param line may begin with variables
+     */
+    String stack(int exitCode, String input, String line) {
+        Map<String, String> variables = new HashMap<>(environment());
+        variables.put("COMPOSE_FILE", folder + "/compose.yaml");
+        List<String> words = new ArrayList<>(Stack.words(line.replace("./", folder + "/")));
+        while (words.getFirst().contains("=")) {
+            String[] variable = words.removeFirst().split("=");
+            variables.put(variable[0], variable[1]);
+        }
+        words.addFirst("stack");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int code = new Shell(Surroundings.inNode(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8),
+                variables, hosts.cluster().manager().channel())).run(words.toArray(String[]::new));
+        String output = (out.toString(StandardCharsets.UTF_8) + err.toString(StandardCharsets.UTF_8)).strip();
+        System.err.printf("$ osmia stack %s%n%.4000s%n", line, output);
+        assertThat(code).as("%s: %s", line, output).isEqualTo(exitCode);
+        return output;
     }
 
     /** Returns both outputs. */

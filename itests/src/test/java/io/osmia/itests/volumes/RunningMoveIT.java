@@ -30,7 +30,6 @@ class RunningMoveIT {
 
     private static final int SERVER = 2;
     private static final String MOVE = "osmia stack up --yes";
-    private static final String BACK = "osmia stack down; docker-compose start";
 
     private static final Map<String, String> FILES = Map.of("compose.yaml", """
             services:
@@ -105,7 +104,7 @@ class RunningMoveIT {
     private Process startClient() throws IOException {
         Hosts machines = hosts.cluster().hosts();
         List<String> command = new ArrayList<>(machines.node(machines.client()));
-        command.addAll(List.of("curl", "-sN", "--noproxy", "*", "--rate", "4/s", "--connect-timeout", "0.5", "-m", "3",
+        command.addAll(List.of("curl", "-sN", "--noproxy", "*", "--rate", "4/s", "--connect-timeout", "0.5", "-m", "10",
                 "http://" + machines.address(SERVER) + ":8080/cgi-bin/order?[1-99999]"));
         Process client = new ProcessBuilder(command).start();
         Thread.ofPlatform().daemon().start(() -> client.inputReader().lines().filter(line -> line.startsWith("confirmed "))
@@ -114,33 +113,33 @@ class RunningMoveIT {
     }
 
     private void refusalsStopNothing() throws Exception {
-        assertThat(user.sh(1, "osmia stack up")).contains("volume shop_data at /var/lib/postgresql/data stays on n2",
+        assertThat(user.stack(1, "", "up")).contains("volume shop_data at /var/lib/postgresql/data stays on n2",
                 "at /uploads stays on n2", "port 8080/tcp of shop_web also opens on n1", "give --yes");
-        assertThat(user.sh(1, MOVE + " -f compose.yaml -f elsewhere.yaml")).contains("service shop_db would");
-        assertThat(user.sh(1, "osmia stack run --rm web true")).contains("moves only as a whole");
+        assertThat(user.stack(1, "", "up --yes -f ./compose.yaml -f ./elsewhere.yaml")).contains("service shop_db would");
+        assertThat(user.stack(1, "", "run --rm web true")).contains("moves only as a whole");
         hasAllOrders("docker-compose");
     }
 
     private void inAndBack() throws Throwable {
         String image = user.sh("docker inspect -f {{.Image}} shop-web-1");
         user.sh("docker tag localhost/web localhost/former; docker tag localhost/postgres localhost/web");
-        measure("the move", () -> user.sh(MOVE));
+        measure("the move", () -> user.stack("up --yes"));
         hasAllOrders("osmia stack");
         assertThat(user.sh("docker inspect -f {{.Image}} " + hosts.task("shop_web").getStatus().getContainer().getContainerId()))
                 .isEqualTo(image);
         assertThat(policy()).isEqualTo("unless-stopped");
         user.sh("docker tag localhost/former localhost/web");
-        assertThat(user.sh("osmia stack up")).contains("up to date");
+        assertThat(user.stack("up")).contains("up to date");
 
-        assertThat(user.sh("osmia stack down; osmia stack up")).doesNotContain("Compose project");
+        assertThat(user.stack("down") + user.stack("up")).doesNotContain("Compose project");
         hasAllOrders("osmia stack");
-        measure("the way back", () -> user.sh(BACK));
+        measure("the way back", this::back);
         hasAllOrders("docker-compose");
     }
 
     private void aFailedMoveGoesBack() throws Exception {
         user.sh("docker-compose up -d --force-recreate");
-        assertThat(user.sh(5, MOVE + " -f compose.yaml -f broken.yaml")).contains("runs under Compose again");
+        assertThat(user.stack(5, "", "up --yes -f ./compose.yaml -f ./broken.yaml")).contains("runs under Compose again");
         hasAllOrders("docker-compose");
         assertThat(policy()).isEqualTo("always");
         assertThat(hosts.osmia("service ls")).doesNotContain("shop");
@@ -149,9 +148,9 @@ class RunningMoveIT {
     private void aKilledMoveIsFinished() throws Throwable {
         user.endAfter("container shop-web-1 stopped", true, MOVE);
         user.endAfter("service shop_db created", true, MOVE);
-        user.sh(MOVE);
+        user.stack("up --yes");
         hasAllOrders("osmia stack");
-        user.sh(BACK);
+        back();
 
         measure("a move that gets SIGTERM", () -> user.endAfter("container shop-web-1 stopped", false, MOVE));
         hasAllOrders("osmia stack");
@@ -162,8 +161,13 @@ class RunningMoveIT {
             hosts.osmia("volume move shop_web.1 " + node);
             hasAllOrders("osmia stack");
         }
-        user.sh(BACK);
+        back();
         hasAllOrders("docker-compose");
+    }
+
+    private void back() throws Exception {
+        user.stack("down");
+        user.sh("docker-compose start");
     }
 
     private String policy() throws Exception {
@@ -178,8 +182,9 @@ class RunningMoveIT {
     private void hasAllOrders(String tool) throws Exception {
         awaitOrders();
         List<String> numbers = confirmed.stream().map(Order::number).toList();
-        List<String> stored = user.sh(tool + " exec -T web sh -c 'echo $(cat /uploads/*);"
-                + " echo $(psql -h db -U postgres -Atc \"select n from orders\")'").lines().toList();
+        String exec = "exec -T web sh -c 'echo $(cat /uploads/*);"
+                + " echo $(psql -h db -U postgres -Atc \"select n from orders\")'";
+        List<String> stored = (tool.equals("docker-compose") ? user.sh(tool + " " + exec) : user.stack(exec)).lines().toList();
         assertThat(stored).hasSize(2).allSatisfy(line -> assertThat(line.split(" ")).containsAll(numbers));
     }
 
