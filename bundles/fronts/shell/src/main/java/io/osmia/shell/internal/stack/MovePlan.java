@@ -10,6 +10,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
+import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.ServicePlan;
@@ -27,7 +28,6 @@ import java.util.stream.Collectors;
 /** Says what the move of a Compose project changes, and finds out beforehand whether its services would start on their data. */
 record MovePlan(ComposeProject project, StackChanges deployment) {
 
-    private static final String IPV6_LABEL = "osmia.publish-ipv6";
     private static final int SHORT_ID = 12;
 
     List<String> lines() {
@@ -57,7 +57,7 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
             }
         }
         if (project.containers().stream().anyMatch(ComposeContainer::answersOnIpv6) && client.clusters().list().stream()
-                .noneMatch(cluster -> cluster.getSpec().getAnnotations().getLabelsOrDefault(IPV6_LABEL, "").equals("true"))) {
+                .noneMatch(cluster -> Ipv6Visitors.isOn(cluster.getSpec()))) {
             lines.add("published ports answer on IPv4 only until 'osmia cluster update --publish-ipv6'");
         }
         return lines;

@@ -10,8 +10,6 @@ import java.util.Optional;
 /** The task of {@code stack run}. It waits in the state STARTING for its client, so that no output is lost. Thread-safe. */
 public final class OneOffTask {
 
-    static final String WAITING = "waits for its 'osmia stack run' to attach";
-
     private final TaskRunner runner;
 
     OneOffTask(TaskRunner runner) {
@@ -32,7 +30,7 @@ public final class OneOffTask {
 
     /** Why the task does not run yet, although it has its client. */
     public Optional<String> obstacle() {
-        return Optional.of(runner.explained().getErr()).filter(reason -> !reason.isEmpty() && !reason.equals(WAITING));
+        return Optional.of(runner.explained().getErr()).filter(reason -> !reason.isEmpty());
     }
 
     /** Whether the task gets at least this far within the time, or is removed. */

@@ -295,12 +295,9 @@ final class TaskLifecycle {
         return waits;
     }
 
+    /** No complaint, since that would be a problem of the cluster at each run. */
     private boolean waitsForClient() {
-        boolean waits = !attached && OneOffJobs.is(known.task().getSpec());
-        if (waits) {
-            known.complain(OneOffTask.WAITING);
-        }
-        return waits;
+        return !attached && OneOffJobs.is(known.task().getSpec());
     }
 
     private boolean waitsForPredecessor() {
