@@ -85,6 +85,7 @@ class RunningMoveIT {
             }
             PostgresImage.build(hosts.engine(SERVER), dir);
             user.sh("chmod +x order; docker build -qt localhost/web .; docker-compose up -d");
+            user.sh("docker save localhost/postgres localhost/web | docker -H unix://" + hosts.engine(1).socket() + " load");
             Process client = startClient();
             try {
                 measure("compose down and up", () -> user.sh("docker-compose down; docker-compose up -d"));

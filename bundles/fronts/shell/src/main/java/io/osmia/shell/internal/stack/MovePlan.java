@@ -13,6 +13,7 @@ import io.osmia.stack.StackChanges;
 import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
+import io.osmia.wire.osmia.PlanStep;
 import io.osmia.wire.osmia.ServicePlan;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Node;
@@ -20,6 +21,7 @@ import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -113,16 +115,18 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
     }
 
     private void checkTasks(ServiceSpec spec, ServicePlan service) {
-        if (!service.getConverges()) {
+        // After a killed move nothing is left to protect, and a plan does not expect the tasks that it has begun to start.
+        boolean stopsContainers = specs().stream().flatMap(any -> containers(any).stream()).anyMatch(ComposeContainer::runs);
+        if (stopsContainers && !service.getConverges()) {
             throw refusal("service " + service.getName() + " would not start"
                     + (service.getPendingCount() == 0 ? "" : ": " + service.getPending(0).getReason())
                     + "; see 'osmia stack up --plan'");
         }
         List<String> homes = containers(spec).stream().map(project::node).map(NodeName::of).toList();
-        boolean elsewhere = service.getStepsList().stream().noneMatch(step -> homes.contains(step.getToNode()));
-        if (!homes.isEmpty() && service.getStepsCount() > 0 && elsewhere && NamedVolumes.anyWritten(spec.getTask(), true)
+        List<String> targets = service.getStepsList().stream().map(PlanStep::getToNode).filter(node -> !node.isEmpty()).toList();
+        if (!homes.isEmpty() && !targets.isEmpty() && Collections.disjoint(homes, targets) && NamedVolumes.anyWritten(spec.getTask(), true)
                 && VolumePolicy.of(spec, List::of) == VolumePolicy.STAY) {
-            throw refusal("service " + service.getName() + " would start on " + service.getSteps(0).getToNode()
+            throw refusal("service " + service.getName() + " would start on " + targets.getFirst()
                     + ", but its container's data are on " + homes.getFirst() + "; check its constraints, and 'osmia volume local'");
         }
     }
