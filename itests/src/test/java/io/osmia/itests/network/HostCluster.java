@@ -191,7 +191,7 @@ public final class HostCluster implements AutoCloseable {
         await("a leader", () -> {
             for (Node node : nodes) {
                 node.channel().resetConnectBackoff();
-                if (node.isAlive() && node.managerStatus().getMember().getLeader()) {
+                if (node.isAlive() && Files.exists(node.socket()) && node.managerStatus().getMember().getLeader()) {
                     leading.add(node);
                 }
             }
