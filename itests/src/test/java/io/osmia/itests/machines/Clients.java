@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Users outside the cluster: two HTTPS requests a second to each machine, each on a new connection, and a writer of numbered rows. */
 final class Clients {
 
-    private static final String PSQL = psql("10.0.5.1,10.0.5.2,10.0.5.3");
+    private static final String PSQL = psql("203.0.113.1,203.0.113.2,203.0.113.3");
     private static final String ROWS = "rows.log";
     private static final String FAILED_ROWS = "failed-rows.log";
 
@@ -36,7 +36,7 @@ final class Clients {
             site.start(log(machine),
                     "curl -s -m 10 --noproxy '*' --rate 2/s --http1.1 -H 'Connection: close' --cacert media/acme.crt"
                             + " -w '%{stderr}%{http_code} %header{date} %{errormsg}\\n' --connect-to ::"
-                            + machine.address
+                            + machine.publicAddress
                             + ": 'https://shop.example.org/[1-1000000]' >/dev/null");
         }
     }
@@ -85,8 +85,19 @@ final class Clients {
     void assertSiteAnswers(List<Machine> machines) throws IOException, InterruptedException {
         for (Machine machine : machines) {
             site.sh("curl -fsS --fail-early -m 5 --noproxy '*' -H 'Connection: close' --http1.1 --cacert media/acme.crt --connect-to ::"
-                    + machine.address + ": 'https://shop.example.org/[1-10]'");
+                    + machine.publicAddress + ": 'https://shop.example.org/[1-10]'");
         }
+    }
+
+    void assertSiteAnswersOnIpv6(Machine machine) throws IOException, InterruptedException {
+        site.sh("curl -6 -fsS --fail-early -m 5 --noproxy '*' --interface 2001:db8:1::9 -H 'Connection: close' --http1.1"
+                + " --cacert media/acme.crt --connect-to '::[" + machine.ipv6Address + "]:' 'https://shop.example.org/[1-10]'");
+    }
+
+    /** Both the query and its answer need many packets of full size. */
+    void assertLargeQueryPasses(Machine machine) throws IOException, InterruptedException {
+        assertThat(site.sh(psql(machine.publicAddress) + "\"select repeat('$(printf %0100000d 0)', 20)\" | wc -c"))
+                .as("bytes of an answer through %s", machine).isEqualTo("2000001");
     }
 
     void assertDatabaseWrites() throws IOException, InterruptedException {
@@ -94,7 +105,7 @@ final class Clients {
     }
 
     void assertDatabaseWritesThrough(Machine machine) throws IOException, InterruptedException {
-        site.sh(psql(machine.address) + "'insert into numbers values (0)'");
+        site.sh(psql(machine.publicAddress) + "'insert into numbers values (0)'");
     }
 
     /** Returns the number of confirmed rows. A lost row fails only one call. */

@@ -9,7 +9,7 @@ import java.util.List;
 /** Things that happen to machines. After an event the test runs the repairs that it has registered, and waits for a whole cluster. */
 enum Event {
 
-    /** From the last release. It comes first, since the other events need this build. The leader is last, as upgrades.md advises. */
+    /** From the last release. It has machines of its own. The leader is last, as upgrades.md advises. */
     UPGRADE(Target.EACH) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
@@ -25,6 +25,15 @@ enum Event {
         }
     },
 
+    /** Clients that the others leave out: with only IPv6, and with packets that the private network cannot carry. */
+    VISITORS(Target.EACH) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            cluster.clients.assertSiteAnswersOnIpv6(machine);
+            cluster.clients.assertLargeQueryPasses(machine);
+            assertThat(machine.sh("ufw status")).contains("Status: active");
+        }
+    },
     KILL(Target.EACH) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
@@ -43,6 +52,7 @@ enum Event {
             machine.sh("test -e /mnt/stopped\n" + cluster.commands("Reboots and system updates", 1));
             cluster.awaitWhole();
             cluster.clients.assertNoRequestFailed(cluster.beside(machine));
+            cluster.clients.assertSiteAnswersOnIpv6(machine);
         }
     },
 

@@ -33,30 +33,35 @@ final class GuideCluster {
     final Site site;
     final List<Machine> machines;
     final Clients clients;
+    final PublicCapture capture;
+    private final Version version;
 
     private final Deque<Site.Action> repairs = new ArrayDeque<>();
     private final String guide = Files.readString(Path.of("../distribution/docs/production.md"));
     private int earlierAlerts;
 
-    GuideCluster(Site site, Path firstPackage) throws IOException, InterruptedException {
+    GuideCluster(Site site, Version version) throws IOException, InterruptedException {
         this.site = site;
+        this.version = version;
         site.sh("sh %1$s/media '%2$s/traefik' '%3$s' '%4$s'; cp %1$s/*.yml '%5$s' media; cp '%6$s' media/first.deb"
                 .formatted(
                         Site.SCRIPTS, System.getProperty("osmia.programs"), PostgresImage.files(site.dir),
                         System.getProperty("java.home"),
-                        MachinesIT.PACKAGE, firstPackage));
+                        Version.THIS_BUILD.debianPackage(), version.debianPackage()));
+        capture = new PublicCapture(site);
         machines = List.of(new Machine(site, 1, Engine.DOCKER), new Machine(site, 2, Engine.DOCKER),
-                new Machine(site, 3, Engine.PODMAN));
+                new Machine(site, 3, version.thirdEngine(site)));
         for (Machine machine : machines) {
             machine.boot();
             machine.sh(IMAGES
                     + "cp /media/*.crt /usr/local/share/ca-certificates; update-ca-certificates; ln -s /media/first.deb osmia.deb");
+            machine.sh(firewallRules());
         }
         Machine first = machines.getFirst();
         follow("Install");
         machines.forEach(Machine::awaitTraining);
         for (Machine machine : beside(first)) {
-            machine.sh("echo " + first.sh("cat token") + " >token\n" + commands("Join", 0));
+            machine.sh("echo " + first.sh("cat token") + " >token\n" + version.adapt(commands("Join", 0), machine));
         }
         Site.await("three managers", this::assertThreeManagers);
         for (String section : List.of("Deploy", "HTTPS", "Alerts", "Backups")) {
@@ -66,13 +71,19 @@ final class GuideCluster {
         clients = new Clients(site, machines);
     }
 
+    /** The block of {@code install.md} that turns ufw on. */
+    private static String firewallRules() throws IOException {
+        return Stream.of(Files.readString(Path.of("../distribution/docs/install.md")).split("\n\n"))
+                .filter(block -> block.contains("    ufw --force enable")).findFirst().orElseThrow();
+    }
+
     /** Runs each block of commands in a section on the machines that its first line names. */
     void follow(String section) throws IOException, InterruptedException {
         Site.progress("the guide's section " + section);
         for (MatchResult block : blocks(section)) {
             for (Machine machine : machines) {
                 if (block.group(1).contains(machine.name)) {
-                    machine.sh(script(block).replace(Engine.DOCKER.debianPackage, machine.engine.debianPackage));
+                    machine.sh(version.adapt(script(block), machine).replace(Engine.DOCKER.debianPackage, machine.engine.debianPackage));
                 }
             }
         }

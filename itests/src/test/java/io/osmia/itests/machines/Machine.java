@@ -11,9 +11,13 @@ import java.util.stream.Stream;
 final class Machine {
 
     final String name;
+    /** On the private network. */
     final String address;
+    final String publicAddress;
+    final String ipv6Address;
     final Engine engine;
 
+    private final int number;
     private final Site site;
     private final Path cgroup;
 
@@ -22,6 +26,9 @@ final class Machine {
         this.site = site;
         this.name = "n" + number;
         this.address = "10.0.5." + number;
+        this.publicAddress = "203.0.113." + number;
+        this.ipv6Address = "2001:db8::" + number;
+        this.number = number;
         this.cgroup = site.cgroup.resolve(name);
     }
 
@@ -42,7 +49,7 @@ final class Machine {
 
     private void bootUntil(String unit) throws IOException, InterruptedException {
         site.start(name + "-console.log",
-                "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s '%s' %s".formatted(Site.SCRIPTS, name, address,
+                "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s '%s' %s".formatted(Site.SCRIPTS, name, number,
                         System.getProperty("osmia.debian"), site.cgroup.getFileName(),
                         Path.of("target", "machines", "caches").toAbsolutePath(), engine.id));
         Site.await("the boot of " + name, () -> sh("systemctl is-active " + unit));

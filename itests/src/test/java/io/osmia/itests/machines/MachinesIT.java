@@ -1,7 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.itests.harness.Distribution;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.osmia.itests.harness.OnDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "osmia.debian", matches = ".+")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class MachinesIT {
-
-    static final Path PACKAGE = Distribution.HOME.resolveSibling("osmia.deb");
 
     private final long seed = Long.getLong("osmia.seed", System.nanoTime());
 
@@ -53,19 +51,25 @@ class MachinesIT {
 
     @Test
     void noEventCostsTheLeaderOrAConfirmedRow() throws Exception {
-        List<Step> steps = steps();
-        Path logs = Files.createDirectories(Path.of("target", "machines", Long.toString(seed)).toAbsolutePath());
+        run(Version.THIS_BUILD, steps().stream().filter(step -> step.event() != Event.UPGRADE).toList());
+    }
+
+    @Test
+    void theLastReleaseIsUpgradedNodeByNode() throws Exception {
+        run(Version.LAST_RELEASE, steps().stream().filter(step -> step.event() == Event.UPGRADE).toList());
+    }
+
+    private void run(Version version, List<Step> steps) throws Exception {
+        assumeFalse(steps.isEmpty(), "osmia.events selects none of its events");
+        Path logs = Files.createDirectories(Path.of("target", "machines", seed + "-" + version).toAbsolutePath());
         Site.progress("seed %d, logs in %s, %s".formatted(seed, logs, steps));
-        List<Step> upgrades = steps.stream().filter(step -> step.event() == Event.UPGRADE).toList();
         try (Site site = new Site(dir)) {
             try {
-                GuideCluster cluster =
-                        new GuideCluster(site,
-                                upgrades.isEmpty() ? PACKAGE : Path.of(System.getProperty("osmia.released.package")));
-                play(cluster, upgrades);
+                GuideCluster cluster = new GuideCluster(site, version);
                 cluster.machines.getFirst().sh("osmia stack deploy -c /media/slow.yml --wait slow");
-                play(cluster, steps.subList(upgrades.size(), steps.size()));
+                play(cluster, steps);
                 assertThat(failures).isEmpty();
+                cluster.capture.assertNoTrafficOfTheCluster(cluster.machines);
             } finally {
                 site.sh("for n in n?; do journalctl -D $n/root/var/log/journal -o short-precise >$n-journal.log || true; done; cp *.log "
                         + logs);
@@ -129,8 +133,7 @@ class MachinesIT {
                     .forEach(machine -> steps.add(new Step(event, machine)));
         }
         Collections.shuffle(steps, random);
-        steps.sort(Comparator.comparing((Step step) -> step.event() != Event.UPGRADE)
-                .thenComparing(step -> step.equals(new Step(Event.UPGRADE, 1)))
+        steps.sort(Comparator.comparing((Step step) -> step.equals(new Step(Event.UPGRADE, 1)))
                 .thenComparing(step -> step.event() == Event.ALL_OFF));
         Pattern selected = Pattern.compile(System.getProperty("osmia.events", ""));
         steps.removeIf(step -> !selected.matcher(step.toString()).find());
