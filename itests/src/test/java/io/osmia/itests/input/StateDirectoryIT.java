@@ -81,7 +81,6 @@ class StateDirectoryIT {
     }
 
     @Test
-    @LongTest
     void aDamagedSnapshotIsNamed() throws Exception {
         Path state = copy("snapshot");
         Path snapshot = LogSegment.find(state, "snapshot\\.\\d+_\\d+");

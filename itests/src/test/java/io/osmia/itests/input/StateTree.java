@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /** The content of a state directory, for detecting changes. Caches and the owner of the lock are left out. */
 final class StateTree {
 
+    /** Even a start that fails replaces the sockets that a killed node has left, and a slow one probes the disk. */
+    private static final Set<String> TRANSIENT = Set.of("docker.sock", "node.sock", "osmia.sock.cli", "worker/probe");
+
     private StateTree() {}
 
     /** Each path with its mode; for files also modification time and content. */
@@ -26,9 +29,7 @@ final class StateTree {
         try (Stream<Path> paths = Files.walk(stateDir)) {
             for (Path path : paths.toList()) {
                 String name = stateDir.relativize(path).toString();
-                // Even a start that fails replaces the socket that a killed node has left.
-                if (!name.startsWith("felix-cache") && !name.equals("docker.sock") && !name.equals("node.sock")
-                        && !name.equals("osmia.sock.cli")) {
+                if (!name.startsWith("felix-cache") && !TRANSIENT.contains(name)) {
                     tree.put(name, describe(path, !name.equals("node.lock")));
                 }
             }
