@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 public final class NetworkBench {
 
     private static final List<String> PARTS =
-            List.of("throughput", "connections", "tasks", "update", "staged", "services");
+            List.of("throughput", "connections", "tasks", "update", "staged", "wireguard", "services");
 
     private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 7);
     private static final int SERVICES = Integer.getInteger("osmia.bench.services", 1000);
@@ -105,6 +105,7 @@ public final class NetworkBench {
                     case "tasks" -> bench.tasks();
                     case "update" -> bench.update();
                     case "staged" -> bench.stagedUpdates();
+                    case "wireguard" -> bench.wireguard();
                     case "services" -> bench.services();
                     default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
                 }
@@ -160,6 +161,59 @@ public final class NetworkBench {
         } finally {
             server.destroyForcibly();
         }
+    }
+
+    /** Compares two tasks under {@code --wireguard} with a WireGuard tunnel between their machines alone. */
+    private void wireguard() throws Exception {
+        cluster.osmia("cluster", "update", "--wireguard");
+        cluster.osmia("network", "create", "tunnelled");
+        List<String> near = inside(task("here", "tunnelled", 2));
+        Task far = task("there", "tunnelled", 3);
+        String bare = bareTunnel();
+        List<Process> servers = new ArrayList<>();
+        try {
+            for (List<String> place : List.of(cluster.hosts().node(3), inside(far))) {
+                servers.add(serve(place, SINK, "9010"));
+                servers.add(serve(place, GREETER, "9011"));
+            }
+            HostCluster.await("the tunnel is up", () -> !output(near, TELL, HostCluster.address(far) + ":9011", "").isEmpty());
+            record Row(String what, String client, String port, String unit) {}
+            for (Row row : List.of(new Row("throughput", FLOOD, ":9010", "Gbit/s"),
+                    new Row("new connections", KNOCK, ":9011", "/s"))) {
+                List<Double> machines = new ArrayList<>();
+                List<Double> tasks = new ArrayList<>();
+                for (int round = 0; round < ROUNDS; round++) {
+                    machines.add(number(cluster.hosts().node(2), row.client(), bare + row.port()));
+                    tasks.add(number(near, row.client(), HostCluster.address(far) + row.port()));
+                }
+                Figures.print(row.what() + ", bare WireGuard", machines, row.unit());
+                Figures.print(row.what() + ", tasks with --wireguard", tasks, row.unit());
+                ratio("tasks to bare WireGuard", tasks, machines);
+            }
+        } finally {
+            servers.forEach(Process::destroyForcibly);
+        }
+        cluster.osmia("cluster", "update", "--wireguard=false");
+    }
+
+    /** Connects the second machine to the third, and returns the address of that end. */
+    private String bareTunnel() throws Exception {
+        String device = "wg" + ProcessHandle.current().pid() + "-";
+        List<String> keys = new ArrayList<>();
+        for (int host = 2; host <= 3; host++) {
+            keys.add(cluster.hosts().sh(host, """
+                    ip link add %1$s type wireguard ||
+                        WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1 setsid wireguard-go %1$s >/dev/null 2>&1
+                    wg genkey | wg set %1$s listen-port 51830 private-key /dev/stdin
+                    ip addr add 192.168.77.%2$d/24 dev %1$s
+                    ip link set %1$s up
+                    wg show %1$s public-key
+                    """.formatted(device + host, host)));
+        }
+        String peer = "wg set %s peer %s endpoint %s:51830 allowed-ips 192.168.77.0/24";
+        cluster.hosts().sh(2, peer.formatted(device + 2, keys.getLast(), cluster.hosts().address(3)));
+        cluster.hosts().sh(3, peer.formatted(device + 3, keys.getFirst(), cluster.hosts().address(2)));
+        return "192.168.77.3";
     }
 
     private void tasks() throws Exception {

@@ -104,6 +104,7 @@ class GuidesIT {
 
     @Test
     void networks() throws Exception {
+        Wanted.command("wg", "wireguard-tools");
         play("networks.md");
     }
 

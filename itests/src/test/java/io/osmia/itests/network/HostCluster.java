@@ -125,11 +125,14 @@ public final class HostCluster implements AutoCloseable {
                         .environment("OSMIA_JOIN_TOKEN", role.apply(tokens()));
             }
             node.launch();
-            int present = host;
-            await("node " + host + " is ready",
-                    () -> readyNodes().filter(HostCluster::hasJoined).count() == present);
+            awaitJoined(host);
         }
         return this;
+    }
+
+    /** Waits for the nodes up to this machine. */
+    void awaitJoined(int host) {
+        await("node " + host + " is ready", () -> readyNodes().filter(HostCluster::hasJoined).count() == host);
     }
 
     /** A manager is ready before it has joined the raft group. The loss of another manager in between costs the quorum. */
@@ -156,7 +159,7 @@ public final class HostCluster implements AutoCloseable {
                 .by(Stream.concat(hosts.node(host).stream(), wrappers.getOrDefault(host, List.of()).stream()).toList());
     }
 
-    private JoinTokens tokens() {
+    JoinTokens tokens() {
         return manager().control()
                 .listClusters(ListClustersRequest.getDefaultInstance())
                 .getClusters(0)

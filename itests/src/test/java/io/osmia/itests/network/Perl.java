@@ -26,7 +26,19 @@ final class Perl {
             "use Sys::Hostname; my $s = IO::Socket::INET->new(LocalPort => 53, Proto => 'udp') or die;"
                     + " while ($s->recv(my $b, 500)) { $s->send(hostname . qq( $b)) }";
 
+    /** A web server whose only page has 10,000,000 bytes. */
+    static final String DOWNLOAD = "$SIG{CHLD} = 'IGNORE'; my $s = IO::Socket::INET->new(LocalPort => 80, Listen => 50) or die;"
+            + " while (my $c = $s->accept) { next if fork; my $get = <$c> =~ /^GET/; 1 while <$c> =~ /\\S/;"
+            + " print $c qq(HTTP/1.0 200 OK\\r\\nContent-Length: 10000000\\r\\n\\r\\n), 'x' x ($get * 1e7); exit }";
+
     private Perl() {}
+
+    /** The number of bytes that curl gets with these arguments. */
+    static int download(List<String> place, String arguments) throws IOException, InterruptedException {
+        String curl = "curl -sf --connect-timeout 5 -m 60 --noproxy '*' -o /dev/null -w %{size_download} " + arguments;
+        return Integer.parseInt(
+                Distribution.run(Map.of(), Stream.concat(place.stream(), Stream.of("sh", "-c", curl)).toList()).out());
+    }
 
     static List<String> command(List<String> place, String program, String... words) {
         return Stream.of(place, List.of("perl", "-MIO::Socket", "-e", program), List.of(words)).flatMap(List::stream)

@@ -42,6 +42,7 @@ public record Feature(int level, String text) {
 
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
     public static final Feature IPV6 = new Feature(6, "a published port on IPv6");
+    public static final Feature WIREGUARD = new Feature(6, "WireGuard for all networks");
     public static final Feature REHEARSAL = new Feature(5, "a rehearsal");
     public static final Feature COMBINED_STRATEGIES = new Feature(6, "a combination of strategies");
     public static final Feature GIT = new Feature(6, "a stack that follows git");
@@ -177,6 +178,9 @@ public record Feature(int level, String text) {
         }
         if (Ipv6Visitors.isOn(spec)) {
             used.add(IPV6);
+        }
+        if (NetworkUse.allEncrypted(spec)) {
+            used.add(WIREGUARD);
         }
         if (VolumePolicy.of(spec) == VolumePolicy.STAY) {
             used.add(LOCAL_VOLUMES);

@@ -5,6 +5,7 @@ import io.osmia.ca.CaRefusedException;
 import io.osmia.control.Refusal;
 import io.osmia.control.internal.rules.AddressPools;
 import io.osmia.control.internal.rules.ClusterRules;
+import io.osmia.control.internal.rules.WireGuardRules;
 import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.roles.Credentials;
@@ -80,6 +81,7 @@ public final class ClusterCalls {
         Refusal.raise(StrategyWeight.problem(request.getSpec().getAnnotations(), stored.getSpec().getAnnotations())
                 .map(Refusal::invalid));
         Refusal.raise(ClusterRules.backupTarget(tx, stored.getSpec(), request.getSpec()));
+        Refusal.raise(WireGuardRules.check(tx, stored.getSpec(), request.getSpec()));
         AddressPools pools = AddressPools.of(request.getSpec());
         if (!pools.equals(AddressPools.of(stored.getSpec()))) {
             pools.writeTo(changed);

@@ -5,12 +5,14 @@ import static io.osmia.control.internal.TestCluster.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import io.osmia.ca.RootCa;
 import io.osmia.control.internal.TestCluster;
+import io.osmia.model.FeatureLevel;
 import io.osmia.store.Table;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.BlacklistedCertificate;
@@ -21,6 +23,7 @@ import io.osmia.wire.swarmkit.GetClusterRequest;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.KeyRotation;
 import io.osmia.wire.swarmkit.ListClustersRequest;
+import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.UpdateClusterRequest;
 import java.util.List;
 import java.util.Optional;
@@ -295,6 +298,32 @@ class ClusterCallsTest {
                 maskLength);
         stored = update(spec.build());
         return stored;
+    }
+
+    private void wireguard(String value) {
+        ClusterSpec.Builder spec = get(ID).getSpec().toBuilder();
+        spec.getAnnotationsBuilder().putLabels(NetworkLabels.WIREGUARD, value);
+        stored = update(spec.build());
+    }
+
+    private void nodeWithNetworks(String name, int level, String label, String value) {
+        Node.Builder node = Node.newBuilder().setId(name);
+        node.getDescriptionBuilder().setHostname(name).getEngineBuilder().setEngineVersion("1")
+                .putLabels(FeatureLevel.LABEL, Integer.toString(level)).putLabels(NetworkLabels.ROUTES, "")
+                .putLabels(label, value);
+        cluster.put(Table.NODES, node.build());
+    }
+
+    @Test
+    void wireguardIsNotTurnedOnWhileItWouldCutOffANode() {
+        nodeWithNetworks("good", 6, NetworkLabels.KEY, "key");
+        wireguard("true");
+        nodeWithNetworks("old", 5, NetworkLabels.KEY, "key");
+        nodeWithNetworks("bare", 6, NetworkLabels.KEY_OFF, "no wg");
+        wireguard("true");
+        wireguard("false");
+        assertThatThrownBy(() -> wireguard("true")).hasMessageContaining("off bare (no wg), old (it needs an upgrade");
+        assertThatThrownBy(() -> wireguard("yes")).hasMessageContaining("true or false");
     }
 
     @Test

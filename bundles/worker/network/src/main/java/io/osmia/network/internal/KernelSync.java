@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Brings the kernel of this machine to a {@link NetworkState}. Parts that are correct already are not touched. Not thread-safe. */
 final class KernelSync {
@@ -64,6 +65,8 @@ final class KernelSync {
 
     /** Counts the gateways that this process has created or found; 0 while there is none. */
     private int generation;
+
+    private boolean searchFailed;
 
     /** @param folder the node's folder for networks */
     KernelSync(Machine machine, NetworkState state, Tunnel tunnel, HostPortTable hostPorts, NetworkFailures problems,
@@ -152,10 +155,16 @@ final class KernelSync {
     private void keepSwitch(String id) throws IOException, InterruptedException {
         Optional<KnownNetwork> network = state.get(id);
         if (network.isPresent()) {
-            if (network.get().encrypted()) {
-                encrypt(network.get().own().orElseThrow());
+            int vni = network.get().info().orElseThrow().getVni();
+            made.put(id, vni);
+            try {
+                if (network.get().encrypted()) {
+                    encrypt(network.get().own().orElseThrow());
+                }
+            } catch (IOException e) {
+                overlay.removePlainVxlan(vni);
+                throw e;
             }
-            made.put(id, network.get().info().orElseThrow().getVni());
             overlay.keep(network.get());
         } else {
             Integer vni = made.remove(id);
@@ -174,6 +183,20 @@ final class KernelSync {
         Map<String, NetworkPeer> peers = new TreeMap<>();
         state.joined().forEach(network -> network.encryptedPeers().forEach(peer -> peers.put(peer.getNodeId(), peer)));
         tunnel.keep(own, peers.values());
+    }
+
+    /** Whether the tunnel has not reached all its peers, or the last attempt to change that has failed. */
+    boolean searchesPeers() {
+        return searchFailed || tunnel.isSearching(silentKeys());
+    }
+
+    void searchPeers() throws InterruptedException {
+        searchFailed = !problems.attempt("the endpoints of WireGuard", () -> tunnel.tryNextEndpoints(silentKeys()));
+    }
+
+    private Set<String> silentKeys() {
+        return state.joined().stream().filter(KnownNetwork::encrypted).flatMap(network -> network.unreached().stream())
+                .map(NetworkPeer::getKey).filter(key -> !key.isEmpty()).collect(Collectors.toSet());
     }
 
     private void keepTasks() throws IOException, InterruptedException {
@@ -256,6 +279,9 @@ final class KernelSync {
             if (vni.matches("\\d{1,8}")) {
                 overlay.remove(Integer.parseInt(vni));
             }
+        }
+        if (state.joined().stream().noneMatch(KnownNetwork::encrypted)) {
+            tunnel.remove();
         }
         Set<String> unknown = KernelNames.namespaces(KernelNames.TASK);
         unknown.removeAll(state.ownTasks().keySet());

@@ -117,6 +117,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
             throws InterruptedException {
         Optional<Finding> lack = MachineRequirements.encryption(machine);
         try {
+            tunnel.requirePort();
             return lack.isPresent()
                     ? Map.of(NetworkLabels.KEY_OFF, lack.get().toString())
                     : Map.of(NetworkLabels.KEY, tunnel.publicKey(), NetworkLabels.TUNNEL_PORT, Integer.toString(port));

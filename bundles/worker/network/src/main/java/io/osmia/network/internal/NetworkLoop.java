@@ -12,6 +12,7 @@ import io.osmia.network.internal.kernel.InstalledTable;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.ResolvConf;
 import io.osmia.network.internal.overlay.Gateway;
+import io.osmia.network.internal.overlay.Tunnel;
 import io.osmia.network.internal.ports.PortPublisher;
 import io.osmia.network.internal.probes.PathReports;
 import io.osmia.network.internal.probes.PeerProbes;
@@ -71,6 +72,7 @@ final class NetworkLoop implements AutoCloseable {
     private final Timer retry = new Timer();
     private final Timer save = new Timer();
     private final Timer report = new Timer();
+    private final Timer search = new Timer();
     private @Nullable NameServer names;
     private int namesGeneration;
     private @Nullable Runnable confirmation;
@@ -181,7 +183,7 @@ final class NetworkLoop implements AutoCloseable {
             while (!closed) {
                 long work = firstNews.running
                         ? firstNews.left()
-                        : Math.min(retry.left(), Math.min(audit.left(), machineAudit.left()));
+                        : Math.min(Math.min(retry.left(), search.left()), Math.min(audit.left(), machineAudit.left()));
                 long next = Math.min(work, Math.min(save.left(), report.left()));
                 Runnable message = inbox.poll(next, TimeUnit.NANOSECONDS);
                 for (; message != null; message = inbox.poll()) {
@@ -241,6 +243,12 @@ final class NetworkLoop implements AutoCloseable {
             confirmation = null;
         }
         waiting.removeIf(this::attempt);
+        if (search.expires()) {
+            kernel.searchPeers();
+        }
+        if (kernel.searchesPeers()) {
+            search.start(Tunnel.ATTEMPT);
+        }
         if (kernel.gatewayGeneration() > 0) {
             audit.start(AUDIT);
             machineAudit.start(MACHINE_AUDIT);

@@ -13,6 +13,7 @@ import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.ListeningPort;
 import io.osmia.network.internal.kernel.Machine;
 import io.osmia.network.internal.kernel.ResolvConf;
+import io.osmia.network.internal.overlay.NetworkMtu;
 import io.osmia.network.internal.overlay.Tunnel;
 import io.osmia.network.internal.ports.HostPortTable;
 import io.osmia.network.internal.ports.HostPortTable.PortInUseException;
@@ -168,7 +169,8 @@ final class TaskConnector implements AutoCloseable {
             }
             kernel.requireUsable(id);
             KnownNetwork network = state.get(id).orElseThrow();
-            links.add(new Link(network.info().orElseThrow(), network.own().orElseThrow(), endpoint.get().getAddress()));
+            links.add(new Link(network.info().orElseThrow(), network.own().orElseThrow(), endpoint.get().getAddress(),
+                    NetworkMtu.of(network)));
         }
         return links;
     }

@@ -60,6 +60,9 @@ final class ClusterInspect extends InspectCommand<Cluster> {
         if (Ipv6Visitors.isOn(spec)) {
             summary.line("Published ports", "IPv4 and IPv6");
         }
+        if (spec.getAnnotations().getLabelsOrDefault(NetworkLabels.WIREGUARD, "").equals("true")) {
+            summary.line("WireGuard", "all networks");
+        }
         summary.pairs("Backups", BackupSettings.labels(spec));
         summary.section("Certificate Authority settings", () -> authority(summary, cluster));
         if (spec.getTaskDefaults().hasLogDriver()) {

@@ -35,11 +35,23 @@ final class BlockedPaths {
 
     private record Peer(String nodeId, boolean encrypted) {}
 
-    private record Silence(int port, long since) {}
+    private record Silence(SilentPath path, long since) {}
 
     private record Report(long round, Map<Peer, Silence> silent) {}
 
-    private record Blocked(Node from, Node to, String ports) {}
+    /** {@code out} describes the node {@code to}, and {@code back} the node {@code from}. */
+    private record Blocked(Node from, Node to, SilentPath out, SilentPath back) {
+
+        String ports() {
+            return out.getPort() == back.getPort() ? "port " + out.getPort()
+                    : "ports " + back.getPort() + " and " + out.getPort();
+        }
+
+        /** With NAT at one end only, that end opens the path itself, unless a firewall is in the way. */
+        boolean needsForwarding() {
+            return out.getEncrypted() && out.getBehindNat() && back.getBehindNat();
+        }
+    }
 
     /** By the id of the reporting node. */
     private final Map<String, Report> reports = new HashMap<>();
@@ -52,7 +64,7 @@ final class BlockedPaths {
         paths.stream().filter(path -> view.get(Table.NODES, path.getNodeId()) != null)
                 .sorted(Comparator.comparing(SilentPath::getNodeId)).limit(MOST_PATHS).forEach(path -> {
                     Peer peer = new Peer(path.getNodeId(), path.getEncrypted());
-                    silent.put(peer, new Silence(path.getPort(),
+                    silent.put(peer, new Silence(path,
                             former.get(peer) instanceof Silence known ? known.since() : round));
                 });
         reports.put(nodeId, new Report(round, silent));
@@ -82,8 +94,7 @@ final class BlockedPaths {
                 && lasting(peer.nodeId(), new Peer(nodeId, peer.encrypted())) instanceof Silence back
                 && view.get(Table.NODES, nodeId) instanceof Node from
                 && view.get(Table.NODES, peer.nodeId()) instanceof Node to) {
-            return Optional.of(new Blocked(from, to,
-                    out.port() == back.port() ? "port " + out.port() : "ports " + back.port() + " and " + out.port()));
+            return Optional.of(new Blocked(from, to, out.path(), back.path()));
         }
         return Optional.empty();
     }
@@ -100,8 +111,15 @@ final class BlockedPaths {
         return Problem.critical(NETWORK_PATH_BLOCKED, "node", node.getId(), name(node),
                 "Packets of tasks do not pass between " + name(node) + " and " + others
                         + (paths.size() > MOST_NAMES ? ", and others." : "."))
-                .next("Open the port in both directions, on the machines and in firewalls between them.",
-                        "osmia node doctor");
+                .next(advice(paths), "osmia node doctor");
+    }
+
+    private static String advice(List<Blocked> paths) {
+        Blocked first = paths.getFirst();
+        return paths.stream().allMatch(Blocked::needsForwarding)
+                ? "These nodes are behind NAT. Forward UDP port " + first.back().getPort() + " to " + name(first.from())
+                        + " on its router, and open it in firewalls."
+                : "Open the port in both directions, on the machines and in firewalls between them.";
     }
 
     private static String name(Node node) {

@@ -147,15 +147,18 @@ public final class NetworkFacts {
             return preview(view, key).map(it -> fact.setService(it).build());
         }
         return switch (view.get(key.table(), key.id())) {
-            case Network network -> network(network).map(it -> fact.setNetwork(it.toBuilder().setPublishIpv6(publishesIpv6(view))).build());
-            case Node node -> peer(key.network(), node).map(it -> fact.setPeer(it).build());
+            case Network network -> network(view, network).map(it -> fact.setNetwork(it).build());
+            case Node node -> peer(key.network(), node)
+                    .map(it -> NodeInterfaces.complete(it, label(node, NetworkLabels.INTERFACES),
+                            NetworkUse.allEncrypted(view)))
+                    .map(it -> fact.setPeer(it).build());
             case Task task -> endpoint(view, key.network(), task).map(it -> fact.setEndpoint(it).build());
             case Service service -> service(key.network(), service).map(it -> fact.setService(it).build());
             case null, default -> Optional.empty();
         };
     }
 
-    private static Optional<OverlayNetwork> network(Network network) {
+    private static Optional<OverlayNetwork> network(View view, Network network) {
         String vni = network.getDriverState().getOptionsOrDefault(NetworkUse.VNI, "");
         if (vni.isEmpty() || network.getIpam().getConfigsCount() == 0) {
             return Optional.empty();
@@ -169,7 +172,8 @@ public final class NetworkFacts {
                 .setMtu(Integer.parseInt(network.getDriverState().getOptionsOrDefault(NetworkUse.MTU, "0")))
                 .setInternal(network.getSpec().getInternal())
                 .setIngress(NetworkUse.isIngress(network))
-                .setEncrypted(NetworkUse.isEncrypted(network))
+                .setPublishIpv6(publishesIpv6(view))
+                .setEncrypted(NetworkUse.isEncrypted(network) || NetworkUse.allEncrypted(view))
                 .build());
     }
 
@@ -188,7 +192,13 @@ public final class NetworkFacts {
                         .setKey(label(node, NetworkLabels.KEY))
                         .setTunnelPort(port(label(node, NetworkLabels.TUNNEL_PORT)))
                         .setDown(isDown(node))
+                        .setKeepsOwnMtu(keepsOwnMtu(node))
                         .build());
+    }
+
+    private static boolean keepsOwnMtu(Node node) {
+        Map<String, String> labels = node.getDescription().getEngine().getLabelsMap();
+        return labels.containsKey(NetworkLabels.ROUTES) && !labels.containsKey(NetworkLabels.INTERFACES);
     }
 
     private static String label(Node node, String key) {
@@ -205,6 +215,8 @@ public final class NetworkFacts {
                 && isDown(one) == isDown(other)
                 && label(one, NetworkLabels.KEY).equals(label(other, NetworkLabels.KEY))
                 && label(one, NetworkLabels.TUNNEL_PORT).equals(label(other, NetworkLabels.TUNNEL_PORT))
+                && label(one, NetworkLabels.INTERFACES).equals(label(other, NetworkLabels.INTERFACES))
+                && keepsOwnMtu(one) == keepsOwnMtu(other)
                 && one.getAttachmentsList().equals(other.getAttachmentsList());
     }
 
@@ -357,8 +369,8 @@ public final class NetworkFacts {
         }
     }
 
-    /** The host if it is an IPv4 address, otherwise an empty text; host names are not resolved. */
+    /** The host if it is an IP address, otherwise an empty text; host names are not resolved. */
     static String ip(String host) {
-        return Subnet.address(host).isPresent() ? host : "";
+        return Subnet.address(host).isPresent() || host.contains(":") ? host : "";
     }
 }

@@ -126,8 +126,7 @@ final class NetworkFeed implements Reactor {
                 }
                 case Cluster cluster when change.former() instanceof Cluster former
                         && !former.getSpec().getAnnotations().equals(cluster.getSpec().getAnnotations()) ->
-                    view.find(Table.NETWORKS, By.ALL)
-                            .forEach(network -> changed(new Key(network.getId(), Table.NETWORKS, network.getId())));
+                    start(view, now);
                 case Resource resource -> STAGED_UPDATE.key(resource).ifPresent(this::rolesChanged);
                 case Node node -> node(node, change.former() instanceof Node former ? former : null, change);
                 default -> {

@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.Status;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.settings.PortAddresses;
@@ -14,6 +15,7 @@ import io.osmia.wire.osmia.AwaitWithdrawalResponse;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkNews;
+import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
@@ -154,6 +156,40 @@ class NetworkFeedTest {
         create(Table.TASKS, client.build());
         simulation.settle();
         assertThat(follow("worker").facts.get("back/task/client").getEndpoint().getAddress()).isEqualTo("10.0.0.9");
+    }
+
+    private NetworkPeer workerWith(String interfaces, Known known) {
+        change(Table.NODES, "worker", node -> {
+            Node.Builder labelled = node.toBuilder();
+            labelled.getDescriptionBuilder().getEngineBuilder().putLabels(NetworkLabels.INTERFACES, interfaces);
+            return labelled.build();
+        });
+        return known.facts.get("back/node/worker").getPeer();
+    }
+
+    @Test
+    void aPeerHasTheMtuOfTheInterfaceByWhichItIsKnown() {
+        Known known = follow("manager");
+        assertThat(workerWith("192.0.2.1:1400,192.168.0.2:1450", known)).returns(1450, NetworkPeer::getMtu)
+                .returns(false, NetworkPeer::getBehindNat).returns("", NetworkPeer::getSecondAddress);
+        assertThat(workerWith("10.9.0.1:1400", known)).returns(1400, NetworkPeer::getMtu)
+                .returns(true, NetworkPeer::getBehindNat);
+        assertThat(workerWith("x,999.0.0.1:1500,10.9.0.1:1", known).getMtu()).isEqualTo(576);
+    }
+
+    @Test
+    void theSettingOfTheClusterEncryptsRunningNetworks() {
+        create(Table.CLUSTERS, Cluster.newBuilder().setId("c").build());
+        Known known = follow("manager");
+        workerWith("192.0.2.1:1400,192.168.0.2:1450", known);
+        change(Table.CLUSTERS, "c", cluster -> {
+            Cluster.Builder changed = cluster.toBuilder();
+            changed.getSpecBuilder().getAnnotationsBuilder().putLabels(NetworkLabels.WIREGUARD, "true");
+            return changed.build();
+        });
+        assertThat(known.facts.get("ingress/network/ingress").getNetwork().getEncrypted()).isTrue();
+        assertThat(known.facts.get("back/node/worker").getPeer()).returns(1400, NetworkPeer::getMtu)
+                .returns("192.0.2.1", NetworkPeer::getSecondAddress);
     }
 
     @Test

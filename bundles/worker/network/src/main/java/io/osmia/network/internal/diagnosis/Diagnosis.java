@@ -64,7 +64,9 @@ public final class Diagnosis {
         MachineRequirements.spareNameServers(machine).ifPresent(findings::add);
         Firewall firewall = new Firewall(ruleset(machine, findings), iptables(machine), otherNodes(facts));
         tcpPorts.forEach(port -> firewall.input("tcp", port).ifPresent(findings::add));
-        firewall.input("udp", OverlaySwitches.PORT).ifPresent(findings::add);
+        if (!encrypts || facts.stream().anyMatch(fact -> fact.hasNetwork() && !fact.getNetwork().getEncrypted())) {
+            firewall.input("udp", OverlaySwitches.PORT).ifPresent(findings::add);
+        }
         firewall.input("udp", tunnel).filter(any -> encrypts).ifPresent(findings::add);
         findings.addAll(firewall.forwarding(machine.succeeds("iptables", "--wait", "10", "-S", "FORWARD")));
         if (facts.stream().anyMatch(fact -> fact.getNetwork().getPublishIpv6())) {

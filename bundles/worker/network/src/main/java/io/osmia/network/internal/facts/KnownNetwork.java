@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -120,13 +121,23 @@ public final class KnownNetwork {
      * node's data are invalid, so that one such node does not break the tables for all.
      */
     private String destination(NetworkPeer peer) {
-        if (Subnet.parse(peer.getMachine() + "/32").isEmpty()) {
-            return "";
-        }
         if (!encrypted()) {
-            return peer.getMachine();
+            return Subnet.parse(peer.getMachine() + "/32").isPresent() ? peer.getMachine() : "";
         }
-        return KEY.matcher(peer.getKey()).matches() ? TunnelAddress.of(peer.getNodeId()) : "";
+        return KEY.matcher(peer.getKey()).matches() && TunnelAddress.outer(peer.getMachine()).isPresent()
+                ? TunnelAddress.of(peer.getNodeId())
+                : "";
+    }
+
+    /**
+     * The smallest MTU of the nodes' links; empty if the leader tells none (rule 5.12). Beside a node of an earlier
+     * version each node keeps its own MTU, since a lower one would drop packets of that node.
+     */
+    public OptionalInt linkMtu() {
+        List<NetworkPeer> members = peers.values().stream().filter(peer -> !destination(peer).isEmpty()).toList();
+        boolean allFollow = members.stream().noneMatch(peer -> peer.getKeepsOwnMtu() && !peer.getDown());
+        return (allFollow ? members.stream() : own().stream()).mapToInt(NetworkPeer::getMtu)
+                .filter(mtu -> mtu > 0).min();
     }
 
     /** The VXLAN source address of this node. */

@@ -39,11 +39,11 @@ public final class KernelNames {
     }
 
     /**
-     * The name of the WireGuard device. It contains the address, since wireguard-go needs names that are unique across
+     * The name of the WireGuard device. It contains the node id, since wireguard-go needs names that are unique across
      * network namespaces.
      */
-    public static String tunnel(String address) {
-        return TUNNEL + hex(address);
+    public static String tunnel(String nodeId) {
+        return TUNNEL + HexFormat.of().toHexDigits(nodeId.hashCode());
     }
 
     public static String task(String id) {

@@ -12,6 +12,7 @@ import java.net.NetworkInterface;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -30,12 +31,6 @@ public final class OverlaySwitches {
     /** VXLAN port of encrypted networks. It is open only in the gateway, and reachable only through the tunnel. */
     private static final int ENCRYPTED_PORT = 4790;
 
-    /** Bytes that VXLAN adds to a packet, over IPv4 and over IPv6. */
-    private static final int OVERHEAD = 50;
-
-    private static final int OVERHEAD_IPV6 = 70;
-
-    private static final int USUAL_MTU = 1500;
     private static final Pattern FDB_ENTRY = Pattern.compile(
             "02:42:([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}) dst ([0-9a-f.:]+) .*self");
 
@@ -44,22 +39,13 @@ public final class OverlaySwitches {
     /** By VXLAN id: the destination of each remote address, as the kernel has it. */
     private final Map<Integer, Map<String, String>> known = new HashMap<>();
 
-    /** By VXLAN id: this node's entry at the time when the switch was created or verified. */
-    private final Map<Integer, NetworkPeer> self = new HashMap<>();
+    /** By VXLAN id: the facts with which the switch was created or verified. */
+    private final Map<Integer, Settings> verified = new HashMap<>();
+
+    private record Settings(OverlayNetwork info, NetworkPeer own, OptionalInt linkMtu) {}
 
     public OverlaySwitches(Machine machine) {
         this.machine = machine;
-    }
-
-    /** The MTU of the network on this node. */
-    public static int mtu(OverlayNetwork network, NetworkPeer own) throws IOException {
-        NetworkInterface underlay = underlay(own);
-        int envelope = network.getEncrypted() ? Tunnel.OVERHEAD + OVERHEAD_IPV6 : OVERHEAD;
-        if (network.getMtu() > underlay.getMTU() - envelope) {
-            throw new IOException("packets of network " + network.getName() + " may have " + network.getMtu()
-                    + " bytes, and interface " + underlay.getName() + " carries " + (underlay.getMTU() - envelope));
-        }
-        return network.getMtu() == 0 ? Math.min(underlay.getMTU(), USUAL_MTU) - envelope : network.getMtu();
     }
 
     /** The interface that leads to the other nodes. */
@@ -70,7 +56,8 @@ public final class OverlaySwitches {
                 : NetworkInterface.getByInetAddress(InetAddress.ofLiteral(source));
         if (underlay == null) {
             throw new IOException("the other nodes know this machine as " + own.getMachine()
-                    + ", which is no IPv4 address of it; start the node with an address of its own to advertise");
+                    + ", which is no IPv4 address of it; start the node with an address of its own to advertise,"
+                    + " or behind NAT run 'osmia cluster update --wireguard'");
         }
         return underlay;
     }
@@ -80,19 +67,23 @@ public final class OverlaySwitches {
         OverlayNetwork info = network.info().orElseThrow();
         NetworkPeer own = network.own().orElseThrow();
         int vni = info.getVni();
-        if (!known.containsKey(vni) || !own.equals(self.get(vni))) {
+        Settings settings = new Settings(info, own, network.linkMtu());
+        if (!known.containsKey(vni) || !settings.equals(verified.get(vni))) {
             Subnet subnet = Subnet.parse(info.getSubnet()).orElseThrow();
             if (subnet.reserved().isPresent()) {
                 throw new IOException("its subnet " + subnet + " overlaps the reserved range " + subnet.reserved().get()
                         + "; create the network again with another subnet");
             }
             known.remove(vni);
-            int mtu = mtu(info, own);
+            if (!info.getEncrypted()) {
+                underlay(own); // plain VXLAN does not pass NAT
+            }
+            int mtu = NetworkMtu.of(network);
             keepBridge(vni, mtu);
             keepVxlan(info, network.local(), mtu);
             keepGatewayPort(vni, own.getAddress(), subnet.bits(), mtu);
             known.put(vni, destinations(vni));
-            self.put(vni, own);
+            verified.put(vni, settings);
         }
         remotes(vni, network.remotes());
     }
@@ -122,8 +113,16 @@ public final class OverlaySwitches {
         int vni = info.getVni();
         Machine inside = inSwitch(vni);
         String present = inside.shows("ip", "-d", "link", "show", "dev", "vx0", "up");
+        // The VXLAN gets a new MTU last, so an interrupted change is repeated.
+        boolean resized = !present.contains(" mtu " + mtu + " ");
+        if (resized) {
+            NetworkMtu.setPorts(machine, vni, mtu);
+        }
         if (present.contains(" local " + local + " ")
                 && present.contains("link-netns " + Gateway.NAMESPACE) == info.getEncrypted()) {
+            if (resized) {
+                inside.run("ip", "link", "set", "vx0", "mtu", Integer.toString(mtu));
+            }
             return;
         }
         // The socket of a VXLAN stays in the namespace in which it was made.
@@ -224,6 +223,14 @@ public final class OverlaySwitches {
             } catch (IOException e) {
                 // The program fails if any entry was missing.
             }
+        }
+    }
+
+    /** Keeps a network that has become an encrypted one from sending in clear while the node has no tunnel. */
+    public void removePlainVxlan(int vni) throws InterruptedException {
+        if (inSwitch(vni).shows("ip", "-d", "link", "show", "dev", "vx0").contains(" dstport " + PORT + " ")) {
+            known.remove(vni);
+            inSwitch(vni).succeeds("ip", "link", "del", "vx0");
         }
     }
 

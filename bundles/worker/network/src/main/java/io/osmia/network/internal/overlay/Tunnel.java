@@ -9,8 +9,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The WireGuard tunnel to other nodes, for encrypted networks. Each node's tunnel address is derived from its id, and
@@ -22,15 +29,23 @@ public final class Tunnel {
 
     public static final int DEFAULT_PORT = 51_820;
 
-    /** Bytes that WireGuard adds to a packet over IPv6. */
-    static final int OVERHEAD = 80;
+    /** How long an endpoint is tried. WireGuard repeats a handshake after 5 s. */
+    public static final Duration ATTEMPT = Duration.ofSeconds(6);
+
+    /** Routers forget an idle UDP flow after 30 s at the earliest. */
+    private static final int KEEPALIVE_SECONDS = 25;
+
+    private static final Pattern DEVICE = Pattern.compile("(?m)^\\d+: (" + KernelNames.TUNNEL + "[0-9a-f]{8}):");
 
     private final Machine machine;
     private final Path keyFile;
     private final Machine gateway;
     private final String self;
     private final int port;
-    private String configured = "";
+    private final TunnelEndpoints endpoints = new TunnelEndpoints();
+
+    /** This node and its peers, as the device has them. */
+    private List<NetworkPeer> configured = List.of();
     private String device = "";
 
     /** @param port the UDP port of this node */
@@ -71,55 +86,100 @@ public final class Tunnel {
      * @param peers as {@code KnownNetwork.encryptedPeers}
      */
     public void keep(NetworkPeer own, Collection<NetworkPeer> peers) throws IOException, InterruptedException {
-        device = KernelNames.tunnel(own.getMachine());
-        StringBuilder config = new StringBuilder("[Interface]\nPrivateKey = " + Files.readString(keyFile).strip()
-                + "\nListenPort = " + port + "\n");
-        StringBuilder routes = new StringBuilder();
-        for (NetworkPeer peer : peers) {
-            String address = TunnelAddress.of(peer.getNodeId());
-            config.append("[Peer]\nPublicKey = ").append(peer.getKey()).append("\nAllowedIPs = ").append(address)
-                    .append("/128\nEndpoint = ").append(peer.getMachine()).append(':')
-                    .append(portOrDefault(peer.getTunnelPort())).append('\n');
-            routes.append("route replace ").append(address).append("/128 dev ").append(device).append('\n');
-        }
-        boolean present = gateway.succeeds("ip", "link", "show", "dev", device);
-        if (configured.contentEquals(config) && present) {
+        List<NetworkPeer> wanted = Stream.concat(Stream.of(own), peers.stream())
+                .map(peer -> peer.toBuilder().clearNetworkId().clearAddress().build()).toList();
+        Optional<String> present = find(gateway);
+        if (configured.equals(wanted) && present.isPresent()) {
             return;
         }
-        if (!present) {
-            make();
-        }
+        configured = List.of();
+        device = present.isPresent() ? present.get() : make();
+        gateway.run("ip", "link", "set", device, "mtu", Integer.toString(NetworkMtu.ofTunnel(own)));
         gateway.set("ipv6/conf/" + device + "/disable_ipv6=0");
-        gateway.run(config.toString(), List.of("wg", "syncconf", device, "/dev/stdin"));
-        gateway.batch("ip", "link set %1$s mtu %2$d up%naddr replace %3$s/128 dev %1$s nodad%n"
-                .formatted(device, OverlaySwitches.underlay(own).getMTU() - OVERHEAD, TunnelAddress.of(self)));
+        gateway.run(config(peers, endpoints.keep(own, peers, dump())), List.of("wg", "syncconf", device, "/dev/stdin"));
+        StringBuilder routes = new StringBuilder(
+                "link set %1$s up%naddr replace %2$s/128 dev %1$s nodad%n".formatted(device, TunnelAddress.of(self)));
+        for (NetworkPeer peer : peers) {
+            routes.append("route replace %s/128 dev %s%n".formatted(TunnelAddress.of(peer.getNodeId()), device));
+        }
         gateway.batch("ip", routes);
-        configured = config.toString();
+        configured = wanted;
+    }
+
+    /** @param newEndpoints by key; the other peers keep theirs */
+    private String config(Collection<NetworkPeer> peers, Map<String, String> newEndpoints) throws IOException {
+        StringBuilder config = new StringBuilder("[Interface]\nPrivateKey = " + Files.readString(keyFile).strip()
+                + "\nListenPort = " + port + "\n");
+        for (NetworkPeer peer : peers) {
+            config.append("[Peer]%nPublicKey = %s%nAllowedIPs = %s/128%nPersistentKeepalive = %d%n"
+                    .formatted(peer.getKey(), TunnelAddress.of(peer.getNodeId()), KEEPALIVE_SECONDS));
+            if (newEndpoints.containsKey(peer.getKey())) {
+                config.append("Endpoint = ").append(newEndpoints.get(peer.getKey())).append('\n');
+            }
+        }
+        return config.toString();
+    }
+
+    private String dump() throws IOException, InterruptedException {
+        return gateway.run("wg", "show", device, "dump");
     }
 
     /**
-     * Creates the device, with wireguard-go where the kernel has no WireGuard, and moves it into the gateway. A device
-     * that an earlier version left on the machine is reused.
+     * Whether {@link #tryNextEndpoints} has to follow after an {@link #ATTEMPT}.
+     *
+     * @param silent the keys of the peers that do not answer
      */
-    private void make() throws IOException, InterruptedException {
-        if (!machine.succeeds("ip", "link", "show", "dev", device)) {
-            // wireguard-go would only write this failure to its own log.
-            if (!ListeningPort.isFree("udp", port)) {
-                throw new IOException("another program has UDP port " + port
-                        + ", which WireGuard needs; set wireguard.port in io.osmia.network.cfg");
-            }
-            if (!machine.succeeds("ip", "link", "add", device, "type", "wireguard")) {
-                machine.run("env", "WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1", "setsid", "wireguard-go", device);
-            }
+    public boolean isSearching(Set<String> silent) {
+        return !configured.isEmpty() && (!silent.isEmpty() || endpoints.hasUnheard());
+    }
+
+    public void tryNextEndpoints(Set<String> silent) throws IOException, InterruptedException {
+        if (!isSearching(silent)) {
+            return;
         }
-        machine.run("ip", "link", "set", device, "netns", Gateway.NAMESPACE);
+        Map<String, String> changes = endpoints.next(silent, dump());
+        if (!changes.isEmpty()) {
+            List<String> command = new ArrayList<>(List.of("wg", "set", device));
+            changes.forEach((key, endpoint) -> command.addAll(List.of("peer", key, "endpoint", endpoint)));
+            gateway.run("", command);
+        }
+    }
+
+    /** The name of the device in a namespace. Earlier versions named it after an address of the machine. */
+    private static Optional<String> find(Machine namespace) throws InterruptedException {
+        return DEVICE.matcher(namespace.shows("ip", "-o", "link", "show")).results().map(found -> found.group(1))
+                .findFirst();
+    }
+
+    /** @throws IOException when the port is taken, which wireguard-go would only write to its own log */
+    public void requirePort() throws IOException, InterruptedException {
+        if (!ListeningPort.isFree("udp", port) && find(gateway).isEmpty() && find(machine).isEmpty()) {
+            throw new IOException("another program has UDP port " + port
+                    + ", which WireGuard needs; set wireguard.port in io.osmia.network.cfg");
+        }
+    }
+
+    /**
+     * Creates the device, with wireguard-go where the kernel has no WireGuard, moves it into the gateway, and returns its name.
+     * A device that an earlier version left on the machine is reused.
+     */
+    private String make() throws IOException, InterruptedException {
+        requirePort();
+        Optional<String> left = find(machine);
+        String name = left.orElse(KernelNames.tunnel(self));
+        if (left.isEmpty() && !machine.succeeds("ip", "link", "add", name, "type", "wireguard")) {
+            machine.run("env", "WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1", "setsid", "wireguard-go", name);
+        }
+        machine.run("ip", "link", "set", name, "netns", Gateway.NAMESPACE);
+        return name;
     }
 
     /** Removes the device, which also ends its wireguard-go process. */
     public void remove() throws InterruptedException {
         if (!device.isEmpty()) {
             gateway.succeeds("ip", "link", "del", device);
-            configured = "";
+            device = "";
+            configured = List.of();
         }
     }
 }

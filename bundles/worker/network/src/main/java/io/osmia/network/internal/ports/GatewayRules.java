@@ -27,7 +27,8 @@ public final class GatewayRules {
     /**
      * Sets and base chains of the gateway's table. Tasks cannot send VXLAN, since nodes would deliver it into any
      * network. Untracked packets are DNS queries for a spare name server. The relay for IPv6 connects from within the gateway, and
-     * gets its orders on loopback.
+     * gets its orders on loopback. TCP's segment size is lowered to the network's MTU, since
+     * a task on a node of an earlier version may announce a larger one.
      */
     private static final String FRAME = """
               map ports { type inet_proto . inet_service : verdict; }
@@ -45,6 +46,7 @@ public final class GatewayRules {
                 ct status dnat ct mark != 1 masquerade
               }
               chain c_forward { type filter hook forward priority 0; policy drop;
+                tcp flags & syn == syn tcp option maxseg size set rt mtu
                 ct state established,related,untracked accept
                 ct state invalid drop
                 ct status dnat oifname != "%1$s" accept

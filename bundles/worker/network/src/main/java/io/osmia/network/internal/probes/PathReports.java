@@ -45,6 +45,7 @@ public final class PathReports {
     private static SilentPath path(KnownNetwork network, NetworkPeer peer) {
         return SilentPath.newBuilder().setNodeId(peer.getNodeId()).setEncrypted(network.encrypted())
                 .setPort(network.encrypted() ? Tunnel.portOrDefault(peer.getTunnelPort()) : OverlaySwitches.PORT)
+                .setBehindNat(peer.getBehindNat())
                 .build();
     }
 

@@ -42,7 +42,7 @@ public final class TaskNamespace {
     }
 
     /** One interface that the task is to have. */
-    public record Link(OverlayNetwork network, NetworkPeer own, String address) {}
+    public record Link(OverlayNetwork network, NetworkPeer own, String address, int mtu) {}
 
     /** The link of the default route: the first network that is not internal; the ingress network only when there is no other. */
     public static Optional<Link> defaultLink(List<Link> links) {
@@ -149,11 +149,10 @@ public final class TaskNamespace {
         Machine inSwitch = machine.in(KernelNames.network(link.network().getVni()));
         String port = KernelNames.port(link.address());
         String mac = KernelNames.mac(link.address());
-        int mtu = OverlaySwitches.mtu(link.network(), link.own());
         String pair = """
                 link add %1$s mtu %2$d type veth peer name %3$s address %4$s mtu %2$d netns %5$s
                 link set %1$s master br0 up
-                """.formatted(port, mtu, name, mac, namespace);
+                """.formatted(port, link.mtu(), name, mac, namespace);
         try {
             inSwitch.batch("ip", pair);
         } catch (IOException e) {

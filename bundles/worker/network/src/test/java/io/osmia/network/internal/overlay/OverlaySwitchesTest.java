@@ -2,6 +2,7 @@ package io.osmia.network.internal.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.osmia.network.internal.facts.Facts;
 import io.osmia.network.internal.facts.NetworkState;
 import io.osmia.network.internal.kernel.Machine;
@@ -52,7 +53,7 @@ class OverlaySwitchesTest {
 
     private void aSwitchExists() {
         shown.put("osm-n-4096 ip link show dev br0 up", "2: br0: <UP>");
-        shown.put("osm-n-4096 ip -d link show dev vx0 up", "vxlan id 4096 local 127.0.0.1 srcport 0 0");
+        shown.put("osm-n-4096 ip -d link show dev vx0 up", "vx0: <UP> mtu 1450 vxlan id 4096 local 127.0.0.1 srcport 0 0");
         shown.put("osm-n-4096 bridge fdb show dev vx0", """
                 02:42:0a:00:00:03 master br0 static
                 02:42:0a:00:00:03 dst 192.168.0.2 link-netnsid 0 self permanent
@@ -78,6 +79,31 @@ class OverlaySwitchesTest {
         assertThat(commands).contains("osm-n-4096 ip link del hp0")
                 .anyMatch(command -> command.contains("netns osm-gw"))
                 .noneMatch(command -> command.contains("netns del") || command.contains("del vx0"));
+    }
+
+    private void reports(String node, String address, int mtu) {
+        var fact = Facts.peer("back", node, address, "127.0.0.1").toBuilder();
+        fact.getPeerBuilder().setMtu(mtu).setKeepsOwnMtu(mtu == 0);
+        state.learn(Facts.news(fact.build()));
+    }
+
+    @Test
+    void runningTasksGetTheSmallestMtuOnceAllNodesReportTheirs() throws Exception {
+        aSwitchExists();
+        shown.put("osm-gw ip addr show dev osm4096 up", "inet 10.0.0.2/24");
+        shown.put("osm-n-4096 ip -o link show type veth", "5: t0a000007@if2: <UP> mtu 1450 link-netns osm-t-a1");
+        OverlaySwitches overlay = new OverlaySwitches(machine);
+        reports("me", "10.0.0.2", 1500);
+        reports("other", "10.0.0.3", 0);
+        reports("small", "10.0.0.4", 1400);
+        keep(overlay);
+        assertThat(commands).noneMatch(command -> command.contains("mtu"));
+
+        reports("other", "10.0.0.3", 9000);
+        keep(overlay);
+        assertThat(commands).startsWith("osm-t-a1 ip link set dev if2 mtu 1350",
+                "osm-n-4096 ip -batch -\nlink set t0a000007 mtu 1350\nlink set br0 mtu 1350",
+                "osm-n-4096 ip link set vx0 mtu 1350");
     }
 
     @Test
