@@ -9,9 +9,11 @@ import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ public final class NamedVolumes {
     private static final Pattern SYSTEM_PATH = Pattern
             .compile(
                     "/|/(?:dev|proc|sys|run|var/run|lib/modules)(?:/.*)?|/etc/(?:localtime|timezone)|.*\\.sock(?:et)?");
+    private static final String SLOT = "{{.Task.Slot}}";
     private static final Pattern SPARE_SLASH = Pattern.compile("/(?=/)|(?<=.)/$");
 
     private NamedVolumes() {}
@@ -98,13 +101,33 @@ public final class NamedVolumes {
 
     /** The mounts with their templates expanded; none if that fails, as the node then rejects the task. */
     public static List<Mount> mounts(Task task, boolean folders) {
-        List<Mount> named =
-                task.getSpec().getContainer().getMountsList().stream().filter(mount -> holdsTask(mount, folders))
-                        .toList();
+        List<Mount> named = new ArrayList<>();
+        for (Mount mount : task.getSpec().getContainer().getMountsList()) {
+            if (holdsTask(mount, folders)) {
+                named.add(withSlot(mount, task.getSlot()));
+            }
+        }
+        for (Mount mount : named) {
+            if (Template.is(mount.getSource()) || mount.hasVolumeOptions()) {
+                return expanded(named, task);
+            }
+        }
+        return named;
+    }
+
+    /** The usual template needs no parser, which would run for each question about a task. */
+    private static Mount withSlot(Mount mount, long slot) {
+        if (slot == 0 || !mount.getSource().contains(SLOT)) {
+            return mount;
+        }
+        String name = mount.getSource().replace(SLOT, Long.toUnsignedString(slot));
+        return name.contains("{") ? mount : mount.toBuilder().setSource(name).build();
+    }
+
+    private static List<Mount> expanded(List<Mount> mounts, Task task) {
         try {
-            return named.stream().noneMatch(mount -> Template.is(mount.getSource()) || mount.hasVolumeOptions()) ? named
-                    : ContainerTemplates.expand(ContainerSpec.newBuilder().addAllMounts(named).build(),
-                            TaskData.of(task, new TaskData.Node("", "", "", ""))).getMountsList();
+            return ContainerTemplates.expand(ContainerSpec.newBuilder().addAllMounts(mounts).build(),
+                    TaskData.of(task, new TaskData.Node("", "", "", ""))).getMountsList();
         } catch (TemplateException e) {
             return List.of();
         }
@@ -112,7 +135,9 @@ public final class NamedVolumes {
 
     /** The sorted names of the mounts. */
     public static List<String> names(Stream<Mount> mounts) {
-        return mounts.map(mount -> normalized(mount.getSource())).distinct().sorted().toList();
+        Set<String> names = new TreeSet<>();
+        mounts.forEach(mount -> names.add(normalized(mount.getSource())));
+        return List.copyOf(names);
     }
 
     /** Such as {@code volume data}. */

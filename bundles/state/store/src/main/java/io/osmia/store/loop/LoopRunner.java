@@ -5,9 +5,7 @@ import io.osmia.store.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -60,12 +58,24 @@ public class LoopRunner {
 
     /** The loops that have commits to read or have reached their deadline, in the order in which they were added. */
     public List<SteppedLoop> due() {
-        return loops.stream().filter(SteppedLoop::isDue).toList();
+        List<SteppedLoop> due = new ArrayList<>();
+        for (SteppedLoop loop : loops) {
+            if (loop.isDue()) {
+                due.add(loop);
+            }
+        }
+        return due;
     }
 
     /** The earliest time at which a loop acts without a commit. */
     public Optional<Instant> deadline() {
-        return loops.stream().map(SteppedLoop::deadline).filter(Objects::nonNull).min(Comparator.naturalOrder());
+        Instant earliest = null;
+        for (SteppedLoop loop : loops) {
+            if (loop.deadline() instanceof Instant next && (earliest == null || next.isBefore(earliest))) {
+                earliest = next;
+            }
+        }
+        return Optional.ofNullable(earliest);
     }
 
     /**
