@@ -111,6 +111,17 @@ class MountPlacesTest {
         return deploy(StackFolder.service("volumes: [" + mounts + "]"));
     }
 
+    /** The first task leaves records of the bind mounts that it writes. */
+    private void runAndRemove() {
+        for (Mount mount : spec("web").getTask().getContainer().getMountsList()) {
+            if (mount.getType() == Mount.Type.BIND && !mount.getReadonly()) {
+                copies.add(LocalData.newBuilder().setName(mount.getSource()).addUsers("s_web.1")
+                        .setNodeId(ServiceSettings.FIRST_NODE.find(spec("web")).orElseThrow()).build());
+            }
+        }
+        services.clear();
+    }
+
     private ServiceSpec spec(String name) {
         return services.get("s_" + name).getSpec();
     }
@@ -148,7 +159,7 @@ class MountPlacesTest {
         first = fromANode ? PathState::of : _ -> NOTHING;
         mount(mount);
         ServiceSpec before = spec("web");
-        services.clear();
+        runAndRemove();
         first = path -> path.startsWith(dir.resolve("copy")) ? NOTHING : PathState.of(path);
         enter("copy");
         folder.write("new/other", "of the developer");
@@ -181,7 +192,7 @@ class MountPlacesTest {
     @Test
     void aMovedProjectDoesNotStartOnAnEmptyFolder() throws IOException {
         mount("./db:/a");
-        services.clear();
+        runAndRemove();
         Files.move(dir.resolve("shop"), dir.resolve("moved"));
 
         enter("laptop");
@@ -203,6 +214,23 @@ class MountPlacesTest {
         first = PathState::of;
         enter("shop");
         assertThat(mount("./db:/a")).contains("has files in /shop/db on n1", "were in the volume s_folder-db");
+        places.remove("s_folder-db");
+        assertThat(mount("./db:/a")).endsWith("/shop/db, found on n1");
+    }
+
+    @Test
+    void withoutItsConfigAPathIsLookedForAgain() {
+        places.put("osmia.s_folder-large", "FOLDER gone /srv/large");
+        assertThat(mount("./large:/a:ro")).contains("has left; after 'osmia config rm osmia.s_folder-large'");
+        places.remove("osmia.s_folder-large");
+        assertThat(mount("./large:/a:ro")).endsWith("found on n1");
+
+        first = _ -> NOTHING;
+        places.put("s_folder-conf", "VOLUME");
+        mount("./conf:/etc/app");
+        assertThat(warnings).anyMatch(warning -> warning.contains("'osmia config rm s_folder-conf'"));
+        places.remove("s_folder-conf");
+        assertThat(mount("./conf:/etc/app")).contains("is uploaded");
     }
 
     @Test
@@ -211,6 +239,32 @@ class MountPlacesTest {
         copies.add(LocalData.newBuilder().setName(dir + "/shop/db").setNodeId("n2").addUsers("s_web.1").build());
 
         assertThat(mount("./db:/a")).endsWith("/shop/db, now on n2");
+    }
+
+    @Test
+    void theConfigOfAWrittenFolderNamesNoNode() {
+        mount("./db:/a, ./new:/b");
+        ServiceSpec before = spec("web");
+        assertThat(places).containsEntry("osmia.s_folder-db", "FOLDER recorded " + dir + "/shop/db");
+        assertThat(mount("./db:/a, ./new:/b")).endsWith("/shop/new, now on n1");
+        assertThat(spec("web")).isEqualTo(before);
+        services.clear();
+        assertThat(mount("./db:/a")).endsWith("/shop/db, now on n1");
+    }
+
+    @Test
+    void theNodeInAConfigOfTheLastReleaseCountsUntilThereIsARecord() {
+        places.put("osmia.s_folder-old", "FOLDER n2 /srv/data");
+        assertThat(mount("./old:/a")).endsWith("/srv/data, now on n2");
+        copies.add(LocalData.newBuilder().setName("/srv/data").setNodeId("n1").addUsers("s_web.1").build());
+        assertThat(mount("./old:/a")).endsWith("/srv/data, now on n1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mode: global, true", "labels: [osmia.volumes=disposable], true", "replicas: 1, false"})
+    void aWrittenFileConstrainsOnlyAServiceThatDoesNotFollowIt(String setting, boolean constrained) {
+        deploy("services: {web: {image: app, volumes: ['./db/rows:/rows'], deploy: {" + setting + "}}}");
+        assertThat(spec("web").getTask().getPlacement().getConstraintsList().contains("node.id==n1")).isEqualTo(constrained);
     }
 
     @Test

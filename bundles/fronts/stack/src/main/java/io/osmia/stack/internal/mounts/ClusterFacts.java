@@ -7,6 +7,7 @@ import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.client.engine.NodePath;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.StackException;
 import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Namespace;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -64,18 +66,18 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
         }
     }
 
-    /** The place on the node that has its data now. A stored place only knows the first node. */
-    Place followed(Place place, Namespace namespace) {
-        if (place.nodeId().isEmpty()) {
-            return place;
-        }
-        for (LocalData copy : copies.get()) {
-            if (copy.getName().equals(place.path())
-                    && copy.getUsersList().stream().anyMatch(user -> user.startsWith(namespace.scoped("")))) {
-                return new Place(place.kind(), copy.getNodeId(), place.path());
-            }
-        }
-        return place;
+    /** The node on which the stack's slots have the path now. */
+    Optional<String> recordedNode(String path, Namespace namespace) {
+        return copies.get().stream().filter(copy -> copy.getName().equals(path)
+                && copy.getUsersList().stream().anyMatch(user -> user.startsWith(namespace.scoped(""))))
+                .map(LocalData::getNodeId).findFirst();
+    }
+
+    /** The node to which an earlier deployment has sent the services with this bind mount. */
+    Optional<String> deployedNode(String path) {
+        return services.values().stream().map(Service::getSpec)
+                .filter(spec -> spec.getTask().getContainer().getMountsList().stream().anyMatch(mount -> mount.getSource().equals(path)))
+                .flatMap(spec -> ServiceSettings.FIRST_NODE.find(spec).stream()).filter(nodeNames::containsKey).findFirst();
     }
 
     boolean hasRecord(String nodeId, String path) {

@@ -50,6 +50,11 @@ record MountedPath(String key, List<Use> uses) {
         return uses.stream().allMatch(use -> use.mount().get("read_only").isTrue());
     }
 
+    /** Whether the cluster keeps a record of the path: it has writers, and all its services follow their data. */
+    boolean isRecorded() {
+        return !isReadOnly() && uses.stream().map(Use::service).allMatch(ProjectMounts::followsItsData);
+    }
+
     /** Whether a mount says {@code rw}, which is needless for Compose. */
     boolean isDeclaredWritable() {
         return uses.stream().map(use -> use.mount().get("read_only")).anyMatch(flag -> flag.isSet() && !flag.isTrue());

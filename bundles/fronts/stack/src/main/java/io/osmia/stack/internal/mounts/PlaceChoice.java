@@ -2,6 +2,7 @@ package io.osmia.stack.internal.mounts;
 
 import io.osmia.client.engine.NodePath;
 import io.osmia.stack.internal.mounts.Place.Kind;
+import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.wire.engine.PathState;
 import io.osmia.wire.swarmkit.Mount;
@@ -14,11 +15,29 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the place of a mounted path for which the cluster remembers none.
+ * Chooses the place of a mounted path for which the cluster remembers none, or no node.
  *
  * @param enclosesData whether tasks write below the path through another mount
  */
 record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster, Findings findings) {
+
+    /** The place with its present node. Before the first task there is no record, so the path is looked for again. */
+    Place ofStored(Place stored, Namespace namespace) {
+        if (stored.isVolume()) {
+            return stored;
+        }
+        String node = cluster.recordedNode(stored.path(), namespace).orElse(stored.nodeId());
+        if (node.equals(StoredPlaces.RECORDED)) {
+            node = cluster.deployedNode(stored.path()).orElseGet(() -> holderOf(stored.path()));
+        }
+        return new Place(stored.kind(), node, stored.path());
+    }
+
+    /** Empty if no node has the path, or if the file chooses among those that have it. */
+    private String holderOf(String source) {
+        NodePath found = cluster.paths().apply(source);
+        return found.holders().isEmpty() ? "" : onOneOf(found.holders(), found, source, "").nodeId();
+    }
 
     /** An absolute path is one of the nodes. A deployed service keeps its mount as it is. */
     Place ofMachine() {

@@ -86,7 +86,7 @@ public final class ProjectMounts {
     }
 
     private void resolve(MountedPath path) {
-        Optional<Place> known = stored.find(path).map(place -> cluster.followed(place, namespace));
+        Optional<Place> known = stored.find(path).map(place -> new PlaceChoice(path, false, cluster, findings).ofStored(place, namespace));
         if (known.isPresent() && path.isOfProject() && !path.isReadOnly() && path.storedMounts().findAny().isEmpty()) {
             requireSameData(path, known.get());
         }
@@ -120,14 +120,14 @@ public final class ProjectMounts {
     private void requireSameData(MountedPath path, Place known) {
         String forget = "'osmia config rm " + stored.name(path, known) + "'";
         String former = known.isVolume() ? "the volume " + namespace.scoped(stored.key(path))
-                : known.path() + " on " + cluster.nodeName(known.nodeId());
+                : known.path() + (known.nodeId().isEmpty() ? "" : " on " + cluster.nodeName(known.nodeId()));
         PathState here = local(path).state();
         if (here.hasContent() && !known.hasFiles()) {
             List<String> holders =
                     cluster.paths().apply(path.source()).where(here::equals).stream().map(Node::getId).toList();
             boolean same = path.source().equals(known.path())
                     && holders.stream()
-                            .anyMatch(node -> node.equals(known.nodeId()) || cluster.hasRecord(node, known.path()));
+                            .anyMatch(node -> List.of("", node).contains(known.nodeId()) || cluster.hasRecord(node, known.path()));
             if (!holders.isEmpty() && !same) {
                 throw path.at()
                         .problem(path + " has files in " + path.source() + " on " + cluster.nodeName(holders.getFirst())
@@ -246,7 +246,7 @@ public final class ProjectMounts {
                 : deploy.put(deploy.get("placement").append("constraints", List.of(path.at().with(constraint)))));
     }
 
-    private static boolean followsItsData(Value service) {
+    static boolean followsItsData(Value service) {
         Value deploy = service.get("deploy");
         return !deploy.get("mode").text("").startsWith("global")
                 && !deploy.get("labels").get(ServiceSettings.VOLUMES.key()).text("").equals("disposable");

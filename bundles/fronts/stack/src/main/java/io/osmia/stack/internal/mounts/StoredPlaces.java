@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * The places of a stack's data, with a config for each. They outlast the stack as its data do, so that a deployment from another
- * folder or machine finds the data again.
+ * folder or machine finds the data again. For a folder that the records of local data follow, the config only has the path, which
+ * is the name of its record.
  */
 final class StoredPlaces {
 
@@ -21,6 +22,9 @@ final class StoredPlaces {
     private static final String OF_OPERATORS = "osmia.";
 
     private static final Pattern ON_NODE = Pattern.compile("(?s)(FILE|FOLDER|CREATED_FOLDER) (\\w+) (/.*)");
+
+    /** In place of a node. Release 1.0.0 needs a word there, and ignores a first node that does not exist. */
+    static final String RECORDED = "recorded";
 
     private final Namespace namespace;
     private final Map<String, String> configs;
@@ -78,8 +82,9 @@ final class StoredPlaces {
         if (find(path).isPresent() || (!place.isVolume() && place.nodeId().isEmpty())) {
             return Optional.empty();
         }
+        String node = place.kind() != Place.Kind.FILE && path.isRecorded() ? RECORDED : place.nodeId();
         return Optional.of(path.at().child(key(path), null).put("name", name(path, place))
-                .put("content", place.kind() + (place.isVolume() ? "" : " " + place.nodeId() + " " + place.path()))
+                .put("content", place.kind() + (place.isVolume() ? "" : " " + node + " " + place.path()))
                 .byDefault("labels/" + Namespace.FOLDER_LABEL, path.toString()));
     }
 }
