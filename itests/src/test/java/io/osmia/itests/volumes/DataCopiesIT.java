@@ -1,6 +1,7 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
@@ -39,6 +40,7 @@ class DataCopiesIT {
         hosts = new VolumeHosts(dir, 2, 2);
         cluster = hosts.start();
         hosts.osmia("cluster update --heartbeat-period 40s");
+        hosts.useRepository(dir);
     }
 
     @AfterAll
@@ -67,6 +69,7 @@ class DataCopiesIT {
         restartSecondNode("executor = docker\n");
         hosts.osmia("volume move db.1 n2");
         hosts.awaitOutput("task exec db.1 cat /data/rows", "row row row");
+        HostCluster.await("the node remembers the new engine", () -> Files.readString(dir.resolve("n2/worker/engine")).equals("docker\n"));
         hosts.osmia("volume discard db.1");
         assertThat(hosts.engine(2).get("/volumes")).doesNotContain("\"data\"");
         assertThat(docker.get("/volumes")).contains("\"data\"");
@@ -81,9 +84,62 @@ class DataCopiesIT {
         hosts.create("db", "--volume-policy stay --volume data:/data", WRITER);
         hosts.awaitOutput("task why db.1", "node n1 (5 KiB, last write 2");
         hosts.awaitOutput("task why db.1", "node n2 (1 KiB, last write 2");
+        assertThat(createContainer("data", "")).contains("different writes").doesNotContain("Warnings");
+        assertThat(createContainer("data", "constraint:node==n1")).contains("Warnings", "different writes");
         hosts.osmia("volume release db.1 n1");
         hosts.awaitOutput("task exec db.1 ls /data", "real");
         hosts.osmia("service rm db");
+    }
+
+    @Test
+    void theVolumeOfAContainerIsRecordedUntilItsRemoval() throws Exception {
+        createContainer("single", "constraint:node==n1");
+        hosts.awaitOutput("volume local", "single n1 kept");
+        docker("-X DELETE http://localhost/containers/single http://localhost/volumes/single");
+        HostCluster.await("the end of the record", () -> !hosts.osmia("volume local").contains("single"));
+    }
+
+    private static String createContainer(String volume, String rule) throws Exception {
+        return docker("""
+                -H content-type:application/json http://localhost/containers/create?name=%s \
+                -d '{"Image": "%s", "Cmd": ["true"], "Env": ["%s"], "HostConfig": {"NetworkMode": "none", "Binds": ["%1$s:/data"]}}'
+                """.formatted(volume, PrivateDocker.IMAGE, rule.isEmpty() ? "A=b" : rule).strip());
+    }
+
+    private static String docker(String request) throws Exception {
+        return onMachine(1, "curl -sS --noproxy '*' --unix-socket " + dir.resolve("n1/docker.sock") + " " + request);
+    }
+
+    @Test
+    void aRestoreReplacesAllVolumesOrHoldsTheTaskBack() throws Exception {
+        Path link = Files.createSymbolicLink(dir.resolve("link"), Files.writeString(dir.resolve("linked"), "text"));
+        hosts.create("pair", "--backup @yearly --backup-command true --volume one:/one --volume two:/two --bind " + link + ":/link",
+                "trap 'touch /two/late; exit' TERM; sleep 9999 & wait");
+        if (cluster.hostOf(hosts.task("pair")) == 1) {
+            hosts.osmia("volume move pair.1");
+        }
+        assertThat(hosts.osmia("volume move pair.1")).as("a linked file stays").contains("has moved to n1");
+        hosts.osmia("task exec pair.1 cp /link /one/rows");
+        hosts.osmia("volume backup --accept pair.1");
+        hosts.osmia("task exec pair.1 rm /one/rows");
+
+        Task before = hosts.task("pair");
+        hosts.engine(1).post("/containers/create?name=reader", """
+                {"Image": "%s", "Cmd": ["sleep", "9999"], "HostConfig": {"NetworkMode": "none", "Binds": ["two:/two:ro"]}}
+                """.formatted(PrivateDocker.IMAGE));
+        hosts.engine(1).post("/containers/reader/start", "");
+        assertThat(hosts.refusal("volume restore --overwrite pair.1")).contains("reader");
+        assertThat(hosts.in(1, "one", "ls")).isEmpty();
+        hosts.engine(1).delete("/containers/reader?force=1");
+        hosts.task("pair", before);
+
+        // The task fills the second volume while it stops, so the node refuses only that one.
+        hosts.in(1, "two", "rm late");
+        assertThat(hosts.refusal("volume restore pair.1")).contains("volume two has files");
+        assertThat(hosts.awaitOutput("task why pair.1", "a restore has broken off")).contains("'osmia volume restore --overwrite pair.1'");
+        hosts.osmia("volume restore --overwrite pair.1");
+        assertThat(hosts.osmia("task exec pair.1 cat /one/rows")).isEqualTo("text");
+        hosts.osmia("service rm pair");
     }
 
     private static void restartSecondNode(String settings) throws Throwable {
@@ -97,7 +153,6 @@ class DataCopiesIT {
 
     @Test
     void aProjectIsSavedRestoredAndMovedWithItsSingleFile() throws Exception {
-        hosts.useRepository(dir);
         onMachine(1, "mkdir data; echo saved | tee app.db >data/photo");
         deploy("db");
         hosts.task("shop_db");

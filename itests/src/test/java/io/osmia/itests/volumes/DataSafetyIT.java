@@ -2,6 +2,7 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.LongTest;
@@ -162,6 +163,8 @@ class DataSafetyIT {
                 "node.hostname==n1", "localhost/extra", "sh", "-c", "touch /extra/rows; " + IDLE);
         hosts.task("extra");
         await("the problem", () -> cluster.manager().cli("problem", "ls").out().contains("extra has files in /extra"));
+        hosts.osmia("service update --volume-add extra:/extra extra");
+        await("its end", () -> !cluster.manager().cli("problem", "ls").out().contains("extra has files in /extra"));
     }
 
     private static Stream<LocalData> records(String name) {

@@ -39,7 +39,7 @@ public final class DataChecks {
                     : task.hasJobIteration() ? task.getServiceAnnotations().getName() + ".0" : TaskFacts.name(task, "");
             if (copy.isOutdated(record)) {
                 return Optional
-                        .of(("%s on its node is a stale copy; 'osmia volume restore %2$s' fetches a backup, and"
+                        .of(("%s on its node is a stale copy; 'osmia volume restore --overwrite %2$s' fetches a backup, and"
                                 + " 'osmia volume release %2$s NODE' starts it on the files of that node")
                                 .formatted(data, slot));
             }

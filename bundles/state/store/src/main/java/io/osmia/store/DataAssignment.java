@@ -86,8 +86,12 @@ public final class DataAssignment {
                     name -> DataRecord.change(tx, name, record -> join(record, named(findings.getCopiesList(), name))));
             DataSlots.change(tx, use.task().getServiceId(), use.number(), _ -> {});
         }
-        if (!isAssigned() || use.policy() == VolumePolicy.DISPOSABLE) {
+        if (!isAssigned()) {
             return use.task();
+        }
+        if (use.policy() == VolumePolicy.DISPOSABLE) {
+            List<LocalData> others = copiesOfOthers();
+            return others.isEmpty() ? use.task() : DataClaims.with(use.task(), DataClaim.newBuilder().addAllCopies(others).build());
         }
         if (use.isUser()) {
             // A removed service of the same name may have left backups, which those of an empty volume must not displace.
@@ -166,6 +170,16 @@ public final class DataAssignment {
         DataChoice.nodeIds(wanted).stream().filter(node -> !node.equals(nodeId)).findFirst()
                 .ifPresent(claim::setMissedNodeId);
         return claim.build();
+    }
+
+    /** The data of other slots that a disposable task writes. Its new files would hide their loss, unless the node notes that first. */
+    private List<LocalData> copiesOfOthers() {
+        List<LocalData> copies = new ArrayList<>();
+        for (String name : NamedVolumes.names(NamedVolumes.mounts(use.task(), true).stream().filter(mount -> !mount.getReadonly()))) {
+            new DataRecord(tx, name).on(nodeId).filter(DataRecord::hasSlots)
+                    .ifPresent(copy -> copies.add(demanded(copy).toBuilder().clearUsers().clearMissedBy().build()));
+        }
+        return copies;
     }
 
     /** The tasks of removed services, and the slot's own task if its drain was taken back. */

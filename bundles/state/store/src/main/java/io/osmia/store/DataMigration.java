@@ -76,6 +76,7 @@ public final class DataMigration {
             boolean same = known.getId().equals(old.getId()) && known.getGeneration() == old.getGeneration();
             LocalData copy = record.put(old.toBuilder().setEngine(known.getEngine())
                     .setState(same ? known.getState() : State.CURRENT).setKeepsReplaced(known.getKeepsReplaced())
+                    .setUnfinishedRestore(same ? known.getUnfinishedRestore() : "")
                     .addAllUsers(known.getUsersList()).addAllMissedBy(known.getMissedByList()));
             if (old.getFormer()) {
                 record.replace(copy, old.getGeneration());
@@ -102,7 +103,10 @@ public final class DataMigration {
     private static void convertSlot(Tx tx, String key) {
         SlotVolumes old = SLOTS.get(tx, key);
         List<String> user = List.of(DataSlots.name(tx, old.getServiceId(), old.getSlot()));
-        old.getVolumesList().forEach(name -> DataRecord.change(tx, name, record -> convertHome(record, old, user)));
+        List<String> left = leftBehind(tx, old);
+        for (String name : old.getVolumesList()) {
+            DataRecord.change(tx, name, record -> convertHome(record, old, user, left.contains(name)));
+        }
         if (leavingTask(tx, old).orElse(null) instanceof Task task) {
             DataUse.of(tx, task).written()
                     .forEach(name -> DataRecord.change(tx, name,
@@ -118,6 +122,18 @@ public final class DataMigration {
         mirror(tx, key, old);
     }
 
+    /**
+     * The old record names one node for all volumes, also for those that the slot has got since it left. If nothing is known of
+     * that node, as after its removal, any of them may have been there.
+     */
+    private static List<String> leftBehind(View view, SlotVolumes old) {
+        String nodeId = old.getLeftOnNodeId();
+        List<String> recorded = DataRecord.copiesOn(view, nodeId).stream().map(LocalData::getName).toList();
+        List<String> known = old.getVolumesList().stream()
+                .filter(name -> recorded.contains(name) || ReportedVolumes.find(view, nodeId, name).isPresent()).toList();
+        return known.isEmpty() ? old.getVolumesList() : known;
+    }
+
     /** An old leader changed the home only when the task ran on its new node. */
     private static Optional<Task> leavingTask(View view, SlotVolumes old) {
         List<String> evicted = SLOTS.withTerm(view, DataSlots.EVICTING).values().stream()
@@ -129,10 +145,10 @@ public final class DataMigration {
     }
 
     /** The old record has room for one missed copy. The others are kept while it has that one. */
-    private static void convertHome(DataRecord record, SlotVolumes old, List<String> user) {
+    private static void convertHome(DataRecord record, SlotVolumes old, List<String> user, boolean leftBehind) {
         if (old.getLeftOnNodeId().isEmpty()) {
             record.forget(user);
-        } else {
+        } else if (leftBehind) {
             LocalData left = written(record, old.getLeftOnNodeId());
             record.miss(
                     left.getState() == State.STALE ? left.toBuilder().setState(State.CURRENT).clearId().build() : left,

@@ -177,7 +177,7 @@ public final class DataRecord {
         giveUp(users, copy -> !isSamePlace(copy, target), now);
         long generation = nextGeneration(now);
         put(enter(present(target), users, Event.CHOSEN).toBuilder().setGeneration(generation).setSettled(generation)
-                .clearAssignments().setWritten(true).setEvidence(evidence));
+                .clearAssignments().clearUnfinishedRestore().setWritten(true).setEvidence(evidence));
     }
 
     /** A command takes the users off these copies. One that no other slot uses or misses becomes stale. */
@@ -208,7 +208,7 @@ public final class DataRecord {
 
     /** Makes the copy stale. */
     public void replace(LocalData copy, long generation) {
-        put(after(copy.toBuilder().clearUsers().clearMissedBy().setGeneration(generation), Event.REPLACED));
+        put(after(copy.toBuilder().clearUsers().clearMissedBy().clearUnfinishedRestore().setGeneration(generation), Event.REPLACED));
     }
 
     public void vanished(LocalData copy) {
@@ -293,6 +293,11 @@ public final class DataRecord {
                 COPIES.put(tx, key, copy, List.of(copy.getNodeId(), term(name)));
             }
         });
+    }
+
+    /** False for a copy that only single containers or disposable services have used, and for a stale one. */
+    public static boolean hasSlots(LocalData copy) {
+        return copy.getUsersCount() > 0 || copy.getMissedByCount() > 0;
     }
 
     public static boolean isSamePlace(LocalData one, LocalData other) {

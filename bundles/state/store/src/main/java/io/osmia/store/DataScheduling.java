@@ -2,6 +2,7 @@ package io.osmia.store;
 
 import io.osmia.model.DataClaims;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.DataPlacement.Wait;
 import io.osmia.wire.osmia.DataClaim;
@@ -99,10 +100,18 @@ public final class DataScheduling {
         return DataSlots.evicting(view).stream().anyMatch(slot -> slot.getLostTaskIdsList().contains(task.getId()));
     }
 
-    /** Whether the task's node holds it back by a rule that its service has dropped since. */
+    /** Whether the task's node holds it back by a rule that its service has dropped since, or for the former data of others. */
     public static boolean hasStaleClaim(View view, Task task) {
-        return !task.getStatus().getErr().isEmpty() && task.getStatus().getStateValue() < TaskState.RUNNING_VALUE
-                && DataClaims.of(task).getExclusive() && !DataUse.of(view, task).isExclusive();
+        if (task.getStatus().getErr().isEmpty() || task.getStatus().getStateValue() >= TaskState.RUNNING_VALUE) {
+            return false;
+        }
+        DataClaim claim = DataClaims.of(task);
+        if (claim.getExclusive()) {
+            return !DataUse.of(view, task).isExclusive();
+        }
+        return claim.getCopiesList().stream()
+                .anyMatch(copy -> new DataRecord(view, copy.getName()).present(copy).getGeneration() != copy.getGeneration())
+                && DataUse.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE;
     }
 
     public static VolumeWriters writers(View view, ServiceSpec spec) {

@@ -51,7 +51,10 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         if (settled || (use.slot(view).getReleased() && use.written().contains(record.name()))) {
             return List.of();
         }
-        List<LocalData> copies = new ArrayList<>(isKnown(record) ? List.of() : record.copies());
+        List<LocalData> copies = new ArrayList<>(record.copies());
+        if (isKnown(record)) {
+            copies.removeIf(DataRecord::hasSlots);
+        }
         if (!NamedVolumes.isFolder(record.name())) {
             copies.addAll(record.unrecorded());
         } else if (use.firstNode(view).orElse(null) instanceof String first && record.on(first).isEmpty()) {
@@ -82,14 +85,18 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
                         && other.getSlot() != task.getSlot());
     }
 
-    /** By a constraint the user chooses among the copies, or asks for several nodes. A reader takes any unrecorded copy. */
+    /** By a constraint the user chooses among the copies, or asks for several nodes. A reader takes any copy that no slot has. */
     private boolean isAllowed(LocalData copy) {
         String node = copy.getNodeId();
-        if (copy.getId().isEmpty() && !use.written().contains(copy.getName())) {
-            return nodes.obstacle(use.task(), node).isEmpty();
+        if (isOfNoSlot(copy) && !use.written().contains(copy.getName())) {
+            return view.get(Table.NODES, node) != null && nodes.obstacle(use.task(), node).isEmpty();
         }
         return view.get(Table.NODES, node) == null || nodes.meetsConstraints(use.task(), node)
                 || waitsForPartners(copy);
+    }
+
+    private static boolean isOfNoSlot(LocalData copy) {
+        return copy.getId().isEmpty() || (!DataRecord.hasSlots(copy) && !NamedVolumes.isFolder(copy.getName()));
     }
 
     /** Whether other services write the copy, and the constraints of all have a node in common. */
@@ -109,9 +116,9 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         }
         Map<String, Long> counts =
                 candidates.stream().collect(Collectors.groupingBy(LocalData::getNodeId, Collectors.counting()));
-        Comparator<LocalData> worstFirst = Comparator.comparing(this::isInUse)
+        Comparator<LocalData> worstFirst = Comparator.comparing(this::isInUse).thenComparing(this::hasWriter)
                 .thenComparing(copy -> copy.getState() != State.LOST && copy.getWritten())
-                .thenComparing(copy -> !copy.getId().isEmpty())
+                .thenComparing(copy -> !isOfNoSlot(copy))
                 .thenComparing(copy -> counts.getOrDefault(copy.getNodeId(), 0L))
                 .thenComparing(copy -> Times.of(copy.getUsed()));
         candidates.stream().sorted(worstFirst.reversed()).forEach(copy -> ranking.add(copy.getNodeId()));
@@ -133,6 +140,10 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
                 && tasksOn(copy).allMatch(task -> view.get(Table.SERVICES, task.getServiceId()) == null
                         || DataUse.of(view, task).binds()))
                 .toList();
+    }
+
+    private boolean hasWriter(LocalData copy) {
+        return tasksOn(copy).anyMatch(task -> copy.getUsersList().contains(DataUse.of(view, task).user()));
     }
 
     private Stream<Task> tasksOn(LocalData copy) {

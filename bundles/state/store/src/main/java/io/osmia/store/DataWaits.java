@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  */
 record DataWaits(View view, DataUse use, List<LocalData> homes) {
 
+    private static final String WITHOUT_WRITER = "; the label osmia.volumes=disposable lets it start as it is";
+
     /** Rule 4.9.5. While the successor starts, the slot gets no second task. */
     Optional<Wait> forOperation(List<String> nodeIds) {
         SlotVolumes own = use.slot(view);
@@ -41,6 +43,21 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         return Optional.empty();
     }
 
+    /** Rule 4.9.11. */
+    Optional<Wait> forRestore() {
+        for (LocalData home : homes) {
+            if (!home.getUnfinishedRestore().isEmpty()) {
+                String node = DataNodes.isDown(view, home.getNodeId()) ? "NODE" : DataNodes.argument(view, home.getNodeId());
+                return Optional.of(everywhere("a restore has broken off, so its " + text(home)
+                        + " may not match the other volumes; repeat it with 'osmia volume restore --overwrite "
+                        + home.getUnfinishedRestore() + "' and the same --from" + writer(home)
+                                .map(slot -> ", or accept the present files with 'osmia volume release " + slot + " " + node + "'")
+                                .orElse(WITHOUT_WRITER)));
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Under any policy, since the files are at hand. */
     Optional<Wait> forEngine() {
         for (LocalData home : homes) {
@@ -49,7 +66,7 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
                 return Optional.of(everywhere("its " + text(home) + " is in " + home.getEngine() + " on "
                         + DataNodes.name(view, node) + ", which now uses " + DataNodes.engine(view, node)
                         + "; start that node with --executor " + home.getEngine()
-                        + writer(home).map(slot -> ", or copy the files with 'osmia volume move " + slot + " "
+                        + movable(home).map(slot -> ", or copy the files with 'osmia volume move " + slot + " "
                                 + DataNodes.argument(view, node) + "'").orElse("")));
             }
         }
@@ -118,7 +135,7 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
                 homes.stream().filter(home -> !home.getNodeId().equals(first.getNodeId())).findFirst().orElseThrow();
         return everywhere("its " + text(apart) + " is on " + DataNodes.name(view, apart.getNodeId())
                 + ", and its other data are on " + DataNodes.name(view, first.getNodeId()) + "; "
-                + writer(first)
+                + movable(first)
                         .map(slot -> "'osmia volume move " + slot + " " + DataNodes.argument(view, apart.getNodeId())
                                 + "' brings them together")
                         .orElse("the label osmia.volumes=disposable lets it start without them"));
@@ -139,6 +156,12 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
     private Optional<String> writer(LocalData copy) {
         return use.isUser() && use.written().contains(copy.getName()) ? Optional.of(use.user())
                 : new DataUsers(view, copy).present().stream().filter(DataUse::isUser).map(DataUse::user).findFirst();
+    }
+
+    /** As {@link #writer}, for a move, which takes no job. */
+    private Optional<String> movable(LocalData copy) {
+        return Stream.concat(Stream.of(use), new DataUsers(view, copy).present().stream())
+                .filter(user -> user.hasHome() && user.written().contains(copy.getName())).map(DataUse::user).findFirst();
     }
 
     private static Wait everywhere(String reason) {

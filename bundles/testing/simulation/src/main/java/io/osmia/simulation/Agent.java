@@ -7,6 +7,7 @@ import io.osmia.localdata.internal.DataUpkeep;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
 import io.osmia.model.ExecutorClaims;
+import io.osmia.store.DataNodes;
 import io.osmia.transport.Caller;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.DataClaim;
@@ -32,6 +33,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,7 +64,8 @@ final class Agent {
     /** The volumes that the manager has assigned to this node, and those that it has asked the node to release. */
     private final Set<String> volumes = new HashSet<>();
     private final Set<String> leaving = new TreeSet<>();
-    final Disk disk = new Disk();
+    /** As the engine for new tasks sees it. */
+    Disk disk = new Disk();
     private boolean volumesDue;
 
     private boolean running;
@@ -150,12 +153,16 @@ final class Agent {
         cluster.after(cluster.chance().millis(0, 5_000), () -> {
             volumesDue = false;
             if (isReachable() && cluster.leader() != null) {
-                disk.checks.told(DataUpkeep.toTell(cluster.view(), id), disk);
+                disk.checks.told(DataUpkeep.toTell(cluster.view(), id).stream().filter(disk::holds).toList(), disk);
                 cluster.store().update(cluster.term(), tx -> {
                     new DataUpkeep(tx).report(id, disk.list());
                     return true;
                 });
-                cluster.rules().data.oracle.reported(cluster, this);
+                if (DataNodes.engine(cluster.view(), id).equals(disk.engine)) {
+                    cluster.rules().data.oracle.reported(cluster, this);
+                } else {
+                    disk.reported.clear(); // it has overtaken the session that names the engine, which brings another report
+                }
             } else if (running) {
                 reportVolumes();
             }
@@ -210,6 +217,23 @@ final class Agent {
     private void describeLostEngine() {
         describe(node -> node
                 .setEngine(ENGINE.toBuilder().removePlugins(0).putAllLabels(ExecutorClaims.off(KIND, "stopped"))));
+    }
+
+    /** Restarts the node with {@code --executor}. Its tasks go on in the engines that have prepared them. */
+    void useEngine(String kind) {
+        cluster.history().add("%s uses %s", id, kind);
+        boolean ran = running;
+        kill();
+        disk = disk.in(kind);
+        describe(node -> node.setEngine(node.getEngine().toBuilder().putLabels(ContainerTasks.ENGINE_LABEL, kind)));
+        if (ran) {
+            start();
+        }
+    }
+
+    /** As the engine of that task sees it. */
+    Disk diskOf(Task task) {
+        return Objects.requireNonNull(jobs.get(task.getId())).disk();
     }
 
     boolean isEngineFrozen() {

@@ -7,6 +7,7 @@ import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.Rejections;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
+import io.osmia.store.DataNodes;
 import io.osmia.store.DataSlots;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -16,12 +17,14 @@ import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -41,11 +44,15 @@ final class DataCommands {
         this.oracle = cluster.rules().data.oracle;
     }
 
-    /** Such as {@code move db.1 b}. */
+    /** Such as {@code move db.1 b}, or {@code restore shop} for a stack. */
     void run(String line) {
         cluster.history().add("volume %s", line);
         List<String> words = List.of(line.split(" "));
         String[] name = words.get(1).split("\\.", 2);
+        if (name.length == 1) {
+            beginStack(name[0], Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)));
+            return;
+        }
         VolumeSlot slot = new VolumeSlot(cluster.view().find(Table.SERVICES, By.name(name[0])).getFirst().getId(),
                 Long.parseLong(name[1]));
         String node = words.size() > 2 ? words.get(2) : "";
@@ -72,7 +79,7 @@ final class DataCommands {
             if (!answer.getNodeId().equals(before) || usedElsewhere || answer.getVolumesCount() > 1) {
                 oracle.part(volume);
             }
-            machine(answer.getNodeId()).ifPresentOrElse(chosen -> oracle.chose(cluster, name(answer), volume, chosen),
+            machine(answer.getNodeId()).ifPresentOrElse(chosen -> oracle.chose(cluster, name(answer), volume, disk(chosen.id())),
                     () -> oracle.released(cluster, name(answer), volume));
         }
     }
@@ -88,73 +95,145 @@ final class DataCommands {
             cluster.view().find(Table.SERVICES, By.ALL).stream()
                     .map(service -> VolumeWriters.written(service.getSpec().getTask().getContainer(), true))
                     .filter(names -> !Collections.disjoint(names, present.getVolumesList())).forEach(volumes::addAll);
-            volumes.forEach(volume -> oracle.chose(cluster, name(present), volume, former));
+            volumes.forEach(volume -> oracle.chose(cluster, name(present), volume, disk(former.id())));
         }
     }
 
     private void begin(VolumeSlot slot, Kind kind, String target) {
-        later(slot, write(tx -> new SlotEdits(tx, slot).begin(VolumeOperation.newBuilder().setId(cluster.ids().next())
-                .setKind(kind).setNodeId(target).setLeadership(cluster.term()))));
+        begin(Map.of(slot, target), kind, "");
     }
 
-    /** The next step, unless the operation has lost its leader. */
-    private void later(VolumeSlot slot, SlotVolumes begun) {
+    /** A restore takes the slots of nodes that are away to one other node. */
+    private void beginStack(String stack, Kind kind) {
+        String other = cluster.chance().of(List.copyOf(cluster.agents())).id();
+        Map<VolumeSlot, String> targets = new LinkedHashMap<>();
+        for (VolumeSlot slot : VolumeSlot.ofStack(cluster.view(), cluster.view(), stack)) {
+            String home = slot.read(cluster.view()).getNodeId();
+            targets.put(slot, kind == Kind.RESTORE && DataNodes.isAway(cluster.view(), home) ? other : home);
+        }
+        begin(targets, kind, cluster.ids().next());
+    }
+
+    private void begin(Map<VolumeSlot, String> targets, Kind kind, String runId) {
+        List<SlotVolumes> run = writeAll(tx -> targets.entrySet().stream()
+                .map(target -> new SlotEdits(tx, target.getKey()).begin(VolumeOperation.newBuilder().setId(cluster.ids().next())
+                        .setRunId(runId).setKind(kind).setNodeId(target.getValue()).setLeadership(cluster.term())))
+                .toList());
+        later(run, () -> {
+            run.forEach(begun -> write(tx -> edits(tx, begun).stop(begun)));
+            later(run, () -> whenStopped(run));
+        });
+    }
+
+    /** The next step, unless the run has lost its leader or a node. */
+    private void later(List<SlotVolumes> run, Runnable step) {
         cluster.after(cluster.chance().millis(0, 2_000), () -> {
-            if (cluster.leader() != null && cluster.term() == begun.getOperation().getLeadership()) {
-                users.attempt(() -> advance(slot, begun))
-                        .ifPresent(refusal -> write(tx -> new SlotEdits(tx, slot).end(begun, refusal)));
+            if (cluster.leader() != null && cluster.term() == run.getFirst().getOperation().getLeadership()) {
+                users.attempt(() -> {
+                    run.forEach(begun -> SlotEdits.requireUnderWay(cluster.view(), begun));
+                    if (cluster.messageIsLost() || !run.stream().allMatch(this::canCopy)) {
+                        end(run, "the copy has failed");
+                    } else {
+                        step.run();
+                    }
+                }).ifPresent(refusal -> end(run, refusal));
             }
         });
     }
 
-    private void advance(VolumeSlot slot, SlotVolumes begun) {
-        VolumeOperation operation = begun.getOperation();
-        SlotEdits.requireUnderWay(cluster.view(), begun);
-        if (cluster.messageIsLost() || !canCopy(operation)) {
-            write(tx -> new SlotEdits(tx, slot).end(begun, "the copy has failed"));
-        } else if (operation.getStep() == Step.COPYING) {
-            later(slot, write(tx -> new SlotEdits(tx, slot).stop(begun)));
-        } else if (!DataGroup.of(cluster.view(), begun).tasksAgainst(operation.getKind()).isEmpty()) {
-            later(slot, begun);
-        } else {
-            write(tx -> {
-                SlotEdits edits = new SlotEdits(tx, slot);
-                if (operation.getKind() == Kind.BACKUP) {
-                    return edits.end(begun, "");
-                }
-                edits.requireStopped(begun);
-                return edits.arrive(begun, operation.getVolumesList());
-            });
-            operation.getVolumesList().forEach(volume -> copy(begun, volume));
+    private void end(List<SlotVolumes> run, String error) {
+        run.forEach(begun -> write(tx -> edits(tx, begun).end(begun, error)));
+    }
+
+    private void whenStopped(List<SlotVolumes> run) {
+        Kind kind = run.getFirst().getOperation().getKind();
+        if (run.stream().anyMatch(begun -> !DataGroup.of(cluster.view(), begun).tasksAgainst(kind).isEmpty())) {
+            later(run, () -> whenStopped(run));
+            return;
+        }
+        switch (kind) {
+            case BACKUP -> {
+                run.forEach(begun -> sources(begun)
+                        .forEach((volume, disk) -> backups.put(List.of(name(begun), volume), disk.files(volume))));
+                end(run, "");
+            }
+            case MOVE -> move(run.getFirst());
+            default -> restore(run);
         }
     }
 
     /** As the nodes check it, with --overwrite. */
-    private boolean canCopy(VolumeOperation operation) {
-        return machine(operation.getNodeId()).filter(Agent::isReachable).isPresent()
-                && (operation.getKind() == Kind.RESTORE
-                        || machine(operation.getSourceNodeId()).filter(Agent::isReachable)
-                                .filter(source -> source.disk.files.keySet().containsAll(operation.getVolumesList()))
-                                .isPresent());
+    private boolean canCopy(SlotVolumes begun) {
+        VolumeOperation operation = begun.getOperation();
+        return isReachable(operation.getNodeId()) && (operation.getKind() == Kind.RESTORE
+                || (isReachable(operation.getSourceNodeId())
+                        && sources(begun).entrySet().stream().allMatch(source -> source.getValue().has(source.getKey()))));
     }
 
-    private void copy(SlotVolumes begun, String volume) {
-        VolumeOperation operation = begun.getOperation();
-        Agent target = cluster.agent(operation.getNodeId());
-        List<String> key = List.of(name(begun), volume);
-        switch (operation.getKind()) {
-            case BACKUP -> backups.put(key, Set.copyOf(cluster.agent(operation.getSourceNodeId()).disk.volume(volume)));
-            case MOVE -> {
-                Disk source = cluster.agent(operation.getSourceNodeId()).disk;
-                target.disk.replace(volume, source.volume(volume));
-                oracle.overwritten(target, volume);
-                target.disk.copy(source, volume);
-            }
-            default -> {
-                target.disk.replace(volume, backups.getOrDefault(key, Set.of("an early backup")));
-                oracle.chose(cluster, name(begun), volume, target);
-            }
+    private boolean isReachable(String node) {
+        return machine(node).filter(Agent::isReachable).isPresent();
+    }
+
+    /** By the names of the operation's data, the engine that its orders name. */
+    private Map<String, Disk> sources(SlotVolumes begun) {
+        Disk disk = cluster.agent(begun.getOperation().getSourceNodeId()).disk;
+        Map<String, Disk> sources = new TreeMap<>();
+        begun.getOperation().getVolumesList().forEach(volume -> sources.put(volume, disk));
+        DataGroup.of(cluster.view(), begun).copies().forEach(copy -> sources.replace(copy.getName(), disk.in(copy.getEngine())));
+        return sources;
+    }
+
+    /** The engine that the leader knows as that of the node. */
+    private Disk disk(String node) {
+        return cluster.agent(node).disk.in(DataNodes.engine(cluster.view(), node));
+    }
+
+    private void move(SlotVolumes begun) {
+        Map<String, Disk> sources = sources(begun);
+        arrive(List.of(begun));
+        Disk target = disk(begun.getOperation().getNodeId());
+        sources.forEach((volume, source) -> {
+            target.replace(volume, source.files(volume));
+            oracle.overwritten(target, volume);
+            target.copy(source, volume);
+        });
+    }
+
+    private void restore(List<SlotVolumes> run) {
+        Map<SlotVolumes, Set<String>> incoming = new LinkedHashMap<>();
+        run.forEach(begun -> incoming.put(begun, new TreeSet<>(begun.getVolumesList())));
+        writeAll(tx -> {
+            SlotEdits.beforeReplacing(tx, incoming);
+            return List.of();
+        });
+        replaceFrom(0, run);
+    }
+
+    /** The slots of a stack get their files one after the other. The user has only accepted the result of the whole run. */
+    private void replaceFrom(int index, List<SlotVolumes> run) {
+        SlotVolumes next = run.get(index);
+        cluster.history().add("  %s gets the files of its backup", name(next));
+        next.getVolumesList().forEach(volume -> disk(next.getOperation().getNodeId()).replace(volume,
+                backups.getOrDefault(List.of(name(next), volume), Set.of("an early backup"))));
+        if (index + 1 < run.size()) {
+            later(run, () -> replaceFrom(index + 1, run));
+            return;
         }
+        arrive(run);
+        for (SlotVolumes begun : run) {
+            begun.getVolumesList().forEach(volume -> oracle.chose(cluster, name(begun), volume, disk(begun.getOperation().getNodeId())));
+        }
+    }
+
+    private void arrive(List<SlotVolumes> run) {
+        writeAll(tx -> {
+            run.forEach(begun -> edits(tx, begun).requireStopped(begun));
+            return run.stream().map(begun -> edits(tx, begun).arrive(begun, begun.getOperation().getVolumesList())).toList();
+        });
+    }
+
+    private static SlotEdits edits(Tx tx, SlotVolumes begun) {
+        return new SlotEdits(tx, VolumeSlot.of(begun));
     }
 
     private String name(SlotVolumes slot) {
@@ -162,9 +241,15 @@ final class DataCommands {
     }
 
     private SlotVolumes write(Function<Tx, SlotVolumes> change) {
-        SlotVolumes slot = cluster.store().update(cluster.term(), change::apply);
-        machine(slot.getNodeId()).ifPresent(machine -> machine.disk.reported.clear());
-        cluster.history().add("  %s at %s: %s", name(slot), slot.getNodeId(), slot.getOperation().getStep());
-        return slot;
+        return writeAll(tx -> List.of(change.apply(tx))).getFirst();
+    }
+
+    private List<SlotVolumes> writeAll(Function<Tx, List<SlotVolumes>> change) {
+        List<SlotVolumes> slots = cluster.store().update(cluster.term(), change);
+        for (SlotVolumes slot : slots) {
+            machine(slot.getNodeId()).ifPresent(machine -> machine.disk.reported.clear());
+            cluster.history().add("  %s at %s: %s", name(slot), slot.getNodeId(), slot.getOperation().getStep());
+        }
+        return slots;
     }
 }

@@ -1,7 +1,9 @@
 package io.osmia.simulation;
 
-import io.osmia.localdata.internal.DataProblems;
+import io.osmia.localdata.internal.DataUpkeep;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
 import io.osmia.store.DataSlots;
 import io.osmia.store.Table;
@@ -23,7 +25,9 @@ import java.util.stream.Stream;
 final class DataOperator {
 
     private static final Pattern ADVICE =
-            Pattern.compile("osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+)");
+            Pattern.compile("osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+|restore --overwrite shop)");
+    private static final Pattern ENGINE_ADVICE = Pattern.compile("on node (\\w+), which now uses .* --executor (\\w+)");
+    private static final Pattern RESTART_ADVICE = Pattern.compile("osmia service restart (\\w+)");
 
     private final SimulatedCluster cluster;
     private final Users users;
@@ -50,22 +54,23 @@ final class DataOperator {
         return Objects.requireNonNull(ids.get(name));
     }
 
-    /** Creates two writers and a reader of one volume, or of the bind mount of a Compose project, in any order. */
-    void deploySharing() {
+    /** Creates two writers and a reader of one volume, or of the bind mount of a Compose project, in any order. Returns their settings. */
+    String deploySharing() {
         String shared = chance.of(List.of("label=loose local-volume=uploads", "volume-policy=stay local-volume=uploads",
                 "volume-policy=stay compose=shop local-volume=/shop/uploads"));
         List<String> names = new ArrayList<>(List.of("app", "cron", "reader"));
         Collections.rotate(names, chance.below(3));
         for (String name : names) {
-            deploy(name, "order=start-first " + shared
+            deploy(name, "stack=shop order=start-first " + shared
                     + (name.equals("reader") ? ":ro" : name.equals("app") && chance.in(3) ? ",queue" : ""));
             cluster.run(chance.millis(0, 20));
         }
+        return shared;
     }
 
     void step() {
         List<Task> writers = cluster.view().find(Table.TASKS, By.ALL).stream()
-                .filter(task -> TaskFacts.isWanted(task) && task.getSlot() != 0 && users.hasService(task.getServiceId())
+                .filter(task -> TaskFacts.isWanted(task) && (task.getSlot() != 0 || task.hasJobIteration()) && users.hasService(task.getServiceId())
                         && !Disk.written(task).isEmpty())
                 .toList();
         if (writers.isEmpty()) {
@@ -85,11 +90,34 @@ final class DataOperator {
                 case 8 -> commands.run("return " + slot);
                 case 9 -> delete(own, chance.of(Disk.written(task)));
                 case 10, 11 -> replaceMachine(own);
-                case 12 -> someServices().forEach(name -> users.set(id(name), "image=steady-" + ++serial));
+                case 12 -> someServices().forEach(name -> restart(name));
                 default -> deployAgain();
             }
         });
         cluster.rules().data.oracle.requireProblems(cluster);
+    }
+
+    /** For a job, that is another run. */
+    void restart(String name) {
+        users.set(id(name), (name.equals("job") ? "image=finishing-" : "image=steady-") + ++serial);
+    }
+
+    void attempt(String command) {
+        users.attempt(() -> commands.run(command));
+    }
+
+    /** A single container mounts a volume that its node has. */
+    void runContainer() {
+        Agent machine = anyMachine();
+        List<String> volumes = machine.disk.present().stream().filter(name -> !NamedVolumes.isFolder(name)).toList();
+        if (!volumes.isEmpty() && machine.isReachable() && machine.disk.reported.containsAll(volumes)) {
+            String volume = chance.of(volumes);
+            cluster.history().add("a container on %s mounts %s", machine.id(), volume);
+            cluster.store().update(cluster.term(), tx -> {
+                new DataUpkeep(tx).mountedByContainer(machine.id(), volume);
+                return true;
+            });
+        }
     }
 
     private Agent anyMachine() {
@@ -119,7 +147,7 @@ final class DataOperator {
     private void delete(Agent machine, String volume) {
         List<Task> tasks = cluster.view().find(Table.TASKS, By.node(machine.id())).stream()
                 .filter(task -> WriteOracle.isWanted(cluster, task) && Disk.written(task).contains(volume)).toList();
-        boolean established = !tasks.isEmpty() && tasks.stream().allMatch(TaskFacts::isRunning)
+        boolean established = tasks.stream().anyMatch(task -> keeps(machine, task)) && tasks.stream().allMatch(TaskFacts::isRunning)
                 && machine.disk.reported.contains(volume);
         cluster.history().add("%s starts anew without its volume %s", machine.id(), volume);
         machine.killMachine();
@@ -129,15 +157,25 @@ final class DataOperator {
         machine.reportVolumes();
     }
 
+    /** Whether the task writes data that count, in the machine's present engine. */
+    private boolean keeps(Agent machine, Task task) {
+        ServiceSpec spec = Objects.requireNonNull(cluster.view().get(Table.SERVICES, task.getServiceId())).getSpec();
+        return VolumePolicy.of(spec, List::of) != VolumePolicy.DISPOSABLE && machine.tasks().contains(task.getId())
+                && machine.diskOf(task).equals(machine.disk);
+    }
+
     /** The new node is the old machine, or has an empty disk. */
     private void replaceMachine(Agent old) {
         Agent next = cluster.agent("n" + ++serial);
         users.removeNode(old.id());
+        if (!old.disk.engine.isEmpty()) {
+            next.useEngine(old.disk.engine);
+        }
         if (chance.in(2)) {
-            old.disk.files.keySet().forEach(name -> next.disk.copy(old.disk, name));
+            next.disk.copyMachine(old.disk);
         }
         cluster.history().add("node %s is removed, and %s joins with %s", old.id(), next.id(),
-                next.disk.files.toString());
+                next.disk.present());
         next.describe(machine -> machine.setResources(old.resources()));
         users.join(next.id());
         next.reportVolumes();
@@ -155,9 +193,9 @@ final class DataOperator {
             cluster.rules().data.oracle.requireProblems(cluster);
             List<String> messages = Stream.concat(cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task))
-                    .map(task -> task.getStatus().getErr()),
+                    .map(task -> task.getServiceAnnotations().getName() + " " + task.getStatus().getErr()),
                     problems().stream()).toList();
-            followAdvice(messages);
+            followAdvice(messages, rounds >= 10);
             quiet = messages.isEmpty() ? quiet + 1 : 0;
         }
         Rules.require(problems().isEmpty(), "the advised commands end each problem", problems().toString());
@@ -165,7 +203,7 @@ final class DataOperator {
     }
 
     private List<String> problems() {
-        return new DataProblems(cluster.view()).all().stream().map(Object::toString).toList();
+        return cluster.rules().data.oracle.problems(cluster).stream().map(Object::toString).toList();
     }
 
     /** A workload that dies during an update pauses it until the user acts. */
@@ -174,16 +212,20 @@ final class DataOperator {
                 && found.getUpdateStatus().getState() == UpdateState.PAUSED;
     }
 
-    /** Runs one command for each set of data, since it changes the advice for their other users. */
-    private void followAdvice(List<String> messages) {
+    /** Runs one command for each set of data, since it changes the advice for their other users. A reader gives its data up late. */
+    private void followAdvice(List<String> messages, boolean late) {
         SortedMap<String, List<String>> advised = new TreeMap<>();
         for (String message : messages) {
-            for (String command : ADVICE.matcher(message).results().map(match -> match.group(1)).toList()) {
-                advised.computeIfAbsent(command.split(" ", 3)[1].replace("cron", "app"), _ -> new ArrayList<>())
+            List<String> lines = ADVICE.matcher(message).results().map(match -> match.group(1).replace(" --overwrite", "")).toList();
+            for (String command : lines) {
+                advised.computeIfAbsent(command.split(" ", 3)[1].replaceFirst("cron.1|job.0|shop", "app.1"), _ -> new ArrayList<>())
                         .add(command);
             }
-            if (message.contains("osmia service restart reader")) {
-                users.set(id("reader"), "image=steady-" + ++serial);
+            RESTART_ADVICE.matcher(message).results().forEach(match -> restart(match.group(1)));
+            ENGINE_ADVICE.matcher(message).results().filter(_ -> chance.in(4))
+                    .forEach(match -> cluster.agent(match.group(1)).useEngine(match.group(2)));
+            if (late && lines.isEmpty() && message.contains("osmia.volumes=disposable")) {
+                users.set(id(message.split(" ", 2)[0]), "volume-policy=disposable");
             }
         }
         advised.values().forEach(

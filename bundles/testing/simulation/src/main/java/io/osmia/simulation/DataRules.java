@@ -1,11 +1,13 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.StagingLabels;
+import io.osmia.settings.VolumePolicy;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.DataScheduling;
@@ -40,11 +42,11 @@ final class DataRules {
     void started(SimulatedCluster cluster, Agent machine, Task task) {
         for (String volume : Disk.written(task)) {
             oneWriter(machine, task, volume);
-            machine.disk.volume(volume).add(Disk.file(task, volume));
+            machine.diskOf(task).volume(volume).add(Disk.file(task, volume));
         }
         for (String volume : Disk.names(task)) {
             oneCopy(cluster, task, volume);
-            machine.disk.reported.remove(volume);
+            machine.diskOf(task).reported.remove(volume);
             machine.reportVolumes();
         }
         oracle.started(cluster, machine, task);
@@ -88,7 +90,7 @@ final class DataRules {
         DataSlots.evicting(view).forEach(slot -> givenUp.addAll(slot.getLostTaskIdsList()));
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Service service) {
-                oracle.submitted(service.getSpec());
+                oracle.submitted(cluster, service.getSpec());
                 if (change.kind() == Change.Kind.REMOVE) {
                     oracle.serviceRemoved();
                 }
@@ -110,7 +112,8 @@ final class DataRules {
 
     private static void placed(SimulatedCluster cluster, Commit commit, Task task) {
         View view = commit.after();
-        require(DataSlots.operations(view, List.of(task.getNodeId()), Disk.names(task)).stream()
+        // A disposable task runs anywhere, and the operation fails beside it.
+        require(DataUse.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE || DataSlots.operations(view, List.of(task.getNodeId()), Disk.names(task)).stream()
                 .noneMatch(slot -> slot.getOperation().getStep() == Step.STOPPED),
                 "no task starts during the last pass of a copy", what(task));
         List<String> homes = DataUse.of(view, task).homes(commit.before()).stream().filter(LocalData::getWritten)

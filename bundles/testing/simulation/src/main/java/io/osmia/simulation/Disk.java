@@ -12,22 +12,49 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The volumes and bound folders of a simulated machine. Each start of a writer adds one file, named by the task's id. */
+/**
+ * The volumes of one engine of a simulated machine, and the machine's bound folders. Each start of a writer adds one file, named by
+ * the task's id.
+ */
 final class Disk implements DataChecks.Disk {
 
-    final SortedMap<String, Set<String>> files = new TreeMap<>();
-    final Map<String, DataMark> marks = new HashMap<>();
-    final DataChecks checks = new DataChecks();
+    /** A volume or folder. It outlives the deletion of its files. */
+    private static final class Place {
+        @Nullable Set<String> files;
+        DataMark mark = DataMark.getDefaultInstance();
+        final Set<String> deleted = new HashSet<>();
+    }
 
+    /** Empty on a machine that names no engine. */
+    final String engine;
+    final DataChecks checks = new DataChecks();
     /** The volumes that the node has reported since their last start or command. */
     final Set<String> reported = new HashSet<>();
-    private final Map<String, Set<String>> deleted = new HashMap<>();
+    private final Map<String, Place> volumes = new HashMap<>();
+    private final Map<String, Place> folders;
+    private final Map<String, Disk> engines;
+
+    Disk() {
+        this("", new HashMap<>(), new TreeMap<>());
+        engines.put("", this);
+    }
+
+    private Disk(String engine, Map<String, Place> folders, Map<String, Disk> engines) {
+        this.engine = engine;
+        this.folders = folders;
+        this.engines = engines;
+    }
+
+    /** The same machine as that engine sees it; this one for an empty name. */
+    Disk in(String other) {
+        return other.isEmpty() ? this : engines.computeIfAbsent(other, _ -> new Disk(other, folders, engines));
+    }
 
     static String file(Task task, String volume) {
         return volume + "/" + Rules.id(task);
@@ -41,21 +68,46 @@ final class Disk implements DataChecks.Disk {
         return NamedVolumes.names(NamedVolumes.mounts(task, true).stream().filter(mount -> !mount.getReadonly()));
     }
 
+    private Place place(String name) {
+        return (NamedVolumes.isFolder(name) ? folders : volumes).computeIfAbsent(name, _ -> new Place());
+    }
+
+    boolean has(String name) {
+        return place(name).files != null;
+    }
+
+    /** The sorted names of all that exists. */
+    List<String> present() {
+        return Stream.concat(folders.keySet().stream(), volumes.keySet().stream()).filter(this::has).sorted().toList();
+    }
+
+    Set<String> files(String name) {
+        return has(name) ? Set.copyOf(volume(name)) : Set.of();
+    }
+
     /** The engine creates a volume that is missing. */
     Set<String> volume(String name) {
-        return files.computeIfAbsent(name, _ -> new TreeSet<>());
+        Place place = place(name);
+        if (place.files == null) {
+            place.files = new TreeSet<>();
+        }
+        return place.files;
     }
 
     void delete(String name) {
-        deleted.computeIfAbsent(name, _ -> new HashSet<>()).addAll(volume(name));
-        files.remove(name);
-        marks.remove(name);
+        place(name).deleted.addAll(files(name));
+        place(name).files = null;
+        unmark(name);
+    }
+
+    void unmark(String name) {
+        place(name).mark = DataMark.getDefaultInstance();
     }
 
     /** The files that the volume has had, and has no more. */
     Set<String> deleted(String name) {
-        Set<String> gone = new HashSet<>(deleted.getOrDefault(name, Set.of()));
-        gone.removeAll(files.getOrDefault(name, Set.of()));
+        Set<String> gone = new HashSet<>(place(name).deleted);
+        gone.removeAll(files(name));
         return gone;
     }
 
@@ -66,32 +118,43 @@ final class Disk implements DataChecks.Disk {
 
     /** Replaces the volume by that of the other disk, with its mark. */
     void copy(Disk from, String name) {
-        replace(name, from.volume(name));
-        deleted.put(name, from.deleted(name));
-        marks.compute(name, (_, _) -> from.marks.get(name));
+        replace(name, from.files(name));
+        place(name).deleted.clear();
+        place(name).deleted.addAll(from.deleted(name));
+        place(name).mark = from.place(name).mark;
+    }
+
+    /** Copies all that the other machine has, in each of its engines. */
+    void copyMachine(Disk from) {
+        from.engines.forEach((kind, source) -> source.present().forEach(name -> in(kind).copy(source, name)));
     }
 
     NodeVolumeList list() {
-        NodeVolumeList.Builder list = NodeVolumeList.newBuilder();
-        for (String name : files.keySet()) {
-            NodeVolume.Builder volume =
-                    list.addVolumesBuilder().setName(name).setEmpty(!marks.containsKey(name) && volume(name).isEmpty());
+        NodeVolumeList.Builder list = NodeVolumeList.newBuilder().setEngine(engine);
+        for (String name : present()) {
+            NodeVolume.Builder volume = list.addVolumesBuilder().setName(name);
+            if (place(name).mark.getId().isEmpty()) {
+                volume.setEmpty(volume(name).isEmpty());
+            } else {
+                volume.setMark(place(name).mark.toBuilder().clearFilled());
+            }
             reported.add(name);
-            Optional.ofNullable(marks.get(name)).ifPresent(mark -> volume.setMark(mark.toBuilder().clearFilled()));
         }
         return list.build();
     }
 
     @Override
     public DataCopy read(LocalData record) {
-        return files.get(record.getName()) instanceof Set<String> found
-                ? new DataCopy(true, found.isEmpty(),
-                        marks.getOrDefault(record.getName(), DataMark.getDefaultInstance()))
-                : DataCopy.ABSENT;
+        Place place = place(record.getName());
+        return place.files == null ? DataCopy.ABSENT : new DataCopy(true, place.files.isEmpty(), place.mark);
+    }
+
+    boolean holds(LocalData record) {
+        return record.getEngine().isEmpty() || record.getEngine().equals(engine);
     }
 
     @Override
     public void mark(LocalData record, DataMark mark) {
-        marks.put(record.getName(), mark);
+        place(record.getName()).mark = mark;
     }
 }

@@ -1,12 +1,14 @@
 package io.osmia.simulation;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Services with local volumes under random failures, with moves that break off at any step. */
 final class RandomDataRun extends SeededRun {
 
     private final DataOperator operator = new DataOperator(cluster, users);
+    private final List<String> disposable = new ArrayList<>();
     private int version;
 
     RandomDataRun(long seed) {
@@ -15,13 +17,16 @@ final class RandomDataRun extends SeededRun {
 
     @Override
     void play() {
+        FaultInjector.NODES.forEach(node -> cluster.agent(node).useEngine("docker"));
         FaultInjector.NODES.forEach(users::join);
         cluster.run(Duration.ofSeconds(3));
-        operator.deploy("db", "replicas=2 local-volume=db-{{.Task.Slot}} "
+        operator.deploy("db", "stack=shop replicas=2 local-volume=db-{{.Task.Slot}} "
                 + oneOf("volume-policy=stay", "on-node-lost=keep", "label=loose"));
         operator.deploy("cache",
                 "replicas=2 local-volume=cache " + oneOf("port=80", "max-per-node=1", "order=start-first"));
-        operator.deploySharing();
+        String shared = operator.deploySharing();
+        operator.deploy("job", "stack=shop completions=1 image=finishing "
+                + oneOf(shared, shared, "local-volume=results", "local-volume=results volume-policy=stay"));
         cluster.run(Duration.ofSeconds(20));
         injector.begin();
         steps(10 + chance.below(20), 3, Duration.ofSeconds(60));
@@ -36,19 +41,34 @@ final class RandomDataRun extends SeededRun {
     @Override
     void step() {
         String service = operator.id(oneOf("db", "db", "cache"));
-        switch (chance.below(21)) {
+        switch (chance.below(26)) {
             case 0, 1 ->
                 users.set(service,
                         "image=" + oneOf("steady-", "steady-", "slow-", "flaky-", "broken-", "missing-") + ++version);
             case 2 -> users.set(service, "replicas=" + chance.below(3));
             case 20 ->
                 users.set(operator.id("db"), oneOf("volume-policy=stay", "constraint=node.id!=" + injector.anyNode()));
+            case 21 -> cluster.agent(injector.anyNode()).useEngine(oneOf("docker", "podman", "podman"));
+            case 22 -> changePolicy();
+            case 23 -> operator.restart("job");
+            case 24 -> operator.attempt(oneOf("backup shop", "restore shop"));
+            case 25 -> operator.runContainer();
             case 3 -> users.attempt(() -> users.rebalance(List.of(), 0));
             case 4, 5, 6, 7, 16, 17, 18, 19 -> operator.step();
             case 8, 9 -> injector.node();
             case 10, 11, 12 -> injector.machine();
             case 13, 14 -> injector.leader();
             default -> injector.workload();
+        }
+    }
+
+    /** Makes a service disposable, or takes that back. */
+    private void changePolicy() {
+        if (disposable.isEmpty() || chance.in(3)) {
+            disposable.add(oneOf("db", "cache", "app", "cron", "reader", "job"));
+            users.set(operator.id(disposable.getLast()), "volume-policy=disposable");
+        } else {
+            users.set(operator.id(disposable.removeFirst()), "volume-policy=stay");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.RecordKind.JOB_RUNS;
+
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskRole;
@@ -55,6 +56,7 @@ public final class Script {
      * nodes a b c                      three machines join
      * networks back ingress            two networks are made; published ports lead through 'ingress'
      * machine a has memory=8g ...      also: cpus=4, gpus=2, platform=linux/arm64, software=docker for a stock engine
+     * machine a uses podman            its node restarts with that engine
      * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns
      * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|stalled|free
      * service web replicas=3 ...       create; 'global' for one on each node
@@ -164,6 +166,8 @@ public final class Script {
     private static void machine(Agent agent, List<String> more) {
         if (more.getFirst().equals("has")) {
             agent.describe(machine -> Settings.set(machine, more.subList(1, more.size())));
+        } else if (more.getFirst().equals("uses")) {
+            agent.useEngine(more.get(1));
         } else {
             fate(more, agent::killMachine, agent::start);
         }
@@ -192,9 +196,9 @@ public final class Script {
 
     private List<String> show(String line) {
         List<String> lines = switch (line) {
-            case "show data" -> cluster.agents().stream().flatMap(agent -> agent.disk.files.entrySet().stream()
-                    .map(volume -> volume.getKey() + " on " + agent.id() + ", files: " + volume.getValue().size()
-                            + (new DataRecord(cluster.view(), volume.getKey()).staleNodes().contains(agent.id())
+            case "show data" -> cluster.agents().stream().flatMap(agent -> agent.disk.present().stream()
+                    .map(volume -> volume + " on " + agent.id() + ", files: " + agent.disk.files(volume).size()
+                            + (new DataRecord(cluster.view(), volume).staleNodes().contains(agent.id())
                                     ? ", stale"
                                     : "")))
                     .toList();

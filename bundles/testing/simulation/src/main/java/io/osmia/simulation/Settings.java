@@ -84,9 +84,10 @@ final class Settings {
             case "name" -> spec.getAnnotationsBuilder().setName(value);
             case "compose" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.COMPOSE.key(), "true")
                     .putLabels(Ownership.STACK_LABEL, value);
+            case "stack" -> spec.getAnnotationsBuilder().putLabels(Ownership.STACK_LABEL, value);
             case "former-writers" -> ServiceSettings.FORMER_WRITERS.set(spec, value);
             case "writers" -> ServiceSettings.VOLUME_WRITERS.set(spec, value);
-            case "volume-policy" -> ServiceSettings.VOLUMES.set(spec, value);
+            case "volume-policy" -> label(spec, ServiceSettings.VOLUMES.key(), value);
             case "label" -> spec.getAnnotationsBuilder().putLabels(value, "yes");
             case "docker-socket" -> {
                 spec.getAnnotationsBuilder().putLabels(ServiceSettings.DOCKER_SOCKET.key(), value);

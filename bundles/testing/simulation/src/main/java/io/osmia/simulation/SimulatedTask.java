@@ -22,6 +22,7 @@ final class SimulatedTask {
     private final Agent agent;
     private final Runnable told;
     private Task task;
+    private Disk disk;
     private TaskStatus status;
     private Recovery workload = new Recovery.Gone();
     private boolean removed;
@@ -36,12 +37,17 @@ final class SimulatedTask {
         this.agent = agent;
         this.cluster = cluster;
         this.task = task;
+        this.disk = agent.disk;
         this.told = told;
         this.status = task.getStatus();
     }
 
     Task task() {
         return task;
+    }
+
+    Disk disk() {
+        return disk;
     }
 
     TaskStatus status() {
@@ -111,16 +117,24 @@ final class SimulatedTask {
         if (next == Step.REST || (starts && !runs() && !agent.admits(this))) {
             return;
         }
+        if (next == Step.PREPARE) {
+            disk = agent.disk;
+            if (!DataClaims.of(task).getCopiesList().stream().allMatch(disk::holds)) {
+                become(TaskMachine.after(status, next, new StepOutcome.Failed("its volume is in another engine", false),
+                        cluster.clock().now()));
+                return;
+            }
+        }
         if ((next == Step.PREPARE || next == Step.START)
-                && agent.disk.checks.obstacle(task, agent.disk).orElse(null) instanceof String why) {
+                && disk.checks.obstacle(task, disk).orElse(null) instanceof String why) {
             if (!why.equals(status.getErr())) {
                 become(TaskMachine.after(status, next, new StepOutcome.Failed(why, true), cluster.clock().now()));
             }
             return;
         }
         if (next == Step.START) {
-            Disk.names(task).forEach(agent.disk::volume);
-            agent.disk.checks.starting(task, agent.disk);
+            Disk.names(task).forEach(disk::volume);
+            disk.checks.starting(task, disk);
         }
         underWay = next;
         int mine = ++step;
@@ -146,7 +160,7 @@ final class SimulatedTask {
             }
             case AWAIT, SHUTDOWN -> {
                 if (runs()) {
-                    agent.disk.checks.used(DataClaims.of(task).getCopiesList(), agent.disk);
+                    disk.checks.used(DataClaims.of(task).getCopiesList(), disk);
                 }
                 workload = new Recovery.Gone();
             }

@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.api.notification.Problem;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
@@ -29,7 +30,7 @@ final class WriteOracle {
     /** @param slot by the name of its service, which a new service can have again; {@link #ALL} for all that share the volume */
     private record Writer(String slot, String volume) {}
 
-    private record Deletion(Agent machine, String volume) {}
+    private record Deletion(Disk disk, String volume) {}
 
     private static final String ALL = "*.1";
 
@@ -48,18 +49,32 @@ final class WriteOracle {
     private final Map<String, Set<String>> lacked = new HashMap<>();
     private final Set<String> reportedStarts = new HashSet<>();
     private final List<Deletion> unnoticed = new ArrayList<>();
+    private List<Problem> problems = List.of();
+    private long problemsVersion;
 
     void placed(Task task, ServiceSpec spec) {
         policies.put(task.getId(), spec.hasGlobal() ? VolumePolicy.DISPOSABLE : VolumePolicy.of(spec, List::of));
     }
 
-    void submitted(ServiceSpec spec) {
+    void submitted(SimulatedCluster cluster, ServiceSpec spec) {
+        if (VolumePolicy.of(spec, List::of) == VolumePolicy.DISPOSABLE) {
+            disposed(cluster, spec);
+        }
         if (spec.getReplicated().getReplicas() > 1 && !ServiceSettings.COMPOSE.isSet(spec)) {
             replicated.add(spec.getAnnotations().getName());
         }
         if (spec.getTask().getPlacement().getConstraintsCount() > 0) {
             parted.addAll(VolumeWriters.written(spec.getTask().getContainer(), true));
         }
+    }
+
+    /**
+     * The label accepts the loss of the service's data, and lets it leave the other users of a volume. Exemption: when it is taken
+     * back, writes count from the next task on.
+     */
+    private void disposed(SimulatedCluster cluster, ServiceSpec spec) {
+        spec.getTask().getContainer().getMountsList().forEach(mount -> part(mount.getSource()));
+        accept(cluster, writer -> service(writer).equals(spec.getAnnotations().getName()), Set.of());
     }
 
     void started(SimulatedCluster cluster, Agent machine, Task task) {
@@ -76,17 +91,18 @@ final class WriteOracle {
             }
             writes(writer).add(Disk.file(task, volume));
             Set<String> lacking = new TreeSet<>(writes(writer));
-            lacking.removeAll(machine.disk.volume(volume));
+            lacking.removeAll(machine.diskOf(task).volume(volume));
             Rules.require(lacking.isEmpty() || policy != VolumePolicy.STAY, "a task that stays starts on all its data",
                     DataRules.what(task) + " lacks " + lacking);
             lacked.computeIfAbsent(task.getId(), _ -> new TreeSet<>()).addAll(lacking);
         }
     }
 
-    /** Exemption: the problem may take until the node's next report. */
+    /** Exemption: the problem may take until the node's next report of the task's engine. */
     void reported(SimulatedCluster cluster, Agent machine) {
-        machine.workloads().forEach(task -> reportedStarts.add(task.getId()));
-        unnoticed.removeIf(deletion -> deletion.machine.equals(machine) && !NamedVolumes.isFolder(deletion.volume));
+        machine.workloads().stream().filter(task -> machine.diskOf(task).equals(machine.disk))
+                .forEach(task -> reportedStarts.add(task.getId()));
+        unnoticed.removeIf(deletion -> deletion.disk.equals(machine.disk) && !NamedVolumes.isFolder(deletion.volume));
         requireProblems(cluster, machine);
     }
 
@@ -104,21 +120,33 @@ final class WriteOracle {
             open.retainAll(lacked.getOrDefault(task.getId(), Set.of()));
             if (!open.isEmpty() && reportedStarts.contains(task.getId()) && isWanted(cluster, task)) {
                 Rules.require(
-                        new DataProblems(cluster.view()).all().stream()
+                        problems(cluster).stream()
                                 .anyMatch(problem -> problem.code().equals("task-without-data")
-                                        && problem.toString().contains(TaskFacts.name(task, "") + " ")),
+                                        && problem.cause().startsWith(TaskFacts.name(task, "") + " ")),
                         "a start without the data is a problem until a command accepts it",
                         DataRules.what(task) + " lacks " + open);
             }
         }
     }
 
-    /** A command has chosen the machine's present files for the slot, and for those that share the volume. */
-    void chose(SimulatedCluster cluster, String slot, String volume, Agent machine) {
+    /** Computed once for each version of the store. */
+    List<Problem> problems(SimulatedCluster cluster) {
+        if (problemsVersion != cluster.view().version()) {
+            problemsVersion = cluster.view().version();
+            problems = new DataProblems(cluster.view()).all();
+        }
+        return problems;
+    }
+
+    /**
+     * A command has chosen the machine's present files for the slot, and for those that share the volume. Exemption: it also accepts
+     * the loss of the files in the machine's other engine.
+     */
+    void chose(SimulatedCluster cluster, String slot, String volume, Disk disk) {
         Writer chooser = new Writer(slot, volume);
         accept(cluster, volume, writer -> writer.equals(chooser) || (shares(writer) && shares(chooser)),
-                machine.disk.files.getOrDefault(volume, Set.of()));
-        overwritten(machine, volume);
+                disk.files(volume));
+        overwritten(disk, volume);
     }
 
     /** A release has let the slot start anywhere. It also speaks for the removed services whose place the slot has taken. */
@@ -136,14 +164,18 @@ final class WriteOracle {
     }
 
     private void accept(SimulatedCluster cluster, String volume, Predicate<Writer> whose, Set<String> kept) {
+        accept(cluster, writer -> writer.volume.equals(volume) && whose.test(writer), kept);
+    }
+
+    private void accept(SimulatedCluster cluster, Predicate<Writer> whose, Set<String> kept) {
         confirmed.forEach((writer, writes) -> {
-            if (writer.volume.equals(volume) && whose.test(writer)) {
+            if (whose.test(writer)) {
                 writes.retainAll(kept);
             }
         });
         // Exemption: a task that had its node before the command may start before the node hears of it.
         for (Task task : cluster.view().find(Table.TASKS, By.ALL)) {
-            if (Disk.written(task).contains(volume) && whose.test(writer(task, volume))) {
+            if (Disk.written(task).stream().anyMatch(volume -> whose.test(writer(task, volume)))) {
                 policies.remove(task.getId());
                 lacked.remove(task.getId());
             }
@@ -151,27 +183,27 @@ final class WriteOracle {
     }
 
     /** A command has named the machine, and so accepts that its former files are gone. */
-    void overwritten(Agent machine, String volume) {
-        Set<String> gone = machine.disk.deleted(volume);
+    void overwritten(Disk disk, String volume) {
+        Set<String> gone = disk.deleted(volume);
         confirmed.values().forEach(writes -> writes.removeAll(gone));
     }
 
     /**
      * Exemption: the deletion of a copy that is not established counts as a new beginning.
      *
-     * @param established whether a task ran on it, none was about to start, and the node had reported it since the last command
+     * @param established whether a task that is not disposable ran on it, none was about to start, and the node had reported it since the last command
      */
     void deleted(Agent machine, String volume, boolean established) {
         if (established) {
-            unnoticed.add(new Deletion(machine, volume));
+            unnoticed.add(new Deletion(machine.disk, volume));
         } else {
-            overwritten(machine, volume);
+            overwritten(machine.disk, volume);
         }
     }
 
     /** Exemption: so does a deletion together with the removal of a service, for a bind mount or before the node's next report. */
     void serviceRemoved() {
-        unnoticed.forEach(deletion -> overwritten(deletion.machine, deletion.volume));
+        unnoticed.forEach(deletion -> overwritten(deletion.disk, deletion.volume));
         unnoticed.clear();
     }
 

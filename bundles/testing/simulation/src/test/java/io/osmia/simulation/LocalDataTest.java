@@ -2,9 +2,13 @@ package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+
 import io.osmia.api.notification.Problem;
+import io.osmia.containers.internal.tasks.ContainerSync;
 import io.osmia.localdata.internal.DataProblems;
+import io.osmia.localdata.internal.DataUpkeep;
 import io.osmia.localdata.internal.VolumeSlot;
+import io.osmia.model.ContainerTasks;
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
@@ -16,6 +20,7 @@ import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.osmia.EngineContainer;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.LocalData.State;
@@ -24,10 +29,16 @@ import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The records of local data when the store is older than the machines, and the problems that compare them. */
 class LocalDataTest {
@@ -46,10 +57,10 @@ class LocalDataTest {
 
     @Test
     void theHomesOfAnEarlyReleaseGetRecordsAndNoTaskRestarts() {
-        moveToB();
+        run("move db.1 b");
         String before = cluster.workloads("b").getFirst().getId();
         cluster.leaderFails();
-        cluster.agents().forEach(agent -> agent.disk.marks.clear());
+        cluster.agents().forEach(agent -> agent.disk.unmark("data"));
         write(tx -> {
             removeAll(tx, DataRecord.COPIES);
             removeAll(tx, DataSlots.RECORDS);
@@ -66,10 +77,26 @@ class LocalDataTest {
                 .containsExactly(tuple("a", true, Evidence.MARKED), tuple("b", false, Evidence.MARKED));
     }
 
-    @Test
-    void aStateFromBeforeAMoveWaitsForTheNewerCopyAndFollowsIt() {
+    @ParameterizedTest
+    @ValueSource(strings = {"move db.1 b", "restore db.1 b"})
+    void aStateFromBeforeAMoveWaitsForTheNewerCopyAndFollowsIt(String command) {
+        restoreTheClusterFromBefore(command);
+        cluster.agent("b").start();
+        settle();
+        assertThat(cluster.workloads("b")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore db.1 a", "release db.1 a"})
+    void theAdvisedCommandsEndTheWaitOnAStaleCopy(String command) {
+        restoreTheClusterFromBefore("move db.1 b");
+        run(command);
+        assertThat(cluster.workloads("a")).hasSize(1);
+    }
+
+    private void restoreTheClusterFromBefore(String command) {
         View backup = cluster.view();
-        moveToB();
+        run(command);
         users.set("db", "replicas=0");
         settle();
         cluster.agent("b").killMachine();
@@ -83,10 +110,6 @@ class LocalDataTest {
         settle();
         assertThat(cluster.view().find(Table.TASKS, By.node("a"))).filteredOn(TaskFacts::isAlive).singleElement()
                 .extracting(task -> task.getStatus().getErr()).asString().contains("is a stale copy");
-
-        cluster.agent("b").start();
-        settle();
-        assertThat(cluster.workloads("b")).hasSize(1);
     }
 
     @Test
@@ -145,6 +168,138 @@ class LocalDataTest {
         assertThat(DataMigration.COPIES.keys(cluster.view())).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"b, data", "removed, data later"})
+    void anOldSlotMissesOnlyTheVolumesThatItsFormerNodeMayHave(String former, String missed) {
+        users.set("db", "local-volume=data,later");
+        cluster.agent("b").disk.volume("data").add("rows");
+        cluster.agent("b").reportVolumes();
+        settle();
+        write(tx -> DataMigration.SLOTS.put(tx, "db.1", oldSlot().addVolumes("later").setNodeId("a").setLeftOnNodeId(former).build()));
+        settle();
+        assertThat(DataRecord.copiesOn(cluster.view(), former)).extracting(LocalData::getName).containsExactly(missed.split(" "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore shop", "release db.1; release files.1 b"})
+    void noTaskStartsOnAHalfRestoredStack(String advised) {
+        users.set("db", "stack=shop");
+        users.create("files", "stack=shop", "local-volume=uploads", "constraint=node.id==b");
+        settle();
+        new DataCommands(cluster, users).run("restore shop");
+        for (int left = 30_000; left > 0 && !cluster.agent("a").disk.files("data").contains("an early backup"); left--) {
+            cluster.run(Duration.ofMillis(1));
+        }
+        cluster.agent("b").killMachine();
+        settle();
+        cluster.agent("b").start();
+        settle();
+        assertThat(reasons()).hasSize(2).allMatch(reason -> reason.contains("'osmia volume restore --overwrite shop'"));
+        assertThat(users.attempt(() -> run("backup shop")).orElseThrow()).contains("only partly restored");
+
+        List.of(advised.split("; ")).forEach(this::run);
+        assertThat(cluster.workloads("a")).extracting(Task::getServiceId).containsExactly("db");
+        assertThat(cluster.workloads("b")).extracting(Task::getServiceId).containsExactly("files");
+    }
+
+    @Test
+    void aNodeLearnsThatItsLastSlotHasLeftTheFormerEngine() {
+        cluster.agent("a").disk.in("docker").copy(cluster.agent("a").disk, "data");
+        cluster.agent("a").useEngine("docker");
+        users.create("other", "local-volume=more", "constraint=node.id==a");
+        settle();
+        cluster.agent("a").useEngine("podman");
+        settle();
+        run("move db.1 a");
+        assertThat(DataUpkeep.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(false);
+        run("move other.1 a");
+        assertThat(DataUpkeep.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(true, true);
+    }
+
+    @Test
+    void theRecordOfAContainersVolumeOutlivesItsNode() {
+        containerWritesOnB("seeded");
+        users.removeNode("b");
+        users.create("app", "local-volume=seeded", "volume-policy=stay");
+        settle();
+        assertThat(reasons()).singleElement().asString().contains("volume seeded on the removed node b");
+    }
+
+    @Test
+    void theCopyOfAContainerIsAQuestionForTheNextDeployment() {
+        users.removeService("db");
+        containerWritesOnB("data");
+        users.create("again", "name=db", "local-volume=data", "volume-policy=stay");
+        settle();
+        assertThat(reasons()).singleElement().asString().contains("different copies");
+    }
+
+    @Test
+    void aJobThatHasSharedAFolderWithoutARecordRunsAgain() {
+        users.create("job", "compose=tools", "completions=1", "image=finishing", "local-volume=/files", "volume-policy=stay");
+        settle();
+        users.create("web", "local-volume=/files", "volume-policy=stay");
+        settle();
+        write(tx -> DataSlots.RECORDS.remove(tx, "job.0"));
+        users.set("job", "image=finishing-2");
+        settle();
+        assertThat(reasons()).isEmpty();
+    }
+
+    @Test
+    void theFilesOfADisposableWriterDoNotHideALoss() {
+        users.set("db", "local-volume=/files");
+        settle();
+        users.set("db", "replicas=0");
+        settle();
+        cluster.agent("a").disk.delete("/files");
+        users.create("tool", "local-volume=/files", "volume-policy=disposable", "constraint=node.id==a");
+        settle();
+        users.set("db", "replicas=1");
+        settle();
+        assertThat(cluster.workloads("a")).extracting(Task::getServiceId).containsExactly("tool");
+    }
+
+    @Test
+    void bothCopiesOfAnUpdateAreRecordedWhenItsDataBeginToCount() {
+        users.set("db", "volume-policy=disposable");
+        settle();
+        users.set("db", "order=start-first", "image=steady-2", "constraint=node.id==b");
+        cluster.run(Duration.ofMillis(20));
+        users.set("db", "volume-policy=stay");
+        settle();
+        assertThat(DataRecord.allCopies(cluster.view())).extracting(LocalData::getState).containsExactly(State.UNRESOLVED, State.CURRENT);
+    }
+
+    @Test
+    void aDisposableTaskStartsOnACopyThatHasBecomeStaleSinceItsAssignment() {
+        cluster.agent("a").kill();
+        users.create("tool", "local-volume=data", "volume-policy=disposable", "constraint=node.id==a");
+        cluster.run(Duration.ofSeconds(1));
+        new DataCommands(cluster, users).run("release db.1 b");
+        cluster.agent("a").disk.checks.told(DataUpkeep.toTell(cluster.view(), "a"), cluster.agent("a").disk);
+        cluster.agent("a").start();
+        settle();
+        assertThat(cluster.workloads("a")).extracting(Task::getServiceId).containsExactly("tool");
+    }
+
+    private void containerWritesOnB(String volume) {
+        Task task = ContainerTasks.with(Task.newBuilder().setId("single").setNodeId("b").setDesiredState(TaskState.RUNNING)
+                .setStatus(TaskStatus.newBuilder().setState(TaskState.ASSIGNED)).build(), record -> record.addVolumes(volume));
+        write(tx -> tx.create(Table.TASKS, task));
+        cluster.agent("b").disk.volume(volume).add("rows");
+        EngineContainer created = EngineContainer.newBuilder().setId("c1").setName("single")
+                .putLabels(ContainerTasks.TASK_LABEL, "single").build();
+        write(tx -> ContainerSync.edits(tx, "b", List.of(created), List.of()).forEach(edit -> edit.apply(tx)));
+        settle();
+    }
+
+    /** Of the tasks without a node. */
+    private List<String> reasons() {
+        return cluster.view().find(Table.TASKS, By.observed(TaskState.PENDING)).stream().filter(TaskFacts::isAlive)
+                .map(task -> task.getStatus().getErr()).toList();
+    }
+
     private static SlotVolumes.Builder oldSlot() {
         return SlotVolumes.newBuilder().setServiceId("db").setSlot(1).addVolumes("data");
     }
@@ -153,8 +308,8 @@ class LocalDataTest {
         kind.keys(tx).forEach(key -> kind.remove(tx, key));
     }
 
-    private void moveToB() {
-        new DataCommands(cluster, users).run("move db.1 b");
+    private void run(String command) {
+        new DataCommands(cluster, users).run(command);
         settle();
     }
 

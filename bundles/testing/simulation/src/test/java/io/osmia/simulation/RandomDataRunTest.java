@@ -11,9 +11,9 @@ class RandomDataRunTest {
         Seeds.check(20, RandomDataRun::new);
     }
 
-    /** A workload dies during the update of a sharing service; the leader changes while surplus tasks are on lost nodes. */
+    /** A disposable task creates the deleted folder of another service anew. */
     @ParameterizedTest
-    @ValueSource(longs = {7000014, 7000052})
+    @ValueSource(longs = 259)
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomDataRun(seed).check();
     }

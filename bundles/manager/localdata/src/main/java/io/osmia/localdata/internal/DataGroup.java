@@ -63,6 +63,10 @@ public record DataGroup(View view, List<LocalData> copies) {
         return copy.getNodeId().equals(nodeId) && DataNodes.isInEngine(view, copy);
     }
 
+    boolean isHalfRestored() {
+        return copies.stream().anyMatch(copy -> !copy.getUnfinishedRestore().isEmpty());
+    }
+
     List<String> names() {
         return copies.stream().map(LocalData::getName).distinct().sorted().toList();
     }

@@ -1,5 +1,6 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
@@ -93,6 +94,11 @@ public final class DataTracker implements Reconciler {
         View view = commit.after();
         for (Change<?> change : commit.changes()) {
             switch (change.object()) {
+                case Task task when ContainerTasks.is(task) -> {
+                    if (change.former() instanceof Task former && ContainerTasks.containerId(former).isEmpty()) {
+                        touchContainer(task);
+                    }
+                }
                 case Task task -> touch(task);
                 case Service service -> {
                     touch(DataSlots.ofService(view, service.getId()));
@@ -135,6 +141,13 @@ public final class DataTracker implements Reconciler {
     private void touchTasks(View view, Service service) {
         if (NamedVolumes.anyMounted(service.getSpec().getTask())) {
             view.find(Table.TASKS, By.service(service.getId())).forEach(this::touch);
+        }
+    }
+
+    /** Its volumes exist once the engine has created it. */
+    private void touchContainer(Task task) {
+        if (!ContainerTasks.containerId(task).isEmpty() && ContainerTasks.record(task).getVolumesCount() > 0) {
+            tasks.put(task.getId(), task);
         }
     }
 

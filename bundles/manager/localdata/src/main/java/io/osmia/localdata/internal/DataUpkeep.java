@@ -18,6 +18,7 @@ import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,15 +28,29 @@ public record DataUpkeep(Tx tx) {
     /** The node's records, for its marks. */
     public static List<LocalData> toTell(View view, String nodeId) {
         List<LocalData> told = new ArrayList<>();
-        for (LocalData copy : DataRecord.copiesOn(view, nodeId)) {
+        Collection<LocalData> copies = DataRecord.copiesOn(view, nodeId);
+        boolean oneEngine = copies.stream()
+                .noneMatch(copy -> !DataNodes.isInEngine(view, copy) && new DataUsers(view, copy).isInUse());
+        for (LocalData copy : copies) {
             if (DataNodes.isInEngine(view, copy)) {
                 DataRecord record = new DataRecord(view, copy.getName());
                 boolean disputed = copy.getMissedByCount() > 0
                         || copy.getUsersList().stream().anyMatch(user -> !record.missedBy(user).isEmpty());
-                told.add(copy.toBuilder().clearUsers().clearMissedBy().setDisputed(disputed).build());
+                told.add(copy.toBuilder().clearUsers().clearMissedBy().setDisputed(disputed)
+                        .setSoleEngine(oneEngine && copy.getUsersCount() > 0).build());
             }
         }
         return told;
+    }
+
+    /**
+     * Records the volume of a single container. The copy lists no user, since no command could move the container with it. A volume
+     * with a mark is left to {@link #recognize}.
+     */
+    public void mountedByContainer(String nodeId, String name) {
+        if (!DataMigration.isPending(tx) && ReportedVolumes.find(tx, nodeId, name).filter(NodeVolume::hasMark).isEmpty()) {
+            DataRecord.change(tx, name, record -> record.put(record.onOrNew(nodeId).toBuilder()));
+        }
     }
 
     /** Takes over a node's list of its volumes. */

@@ -1,50 +1,18 @@
 package io.osmia.localdata.internal;
 
-import io.osmia.control.Refusal;
-import io.osmia.control.calls.StoreAccess;
-import io.osmia.model.Ownership;
-import io.osmia.model.TaskFacts;
-import io.osmia.store.By;
-import io.osmia.store.DataSlots;
-import io.osmia.store.Table;
-import io.osmia.store.View;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeBackup;
-import io.osmia.wire.swarmkit.Service;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Carries out the operations of one slot, or of all slots of a stack. Each step ends for all before the next begins, and a failure ends all operations. */
 record JointRun(VolumeNodes orders, List<OperationRun> runs) {
 
     static JointRun of(VolumeNodes orders, List<SlotVolumes> begun) {
         return new JointRun(orders, begun.stream().map(slot -> new OperationRun(orders, slot)).toList());
-    }
-
-    /** The slots of the stack that write local data. Of a service without tasks, those that it has had. */
-    static List<VolumeSlot> slots(StoreAccess caller, String stack) {
-        View view = caller.store().view();
-        List<VolumeSlot> slots = new ArrayList<>();
-        for (Service service : caller.view().find(Table.SERVICES, By.ALL)) {
-            if (stack.equals(service.getSpec().getAnnotations().getLabelsMap().get(Ownership.STACK_LABEL))) {
-                List<VolumeSlot> wanted = view.find(Table.TASKS, By.service(service.getId())).stream()
-                        .filter(TaskFacts::isWanted).map(VolumeSlot::of).distinct().toList();
-                slots.addAll(wanted.isEmpty()
-                        ? DataSlots.ofService(view, service.getId()).stream().map(VolumeSlot::of).toList()
-                        : wanted);
-            }
-        }
-        slots.removeIf(slot -> !slot.use(view).hasHome());
-        if (slots.isEmpty()) {
-            throw Refusal
-                    .precondition("no stack " + stack + " has local volumes; give a stack, or a slot such as db.1, as"
-                            + " 'osmia volume local' lists them")
-                    .exception();
-        }
-        slots.sort(Comparator.comparing(slot -> slot.name(view)));
-        return slots;
     }
 
     /** The dumps come first, so that the other volumes have every file to which a dump refers. */
@@ -93,6 +61,12 @@ record JointRun(VolumeNodes orders, List<OperationRun> runs) {
 
     private void arrive() {
         runs.forEach(OperationRun::requireUnused);
+        orders.access().write(tx -> {
+            Map<SlotVolumes, Set<String>> incoming = new LinkedHashMap<>();
+            runs.forEach(run -> incoming.put(run.begun(), run.incomingNames()));
+            SlotEdits.beforeReplacing(tx, incoming);
+            return true;
+        });
         runs.forEach(OperationRun::commit);
         orders.access().write(tx -> {
             runs.forEach(run -> new SlotEdits(tx, VolumeSlot.of(run.begun())).requireStopped(run.begun()));

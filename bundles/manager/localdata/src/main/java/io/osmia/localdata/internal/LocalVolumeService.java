@@ -143,7 +143,7 @@ public final class LocalVolumeService extends UnaryService {
         Set<String> others = new HashSet<>();
         ReportedVolumes.REPORTS.get(view, nodeId).getVolumesList().forEach(volume -> others.add(volume.getName()));
         for (LocalData copy : DataRecord.copiesOn(view, nodeId)) {
-            if (copy.getUsersCount() > 0 || copy.getMissedByCount() > 0) {
+            if (DataRecord.hasSlots(copy)) {
                 return true;
             }
             if (copy.getState() == State.STALE && copy.getGivenUpBy().isEmpty()) {
@@ -171,7 +171,7 @@ public final class LocalVolumeService extends UnaryService {
     }
 
     private List<VolumeSlot> slots(SlotVolumesRequest request) {
-        return request.getStack().isEmpty() ? List.of(slot(request)) : JointRun.slots(access, request.getStack());
+        return request.getStack().isEmpty() ? List.of(slot(request)) : VolumeSlot.ofStack(access.store().view(), access.view(), request.getStack());
     }
 
     private SlotVolumes restore(SlotVolumesRequest request) {

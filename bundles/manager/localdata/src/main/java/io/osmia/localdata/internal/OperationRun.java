@@ -1,6 +1,7 @@
 package io.osmia.localdata.internal;
 
 import static io.osmia.localdata.internal.VolumeNodes.order;
+
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.FeatureLevel;
@@ -277,6 +278,11 @@ final class OperationRun {
         if (!isOld(target)) {
             prepared.keySet().forEach(volume -> onTarget(order(Action.PROBE, volume).setUnused(true)));
         }
+    }
+
+    /** The data that {@link #commit} replaces. */
+    Set<String> incomingNames() {
+        return new TreeSet<>(prepared.keySet());
     }
 
     void commit() {

@@ -1,5 +1,6 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
@@ -22,9 +23,11 @@ import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -77,6 +80,8 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         VolumeOperation operation = begun.getOperation();
         String source = operation.getSourceNodeId();
         DataGroup group = DataGroup.of(tx, begun);
+        slot.refuseIf(tx, operation.getKind() != Kind.RESTORE && group.isHalfRestored(),
+                "is only partly restored; restore it again, or release it");
         if (operation.getKind() == Kind.MOVE) {
             slot.refuseIf(tx, !group.names().equals(operation.getVolumesList()), "has got other volumes meanwhile");
             slot.refuseIf(tx, group.copies().stream().anyMatch(copy -> copy.getState() == State.LOST),
@@ -153,6 +158,36 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
 
     private SlotVolumes goTo(Step step) {
         return slot.change(tx, stored -> stored.getOperationBuilder().setStep(step));
+    }
+
+    /**
+     * Nodes replace one volume after the other, and they or the leader can fail in between. So a restore of several volumes that
+     * overwrites data first bars all their copies, until {@link #arrive} or a release (rule 4.9.11).
+     *
+     * @param incoming for each operation of the run, the data whose files its target has fetched
+     */
+    public static void beforeReplacing(Tx tx, Map<SlotVolumes, Set<String>> incoming) {
+        incoming.keySet().forEach(begun -> new SlotEdits(tx, VolumeSlot.of(begun)).requireStopped(begun));
+        SlotVolumes first = incoming.keySet().iterator().next();
+        if (first.getOperation().getKind() != Kind.RESTORE || incoming.values().stream().mapToInt(Set::size).sum() < 2) {
+            return;
+        }
+        List<LocalData> homes = new ArrayList<>();
+        List<LocalData> barred = new ArrayList<>();
+        incoming.forEach((begun, names) -> {
+            homes.addAll(VolumeSlot.of(begun).homes(tx, names));
+            names.forEach(name -> new DataRecord(tx, name).on(begun.getOperation().getNodeId())
+                    .filter(copy -> copy.getState() != State.STALE).ifPresent(barred::add));
+        });
+        if (!Collections.disjoint(homes, barred)) {
+            barred.addAll(homes);
+        }
+        VolumeSlot slot = VolumeSlot.of(first);
+        String subject = first.getOperation().getRunId().isEmpty() ? slot.name(tx)
+                : slot.spec(tx).getAnnotations().getLabelsOrDefault(Ownership.STACK_LABEL, slot.name(tx));
+        for (LocalData copy : barred) {
+            DataRecord.change(tx, copy.getName(), record -> record.put(copy.toBuilder().setUnfinishedRestore(subject)));
+        }
     }
 
     /** Has to precede {@link #arrive} in its transaction. */
@@ -241,9 +276,11 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         List<DataRecord> records = move.getVolumesList().stream().map(name -> new DataRecord(tx, name)).toList();
         for (DataRecord record : records) {
             LocalData target = record.onOrNew(move.getNodeId());
+            // The other engine of that node may have an older copy with the same id. Release 1.0.0 left the source one generation behind.
             Optional<LocalData> source = record.copies().stream().filter(copy -> copy.getState() == State.STALE
-                    && copy.getNodeId().equals(move.getSourceNodeId()) && copy.getId().equals(target.getId()))
-                    .findFirst();
+                    && copy.getNodeId().equals(move.getSourceNodeId()) && copy.getId().equals(target.getId())
+                    && copy.getGeneration() >= target.getGeneration() - 1)
+                    .max(Comparator.comparingLong(LocalData::getGeneration));
             if (source.isEmpty() || target.getState() == State.STALE
                     || tx.get(Table.NODES, move.getSourceNodeId()) == null) {
                 return false;

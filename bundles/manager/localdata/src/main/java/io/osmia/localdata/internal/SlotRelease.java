@@ -5,6 +5,7 @@ import io.osmia.store.DataNodes;
 import io.osmia.store.DataRecord;
 import io.osmia.store.DataUse;
 import io.osmia.store.DataUsers;
+import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The user's choice among the copies of a slot, within one transaction. No file is deleted (rule 4.9.4). */
 public record SlotRelease(Tx tx, VolumeSlot slot) {
@@ -37,7 +39,8 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         slot.refuseIf(tx, misses && waits && !runs,
                 "has several copies; choose one with 'osmia volume release " + use.user() + " NODE'");
         boolean partlyDown = DataNodes.isDown(tx, homes.getLast().getNodeId());
-        return misses || partlyDown || (!waits && (runs || isHeldBack(homes))) ? release(homes.getFirst().getNodeId())
+        boolean halfRestored = new DataGroup(tx, homes).isHalfRestored();
+        return misses || partlyDown || halfRestored || (!waits && (runs || isHeldBack(homes))) ? release(homes.getFirst().getNodeId())
                 : releaseToAnyNode(use);
     }
 
@@ -46,7 +49,7 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         slot.require(tx);
         DataUse use = slot.use(tx);
         List<LocalData> homes = use.homes(tx);
-        boolean whole = use.missed(tx).isEmpty() && !isHeldBack(homes)
+        boolean whole = use.missed(tx).isEmpty() && !isHeldBack(homes) && !new DataGroup(tx, homes).isHalfRestored()
                 && homes.stream()
                         .allMatch(home -> home.getState() == State.CURRENT && DataGroup.isAt(tx, home, nodeId));
         slot.refuseIf(tx, whole && TaskFacts.isRunning(use.task()) && use.task().getNodeId().equals(nodeId),
@@ -122,12 +125,13 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         edits().requireIdle(nodeId, use.written(), "");
         for (String name : use.written()) {
             DataRecord record = new DataRecord(tx, name);
-            LocalData target = record.onOrNew(nodeId);
+            LocalData target = copyOn(nodeId, record, use.user());
             List<String> users = new ArrayList<>(List.of(use.user()));
             if (record.usedBy(use.user()).orElse(null) instanceof LocalData home) {
                 users.addAll(followers(use, record, home, target));
                 if (home.getNodeId().equals(nodeId) && !home.equals(target)) {
-                    edits().evict(slot.tasks(tx, _ -> true).stream()); // they run in the former engine
+                    // They run in the former engine.
+                    edits().evict(new DataGroup(tx, List.of(home)).tasks().filter(task -> DataUse.of(tx, task).binds()));
                 }
             }
             record.choose(users, target, evidence.apply(target), tx.now());
@@ -136,6 +140,16 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         }
         // The node checks these tasks against the records of their assignment.
         edits().evict(DataUse.tasks(tx, nodeId, use.written()).filter(SlotRelease::isUnstarted));
+    }
+
+    /** A user who names a node means its files, also if only an engine that it does not use now has them. */
+    private LocalData copyOn(String nodeId, DataRecord record, String user) {
+        if (record.on(nodeId).isPresent() || ReportedVolumes.find(tx, nodeId, record.name()).isPresent()) {
+            return record.onOrNew(nodeId);
+        }
+        return Stream.concat(record.usedBy(user).stream(), record.missedBy(user).stream())
+                .filter(copy -> copy.getNodeId().equals(nodeId) && copy.getState() != State.LOST).findFirst()
+                .orElseGet(() -> record.onOrNew(nodeId));
     }
 
     /** The other users with the same question. One that has never stopped running on a third copy keeps that. */
@@ -148,7 +162,7 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
             if (kept.isPresent()) {
                 record.start(List.of(user), kept.get());
                 record.giveUp(List.of(user), copy -> DataRecord.isSamePlace(copy, home), tx.now());
-            } else if (home.equals(target) || target.getMissedByList().contains(user) || users.find(user).isEmpty()) {
+            } else if (home.getNodeId().equals(target.getNodeId()) || target.getMissedByList().contains(user) || users.find(user).isEmpty()) {
                 followers.add(user);
             }
         }

@@ -1,5 +1,6 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
@@ -19,6 +20,7 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The edits that bring the records up to date with the tasks and the spec of a slot. */
 final class SlotUpkeep {
@@ -26,6 +28,10 @@ final class SlotUpkeep {
     private SlotUpkeep() {}
 
     static List<Edit> of(View view, Task task) {
+        if (ContainerTasks.is(task)) {
+            return ContainerTasks.record(task).getVolumesList().stream().map(name -> Edit.of("data of container", task.getId(),
+                    tx -> new DataUpkeep(tx).mountedByContainer(task.getNodeId(), name))).toList();
+        }
         List<Edit> edits = new ArrayList<>();
         if (!written(view, task).isEmpty()) {
             edits.add(Edit.of("data of task", task.getId(), tx -> written(tx, task)
@@ -74,7 +80,18 @@ final class SlotUpkeep {
             return List.of();
         }
         DataUse use = DataUse.of(view, task);
-        return use.written().stream().filter(name -> use.isUser() && !use.hasUsed(view, name)).toList();
+        return use.written().stream().filter(name -> use.isUser() && (!use.hasUsed(view, name) || isApart(view, use, name))).toList();
+    }
+
+    /** While it was disposable, an update may have given the slot tasks on two nodes. Their claims are not exclusive. */
+    private static boolean isApart(View view, DataUse use, String name) {
+        String nodeId = use.task().getNodeId();
+        if (DataClaims.of(use.task()).getExclusive() || view.get(Table.NODES, nodeId) == null) {
+            return false;
+        }
+        DataRecord record = new DataRecord(view, name);
+        return Stream.concat(record.usedBy(use.user()).stream(), record.missedBy(use.user()).stream())
+                .noneMatch(copy -> copy.getNodeId().equals(nodeId));
     }
 
     static List<Edit> of(View view, VolumeSlot slot) {
@@ -94,7 +111,7 @@ final class SlotUpkeep {
                 slot.change(tx, stored -> stored.clearEvictedTaskIds().clearLostTaskIds());
             }
             slot.change(tx, stored -> stored.clearVolumes().addAllVolumes(kept));
-            if (isOver(tx, slot) || (!unbound.isEmpty() && kept.isEmpty())) {
+            if (isOver(tx, slot) || (!unbound.isEmpty() && kept.isEmpty() && slot.stored(tx).getEvictedTaskIdsCount() == 0)) {
                 DataSlots.RECORDS.remove(tx, key);
             }
         }));

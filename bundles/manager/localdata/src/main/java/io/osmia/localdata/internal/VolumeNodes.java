@@ -12,6 +12,7 @@ import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.store.DataNodes;
+import io.osmia.store.DataRecord;
 import io.osmia.store.Feature;
 import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Store;
@@ -226,8 +227,9 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
 
         private void store(NodeVolumeList list) {
             try {
-                if (!ReportedVolumes.isBlank(list)
-                        || !ReportedVolumes.isBlank(ReportedVolumes.REPORTS.get(access.store().view(), nodeId()))) {
+                View view = access.store().view();
+                if (!ReportedVolumes.isBlank(list) || !DataRecord.copiesOn(view, nodeId()).isEmpty()
+                        || !ReportedVolumes.isBlank(ReportedVolumes.REPORTS.get(view, nodeId()))) {
                     access.store().update(access.term(), tx -> {
                         new DataUpkeep(tx).report(nodeId(), list);
                         return true;

@@ -1,6 +1,7 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.control.Refusal;
+import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
@@ -18,6 +19,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +36,29 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
 
     static VolumeSlot of(Task task) {
         return new VolumeSlot(task.getServiceId(), task.hasJobIteration() ? 0 : task.getSlot());
+    }
+
+    /** The slots of the stack that write local data. Of a service without tasks, those that it has had. */
+    public static List<VolumeSlot> ofStack(View view, View ofCaller, String stack) {
+        List<VolumeSlot> slots = new ArrayList<>();
+        for (Service service : ofCaller.find(Table.SERVICES, By.ALL)) {
+            if (stack.equals(service.getSpec().getAnnotations().getLabelsMap().get(Ownership.STACK_LABEL))) {
+                List<VolumeSlot> wanted = view.find(Table.TASKS, By.service(service.getId())).stream()
+                        .filter(TaskFacts::isWanted).map(VolumeSlot::of).distinct().toList();
+                slots.addAll(wanted.isEmpty()
+                        ? DataSlots.ofService(view, service.getId()).stream().map(VolumeSlot::of).toList()
+                        : wanted);
+            }
+        }
+        slots.removeIf(slot -> !slot.use(view).hasHome());
+        if (slots.isEmpty()) {
+            throw Refusal
+                    .precondition("no stack " + stack + " has local volumes; give a stack, or a slot such as db.1, as"
+                            + " 'osmia volume local' lists them")
+                    .exception();
+        }
+        slots.sort(Comparator.comparing(slot -> slot.name(view)));
+        return slots;
     }
 
     public SlotVolumes read(View view) {

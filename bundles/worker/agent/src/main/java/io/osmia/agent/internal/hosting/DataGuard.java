@@ -34,10 +34,10 @@ public final class DataGuard {
     private static final String COMPOSE_PROJECT = "com.docker.compose.project";
 
     private final DataChecks checks = new DataChecks();
-    private volatile Consumer<String> engineInUse = _ -> {};
+    private volatile Consumer<LocalData> engineInUse = _ -> {};
 
-    /** @param listener gets the kind of an engine that has data of tasks */
-    void onEngineInUse(Consumer<String> listener) {
+    /** @param listener gets the recorded copies in the engine that the node uses */
+    void onEngineInUse(Consumer<LocalData> listener) {
         engineInUse = listener;
     }
 
@@ -84,7 +84,7 @@ public final class DataGuard {
     void told(List<LocalData> records, InstalledExecutor executor) throws IOException {
         List<LocalData> own = records.stream().filter(copy -> isIn(executor, copy)).toList();
         checks.told(own, disk(own, executor));
-        own.stream().map(LocalData::getEngine).filter(kind -> !kind.isEmpty()).findFirst().ifPresent(engineInUse);
+        own.stream().filter(copy -> !copy.getEngine().isEmpty()).forEach(engineInUse);
     }
 
     /** Only an executor without an engine knows the place of its named volumes, so its tasks claim just their folders here. */

@@ -1,12 +1,13 @@
 package io.osmia.agent.internal.hosting;
 
+import io.osmia.wire.osmia.LocalData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a node on the engine that has got its first volumes, whatever is installed later (rule 4.9.10). Thread-safe. */
+/** Keeps a node on the engine that has its volumes, whatever is installed later (rule 4.9.10). Thread-safe. */
 public final class EngineMemory {
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineMemory.class);
@@ -38,8 +39,10 @@ public final class EngineMemory {
         }
     }
 
-    private synchronized void remember(String kind) {
-        if (remembered.isEmpty()) {
+    /** A trial of another engine changes nothing while slots still have data in the remembered one. */
+    private synchronized void remember(LocalData copy) {
+        String kind = copy.getEngine();
+        if (remembered.isEmpty() || (copy.getSoleEngine() && !kind.equals(remembered))) {
             try {
                 Files.writeString(file, kind + "\n");
                 remembered = kind;

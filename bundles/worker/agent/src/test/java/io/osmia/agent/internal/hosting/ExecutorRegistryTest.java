@@ -6,17 +6,21 @@ import io.osmia.agent.internal.task.Tasks;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.GenericRuntimeSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Design, section 4: which executor runs a task")
 class ExecutorRegistryTest {
@@ -83,6 +87,22 @@ class ExecutorRegistryTest {
         install("docker");
         executors.containersBy("podman");
         assertThat(runs("alpine")).isEqualTo("nobody");
+    }
+
+    @Test
+    void theNodeRemembersAnotherEngineOnceThatHasAllData(@TempDir Path dir) throws IOException {
+        install("docker", "podman");
+        assertThat(engineAfterARunWith("podman", false, dir)).isEqualTo("podman");
+        assertThat(engineAfterARunWith("docker", false, dir)).isEqualTo("podman");
+        assertThat(engineAfterARunWith("docker", true, dir)).isEqualTo("docker");
+    }
+
+    private String engineAfterARunWith(String configured, boolean sole, Path dir) throws IOException {
+        EngineMemory.attach(dir.resolve("engine"), configured, executors);
+        new InstalledRuntime(executors)
+                .mark(List.of(LocalData.newBuilder().setName("data").setEngine(configured).setSoleEngine(sole).build()));
+        EngineMemory.attach(dir.resolve("engine"), "", executors);
+        return runs("alpine");
     }
 
     @Test

@@ -1,0 +1,92 @@
+package io.osmia.docker.api.containers;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.docker.api.Request;
+import io.osmia.docker.api.containers.LocalVolumes.Copy;
+import io.osmia.docker.api.containers.LocalVolumes.Listing;
+import io.osmia.http.HttpException;
+import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.State;
+import io.osmia.wire.osmia.LocalVolumesGrpc;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** What the cluster's records of local data mean for a new container (rule 4.9.12). */
+record VolumeRecords(List<LocalData> all, Listing listing) {
+
+    /** A hard rule with one value, such as {@code constraint:node==n1}. */
+    private static final Pattern PIN = Pattern.compile("(constraint:[^=!]+|affinity:container)==[^~/*][^*]*");
+
+    static VolumeRecords ask(Request request, Listing listing) throws HttpException {
+        try {
+            return new VolumeRecords(LocalVolumesGrpc.newBlockingStub(request.client().channel())
+                    .withDeadlineAfter(30, TimeUnit.SECONDS)
+                    .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList(), listing);
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                return new VolumeRecords(List.of(), listing); // an older leader
+            }
+            throw e;
+        }
+    }
+
+    /** The nodes with a copy that is not stale. The record of a container's volume outlasts {@code docker volume rm} for a moment. */
+    Set<String> nodes(String name) {
+        Set<String> nodes = new TreeSet<>(listing.named(name).stream().map(copy -> copy.node().getId()).toList());
+        named(name).stream().filter(LocalData::getFormer).forEach(stale -> nodes.remove(stale.getNodeId()));
+        for (LocalData copy : named(name)) {
+            if (!copy.getFormer() && (copy.getUsersCount() > 0 || copy.getState() != State.CURRENT)) {
+                nodes.add(copy.getNodeId());
+            }
+        }
+        return nodes;
+    }
+
+    /**
+     * A container can neither wait nor have a problem, so it is refused where a task with the policy stay would wait. By a constraint
+     * the user chooses a copy, for example to look at it.
+     *
+     * @return a warning
+     */
+    Optional<String> check(String name, List<String> constraints) throws HttpException {
+        Optional<String> question = openQuestion(name);
+        if (question.isPresent() && constraints.stream().noneMatch(PIN.asMatchPredicate())) {
+            throw new HttpException(409, question.get() + "; with '-e constraint:node==NODE' the container takes the volume of that node");
+        }
+        return question.or(() -> formerFiles(name));
+    }
+
+    private Optional<String> openQuestion(String name) {
+        for (LocalData copy : named(name)) {
+            if (copy.getState() == State.UNRESOLVED && copy.getMissedByCount() > 0) {
+                return Optional.of("volume " + name + " has copies with different writes; see 'osmia volume local', and choose"
+                        + " one with 'osmia volume release " + copy.getMissedBy(0)
+                        + " NODE'; if that service is removed, deploy it again first");
+            }
+            if (copy.getState() == State.CURRENT && copy.getUsersCount() > 0 && !listing.unreachable().isEmpty() && isNew(name)) {
+                return Optional.of("volume " + name + " has the data of " + copy.getUsers(0) + " on node " + copy.getNodeId()
+                        + ", which does not answer; start that node, or use another name");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> formerFiles(String name) {
+        return named(name).stream().filter(copy -> copy.getState() == State.LOST && isNew(name)).findFirst()
+                .map(lost -> "volume " + name + " is new and empty; its files on node " + lost.getNodeId() + " are lost");
+    }
+
+    private boolean isNew(String name) {
+        return listing.named(name).stream().allMatch(Copy::isPlaceholder);
+    }
+
+    private List<LocalData> named(String name) {
+        return all.stream().filter(copy -> copy.getName().equals(name)).toList();
+    }
+}
