@@ -1,6 +1,7 @@
 package io.osmia.itests.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.osmia.client.connect.Connections;
 import io.osmia.shell.Shell;
 import io.osmia.shell.Surroundings;
@@ -21,22 +22,30 @@ public final class CommandInJvm {
     private CommandInJvm() {}
 
     public static Distribution.Result run(String input, Path socket, String... words) {
-        return run(out -> new PrintStream(out, true, UTF_8), input, socket, words);
+        return run(out -> new PrintStream(out, true, UTF_8), input, at(socket), words);
+    }
+
+    public static Distribution.Result run(Map<String, String> environment, String... words) {
+        return run(out -> new PrintStream(out, true, UTF_8), "", environment, words);
+    }
+
+    private static Map<String, String> at(Path socket) {
+        return Map.of("SWARM_SOCKET", socket.toString());
     }
 
     /** The same with standard output at a terminal of 100 columns. */
     public static Distribution.Result atTerminal(Path socket, String... words) {
-        return run(out -> new AtTerminal.Screen(out, true, () -> 100), "", socket, words);
+        return run(out -> new AtTerminal.Screen(out, true, () -> 100), "", at(socket), words);
     }
 
-    private static Distribution.Result run(Function<OutputStream, PrintStream> printer, String input, Path socket,
+    private static Distribution.Result run(Function<OutputStream, PrintStream> printer, String input, Map<String, String> environment,
             String... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         try (Connections connections = new Connections()) {
             int code = new Shell(new Surroundings(
                     new ByteArrayInputStream(input.getBytes(UTF_8)), printer.apply(out),
-                    new PrintStream(err, true, UTF_8), Map.of("SWARM_SOCKET", socket.toString()),
+                    new PrintStream(err, true, UTF_8), environment,
                     Distribution.HOME.toString(),
                     InstantSource.system(), pause -> LockSupport.parkNanos(pause.toNanos()), connections))
                     .run(words);

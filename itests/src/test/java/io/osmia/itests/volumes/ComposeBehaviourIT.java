@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ComposeBehaviourIT {
 
-    private static final String UP = "osmia stack up --wait --timeout 4m";
+    private static final String UP = "up --wait --timeout 4m";
     private static final List<String> ENGINES = List.of("podman", "docker");
 
     @TempDir(factory = OnDisk.class)
@@ -43,7 +43,6 @@ class ComposeBehaviourIT {
         cluster = hosts.cluster();
         cluster.hosts().sh(1, "mount -t tmpfs tmpfs " + Files.createDirectory(dir.resolve("projects")));
         hosts.start();
-        hosts.osmia("cluster certificate --role operator admin " + dir.resolve("me"));
     }
 
     @AfterAll
@@ -79,7 +78,7 @@ class ComposeBehaviourIT {
                 command: sh -c 'for server in podman docker; do until nc -w 3 $$server 80; do sleep 1; done; done'
                 depends_on: [podman, docker]
             """.formatted(hosts.ownFolder()));
-        project.sh(UP);
+        project.stack(UP);
         assertThat(docker(project, hosts.task("slow_docker"), "inspect", "")).contains(":/labelled:Z");
         for (String engine : ENGINES) {
             Task task = hosts.task("slow_" + engine);
@@ -105,19 +104,23 @@ class ComposeBehaviourIT {
                 deploy: {labels: [osmia.volumes=disposable], placement: {constraints: [node.hostname==n2]}}
             """);
         project.write("Dockerfile", "FROM " + PrivateDocker.IMAGE + "\nVOLUME /uploads");
-        project.sh("docker build -t localhost/uploads .; docker tag localhost/uploads localhost/old-docker:0123456789ab; " + UP);
+        project.sh("docker build -t localhost/uploads .; docker tag localhost/uploads localhost/old-docker:0123456789ab");
+        project.stack(UP);
         assertThat(hosts.engine(2).get("/images/json")).contains("old-docker:").doesNotContain("0123456789ab");
         List<Task> first = ENGINES.stream().map(engine -> hosts.task("old_" + engine)).toList();
         for (Task task : first) {
             docker(project, task, "exec", "touch /uploads/photo");
         }
-        assertThat(project.sh("sed -i s/osmia.volumes=disposable// compose.yaml; " + UP)).contains("loses the files in /uploads");
+        project.sh("sed -i s/osmia.volumes=disposable// compose.yaml");
+        assertThat(project.stack(UP)).contains("loses the files in /uploads");
         assertThat(ENGINES).map(engine -> hosts.task("old_" + engine).getId()).isEqualTo(first.stream().map(Task::getId).toList());
 
-        project.sh("sed -i 's/9999/8888/; s/node.hostname==n.//' compose.yaml; " + UP + "; osmia stack rm --wait old");
+        project.sh("sed -i 's/9999/8888/; s/node.hostname==n.//' compose.yaml");
+        project.stack(UP);
+        project.stack("rm --wait old");
         await("the containers are gone", () -> !(hosts.engine(1).get("/containers/json?all=1")
                 + hosts.engine(2).get("/containers/json?all=1")).contains("/old_"));
-        project.sh(UP);
+        project.stack(UP);
         Task moved = hosts.task("old_docker");
         hosts.osmia("volume move old_docker.1 n1");
         assertThat(cluster.hostOf(hosts.task("old_docker", moved))).isEqualTo(1);
@@ -144,8 +147,8 @@ class ComposeBehaviourIT {
                 labels: [traefik.enable=true, "traefik.http.routers.web.rule=PathPrefix(`/`)"]
             """.formatted(Path.of(System.getProperty("osmia.programs"), "traefik").toRealPath()));
         project.write("Dockerfile", "FROM " + PrivateDocker.IMAGE + "\nCOPY root /\nEXPOSE 80");
-        assertThat(project.sh("mkdir root; cp -L --parents $(ldd /bin/sh | grep -o '/[^ ]*') root; " + UP))
-                .contains("service web is pinned to n2");
+        project.sh("mkdir root; cp -L --parents $(ldd /bin/sh | grep -o '/[^ ]*') root");
+        assertThat(project.stack(UP)).contains("service web is pinned to n2");
         assertThat(cluster.running("proxy_web")).map(cluster::hostOf).containsExactly(2, 2);
         await("Traefik has the route", () -> cluster.hosts().get("http://" + cluster.hosts().address(1) + ":8080/").contains("hello"));
         assertThat(docker(project, hosts.task("proxy_web"), "exec", "wget -qO- machine:8080")).isEqualTo("hello");

@@ -75,11 +75,10 @@ class ComposeDifferentialIT {
         WRITE, RUN, MOVE_TAG, PULL, PULL_ALWAYS, EDIT, ADD_OR_REMOVE, BUILD, EDIT_MOUNTED_FILE, RESTART, STOP, KILL, ILL, DOWN
     }
 
-    /** The folder of one side, and its name for {@code docker compose}. */
-    private record Side(Checkout checkout, String program) {
+    private record Side(Checkout checkout, boolean inCluster) {
 
         String run(String words) throws IOException, InterruptedException {
-            return checkout.sh(program + " " + words);
+            return inCluster ? checkout.stack(words) : checkout.sh("docker-compose " + words);
         }
 
         /** The files of the service behind each open port. */
@@ -141,20 +140,19 @@ class ComposeDifferentialIT {
             registry.serve(engines.getLast());
             cluster.with(host, "io.osmia.executor.docker.cfg", "host = " + engines.getLast().host() + "\n").withoutPodman(host);
         }
-        compose = side(REFERENCE, "docker-compose");
-        osmia = side(SERVER, "osmia stack");
+        compose = side(REFERENCE, false);
+        osmia = side(SERVER, true);
         cluster.hosts().sh(1, "mount -t tmpfs tmpfs " + osmia.checkout().folder());
         cluster.start(JoinTokens::getWorker).logIn(registry);
         cluster.osmia("cluster", "update", "--heartbeat-period", "60s");
-        assertThat(cluster.manager().cli("cluster", "certificate", "--role", "operator", "admin", dir + "/me").code()).isZero();
         compose.checkout().sh("docker login -u %s -p %s %s".formatted(PrivateRegistry.USER, PrivateRegistry.PASSWORD,
                 registry.address()));
         busybox = Files.readAllBytes(BusyboxRoot.archive(Files.createDirectory(dir.resolve("root"))));
     }
 
-    private Side side(int host, String program) throws IOException {
+    private Side side(int host, boolean inCluster) throws IOException {
         return new Side(new Checkout(cluster.hosts(), host, engines.get(host - 1), dir,
-                Files.createDirectory(dir.resolve("project-" + host))), program);
+                Files.createDirectory(dir.resolve("project-" + host))), inCluster);
     }
 
     private void moveIn() throws Throwable {

@@ -20,7 +20,7 @@ final class AdoptedNames {
     /** @param usual the source for all other slots */
     static String source(SortedMap<Integer, String> bySlot, String usual) {
         if (!usual.contains(".Task.Slot")) {
-            return bySlot.firstEntry().getValue();
+            return bySlot.sequencedValues().getFirst();
         }
         StringJoiner cases = new StringJoiner("{{else ", "{{", "{{else}}" + usual + "{{end}}");
         bySlot.forEach((slot, name) -> cases.add("if eq .Task.Slot \"" + slot + "\"}}" + name));

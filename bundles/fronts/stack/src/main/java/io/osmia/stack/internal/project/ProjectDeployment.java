@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /** The steps of one deployment in Compose mode, from the translated document to its changes. */
 public final class ProjectDeployment {
 
-    private static final int PARALLEL_IMAGES = 16;
+    /** Each choice of an image asks all nodes at once, and a manager limits the open calls of a client. */
+    private static final int PARALLEL_CALLS = 48;
     private static final String LABELS = "deploy/labels/";
 
     private final Project project;
@@ -84,8 +85,9 @@ public final class ProjectDeployment {
     private void chooseImages(Value services, Predicate<Value> deployed) {
         List<String> machines = project.machines();
         services.map().forEach((key, service) -> choices.put(key, new ImageChoice(project, service, machines)));
+        int parallel = Math.max(3, PARALLEL_CALLS / (project.nodes().nodes().size() + 1));
         Iterator<ChosenImage> chosen = choices.values().stream()
-                .gather(Gatherers.mapConcurrent(PARALLEL_IMAGES, ImageChoice::choose)).toList().iterator();
+                .gather(Gatherers.mapConcurrent(parallel, ImageChoice::choose)).toList().iterator();
         choices.forEach((key, choice) -> {
             ChosenImage image = chosen.next();
             if (!deployed.test(services.get(key))) {
