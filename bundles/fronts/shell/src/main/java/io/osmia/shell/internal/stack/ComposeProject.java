@@ -11,7 +11,6 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.stack.RunningService;
 import io.osmia.stack.Stack;
 import io.osmia.stack.Stacks;
-import io.osmia.store.By;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ConfigSpec;

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.stack;
 
-import io.osmia.client.plugin.Records;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
