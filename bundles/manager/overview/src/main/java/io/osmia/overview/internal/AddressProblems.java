@@ -2,6 +2,7 @@ package io.osmia.overview.internal;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.model.Subnet;
+import io.osmia.roles.Membership.Member;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
@@ -33,10 +34,11 @@ final class AddressProblems {
 
     private AddressProblems() {}
 
-    static List<Problem> find(View view) {
+    static List<Problem> find(View view, List<Member> managers) {
         List<Node> nodes = view.find(Table.NODES, By.ALL).stream()
                 .filter(node -> node.getStatus().getState() != NodeStatus.State.DOWN
                         && labels(node).containsKey(NetworkLabels.ROUTES))
+                .map(node -> atAdvertisedAddress(node, managers))
                 .toList();
         return switch (Underlay.of(view)) {
             case NONE -> List.of();
@@ -44,6 +46,16 @@ final class AddressProblems {
             case WIREGUARD -> nodes.stream().filter(node -> !labels(node).containsKey(NetworkLabels.KEY))
                     .map(AddressProblems::withoutKey).toList();
         };
+    }
+
+    /** Networks use the address that a manager advertises, also while its agent has a session from another one. */
+    private static Node atAdvertisedAddress(Node node, List<Member> managers) {
+        return managers.stream().filter(manager -> manager.nodeId().equals(node.getId()))
+                .map(manager -> manager.address().replaceFirst(":[0-9]+$", ""))
+                .filter(host -> Subnet.address(host).orElse(0) != 0)
+                .findFirst()
+                .map(host -> node.toBuilder().setStatus(node.getStatus().toBuilder().setAddr(host)).build())
+                .orElse(node);
     }
 
     private static List<Problem> withoutTunnel(View view, List<Node> nodes) {

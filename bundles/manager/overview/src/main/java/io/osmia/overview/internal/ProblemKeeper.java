@@ -96,7 +96,7 @@ public final class ProblemKeeper {
         if (ticks++ % TICKS_PER_POLL == 0) {
             reported.report("certificates", certificates.find(store.view(), clock.now()));
             reported.report("flapping", flapping.find(store.view(), clock.now()));
-            reported.report("addresses", AddressProblems.find(store.view()));
+            reported.report("addresses", AddressProblems.find(store.view(), membership.members()));
             if (joins instanceof JoinAttempts attempts) {
                 reported.report("raft-joins", unjoined.find(store.view(), membership.members(), attempts));
             }

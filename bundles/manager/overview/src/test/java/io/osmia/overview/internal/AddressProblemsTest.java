@@ -3,6 +3,7 @@ package io.osmia.overview.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.roles.Membership.Member;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
@@ -37,12 +38,12 @@ class AddressProblemsTest {
     }
 
     private List<Problem> problems() {
-        return AddressProblems.find(store.view());
+        return AddressProblems.find(store.view(), List.of(new Member(1, "rented", "203.0.113.1:4242", "", true, true)));
     }
 
     @Test
     void addressesMatterOnceAnUnencryptedNetworkIsInUse() {
-        node("rented", "203.0.113.1", "203.0.113.1");
+        node("rented", "10.0.5.1", "203.0.113.1");
         node("vpn", "100.64.0.2", "100.64.0.2");
         node("bridge", "172.17.0.1", "10.0.5.3");
         node("home", "198.51.100.4", "192.168.1.4");
