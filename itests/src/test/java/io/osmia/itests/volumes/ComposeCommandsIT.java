@@ -131,7 +131,8 @@ class ComposeCommandsIT {
 
     private void down() throws Exception {
         assertThat(user.stack("run tool true")).contains("the job stays");
-        assertThat(user.stack("down web")).endsWith("service shop_web removed");
+        assertThat(user.stack(2, "", "down web")).contains("stack down -p shop web", "stack rm web");
+        assertThat(user.stack("down -p shop web")).endsWith("service shop_web removed");
         user.stack("down --remove-orphans");
         assertThat(hosts.osmia("service ls") + hosts.osmia("network ls")).doesNotContain("shop");
     }

@@ -109,7 +109,7 @@ final class ComposeMove {
         despiteSignals(() -> orBack(services, () -> {
             stopContainers();
             steps.apply(services, "going back");
-            project.recordMove();
+            project.recordMove(project.of(names(specs)));
         }));
         orBack(services, await);
         steps.say("project " + steps.name() + " has moved; its stopped containers stay for the way back");
@@ -132,7 +132,9 @@ final class ComposeMove {
             steps.warn(reason(e) + "; going back to Compose");
             removeServices(services);
             startContainers();
-            throw Failure.notUpdated("project " + steps.name() + " was not moved, and runs under Compose again");
+            throw Failure.notUpdated("project " + steps.name() + " was not moved"
+                    + (project.of(names(specs)).stream().allMatch(ComposeContainer::runs) ? ", and runs under Compose again"
+                            : "; the containers that ran before this command run again, and 'docker compose start' starts the others"));
         }
     }
 
@@ -179,7 +181,7 @@ final class ComposeMove {
         try {
             boolean whole = steps.services().stream().map(StackPart::name).allMatch(names::contains);
             StackChanges removal = new Stacks(session.client().linearizable()).removal(steps.name());
-            project.forgetMove();
+            project.recordMove(List.of());
             steps.apply(removal.only(change -> change.kind().equals("service") && names.contains(change.name())),
                     "remove them");
             steps.awaitStop(names::contains, session.now().plus(STOPPING));
@@ -201,12 +203,10 @@ final class ComposeMove {
         }
     }
 
-    /** Also those that an earlier, killed command has stopped; but no job runs twice. */
     private void startContainers() {
-        List<String> jobs = names(specs.stream().filter(ServiceSpec::hasReplicatedJob).toList());
         for (List<String> wave : StartOrder.waves(specs)) {
             start(project.of(wave).stream()
-                    .filter(container -> container.runs() || !jobs.contains(project.service(container))).toList());
+                    .filter(ComposeContainer::runs).toList());
         }
         for (ComposeContainer container : project.of(names(specs))) {
             container.policyThatRevives().ifPresent(policy -> setPolicy(container, policy));

@@ -17,6 +17,7 @@ import io.osmia.wire.swarmkit.ConfigSpec;
 import io.osmia.wire.swarmkit.Node;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,13 +26,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The containers that Compose has made for the services of a stack.
  *
  * @param nodes the node of each container, by its id
+ * @param moved the further containers, which an earlier move has replaced
  */
-record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> containers, Map<String, Node> nodes) {
+record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> containers, Map<String, Node> nodes,
+        List<ComposeContainer> moved) {
 
     private static final int LONGEST_STACK = 58;
 
@@ -49,8 +53,10 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
             return Optional.empty();
         }
         try {
-            List<ComposeContainer> found = ids.isEmpty() ? List.of() : ComposeContainer.inspect(engine, ids);
-            if (found.isEmpty() || haveMoved(steps, found)) {
+            List<ComposeContainer> found = new ArrayList<>(ids.isEmpty() ? List.of() : ComposeContainer.inspect(engine, ids));
+            List<ComposeContainer> moved = recorded(steps, found);
+            found.removeAll(moved);
+            if (found.isEmpty()) {
                 return Optional.empty();
             }
             Map<String, Node> nodes = nodes(NodeEngines.of(steps.session().client()), engine, found);
@@ -59,7 +65,7 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
                         + " a move needs an operator, and that engine on a node that is up");
                 return Optional.empty();
             }
-            return Optional.of(new ComposeProject(steps, stack, found, nodes));
+            return Optional.of(new ComposeProject(steps, stack, found, nodes, moved));
         } catch (IOException e) {
             throw Failure.refused("the containers of the Compose project " + stack.name() + " cannot be read: "
                     + e.getMessage() + "; nothing was changed");
@@ -101,9 +107,9 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
                 .map(EngineReply::node).findFirst();
     }
 
-    private static boolean haveMoved(StackRun steps, List<ComposeContainer> containers) {
+    private static List<ComposeContainer> recorded(StackRun steps, List<ComposeContainer> containers) {
         String moved = record(steps).map(config -> config.getSpec().getData().toStringUtf8()).orElse("");
-        return containers.stream().allMatch(container -> moved.contains(container.lastRun() + "\n"));
+        return containers.stream().filter(container -> !container.runs() && moved.contains(container.lastRun() + "\n")).toList();
     }
 
     private static Optional<Config> record(StackRun steps) {
@@ -118,16 +124,15 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
      * The containers stay for the way back, but must not bring their old images to a later deployment. The config has no label of the
      * stack, so it outlasts {@code stack down}.
      */
-    void recordMove() {
-        forgetMove();
-        String runs = containers.stream().map(container -> container.lastRun() + "\n").collect(Collectors.joining());
-        steps.session().client().configs().create(ConfigSpec.newBuilder()
-                .setAnnotations(Annotations.newBuilder().setName(recordName(steps)))
-                .setData(ByteString.copyFromUtf8(runs)).build());
-    }
-
-    void forgetMove() {
+    void recordMove(List<ComposeContainer> replaced) {
         record(steps).ifPresent(config -> steps.session().client().configs().remove(config.getId()));
+        String runs = Stream.concat(moved.stream(), replaced.stream()).map(container -> container.lastRun() + "\n")
+                .collect(Collectors.joining());
+        if (!runs.isEmpty()) {
+            steps.session().client().configs().create(ConfigSpec.newBuilder()
+                    .setAnnotations(Annotations.newBuilder().setName(recordName(steps)))
+                    .setData(ByteString.copyFromUtf8(runs)).build());
+        }
     }
 
     Node node(ComposeContainer container) {

@@ -28,7 +28,7 @@ final class CurrentFiles {
     static UnaryOperator<ServiceSpec> upload(StackRun steps, ProjectOptions project, Collection<Service> services) {
         NodeConnection session = steps.session();
         List<String> users = services.stream().filter(CurrentFiles::hasFiles).map(StackPart::name).toList();
-        if (users.isEmpty() || !project.hasFiles(session)) {
+        if (users.isEmpty() || !project.hasFilesOfStack(session)) {
             return spec -> spec;
         }
         List<String> keys = project.read(session, steps.name(), true, ServiceChoice.ALL, _ -> {}).keys().stream()

@@ -15,6 +15,7 @@ import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PlanStep;
 import io.osmia.wire.osmia.ServicePlan;
+import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -99,19 +100,34 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
     }
 
     /** The files may have changed since Compose has read them, or be those of another checkout. */
-    private static void checkMounts(ServiceSpec spec, ComposeContainer container) {
+    static void checkMounts(ServiceSpec spec, ComposeContainer container) {
+        ContainerSpec wanted = spec.getTask().getContainer();
         Map<String, String> sources = container.volumes();
-        sources.putAll(container.writtenPaths());
-        for (Mount mount : spec.getTask().getContainer().getMountsList()) {
-            String source = sources.get(NamedVolumes.normalized(mount.getTarget()));
-            // A volume with the option o=bind becomes a bind mount of its folder.
-            boolean comparable = NamedVolumes.outlivesTask(mount, true) && !mount.getSource().contains("{{")
-                    && !(mount.getType() == Mount.Type.BIND && container.volumes().containsValue(source));
-            if (source != null && comparable && !NamedVolumes.normalized(source).equals(NamedVolumes.normalized(mount.getSource()))) {
-                throw refusal("container " + container.name() + " has " + source + " at " + mount.getTarget()
-                        + ", but its service would get " + mount.getSource() + "; deploy the files that run, from " + container.folder());
-            }
+        if (VolumePolicy.of(spec, List::of) == VolumePolicy.DISPOSABLE) {
+            container.anonymousVolumes().keySet().forEach(sources::remove);
         }
+        sources.putAll(container.writtenPaths());
+        sources.forEach((target, source) -> {
+            boolean mounted = wanted.getMountsList().stream()
+                    .anyMatch(mount -> NamedVolumes.normalized("/" + mount.getTarget()).equals(target) && shows(mount, source));
+            boolean uploaded = NamedVolumes.isFolder(source) && wanted.getSecretsList().stream()
+                    .anyMatch(secret -> (secret.getFile().getName() + "/").startsWith(target + "/"));
+            if (!mounted && !uploaded) {
+                throw refusal("container " + container.name() + " has " + source + " at " + target
+                        + ", and its service would not; name the same files as for Compose, in " + container.folder());
+            }
+        });
+    }
+
+    private static boolean shows(Mount mount, String source) {
+        if (NamedVolumes.isFolder(source)) {
+            return NamedVolumes.normalized(mount.getSource()).equals(NamedVolumes.normalized(source));
+        }
+        if (source.matches("[0-9a-f]{64}")) {
+            return mount.getSource().contains(source); // a template chooses it by the slot
+        }
+        // A volume with the option o=bind becomes a bind mount of its folder.
+        return mount.getSource().equals(source) || mount.getType() == Mount.Type.BIND;
     }
 
     private void checkTasks(ServiceSpec spec, ServicePlan service) {

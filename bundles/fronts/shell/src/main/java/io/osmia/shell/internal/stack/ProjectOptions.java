@@ -59,8 +59,21 @@ class ProjectOptions {
                 .withDotEnv();
     }
 
-    boolean hasFiles(NodeConnection session) {
+    private boolean hasFiles(NodeConnection session) {
         return session.isInUsersFolder() && Stack.hasFiles(input(session, true));
+    }
+
+    /** Whether the files describe the stack. With -p alone, they may be those of any project. */
+    boolean hasFilesOfStack(NodeConnection session) {
+        if (!hasFiles(session)) {
+            return false;
+        }
+        boolean own = name.isEmpty() || !files().isEmpty()
+                || name.equals(reading(session, () -> Stack.projectName(input(session, true))));
+        if (!own) {
+            Warning.print(session, "the project here has another name than " + name + ", so its files are not used; -f names them");
+        }
+        return own;
     }
 
     /** The name of the stack. */

@@ -23,7 +23,7 @@ final class StackDown extends SessionCommand {
 
     private static final String AGAIN = "run the command again";
 
-    @Parameters(paramLabel = "STACK|SERVICE", arity = "0..*", description = "Stacks, as for 'stack rm', or services of the project. Default: the whole project.")
+    @Parameters(paramLabel = "STACK|SERVICE", arity = "0..*", description = "Stacks, as for 'stack rm', or services if you give -p or -f. Default: the whole project.")
     private List<String> words = new ArrayList<>();
 
     @Mixin
@@ -81,12 +81,7 @@ final class StackDown extends SessionCommand {
                 || words.equals(List.of(files.name()))) {
             return true;
         }
-        for (String word : words) {
-            if (!new Stacks(session.client()).services(word).isEmpty()) {
-                throw Failure.usage(("'%1$s' is a stack, and a service of this project; write 'osmia stack rm %1$s' for the stack,"
-                        + " or 'osmia stack down -p %2$s %1$s' for the service").formatted(word, files.name()));
-            }
-        }
-        return false;
+        throw Failure.usage(("'%1$s' is in this project, but arguments name stacks; write 'osmia stack down -p %2$s %1$s' for"
+                + " services, or 'osmia stack rm %1$s' for stacks").formatted(String.join(" ", words), files.name()));
     }
 }

@@ -78,7 +78,7 @@ final class StackRunCommand extends SessionCommand {
         // Standard output belongs to the program.
         StackRun steps = new StackRun(session.printingTo(quiet ? new PrintStream(OutputStream.nullOutputStream()) : session.err()),
                 project.stack(session));
-        boolean fromFiles = project.hasFiles(session)
+        boolean fromFiles = project.hasFilesOfStack(session)
                 && (steps.services().isEmpty() || new Stacks(session.client()).isCompose(steps.name()));
         ServiceSpec job = job(fromFiles ? deployDependencies(steps) : deployed(steps), start.build());
         exitWith(new AttachedJob(session, job.getAnnotations().getName()).run(
