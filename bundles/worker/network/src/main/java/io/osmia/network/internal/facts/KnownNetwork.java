@@ -134,7 +134,8 @@ public final class KnownNetwork {
      * version each node keeps its own MTU, since a lower one would drop packets of that node.
      */
     public OptionalInt linkMtu() {
-        List<NetworkPeer> members = peers.values().stream().filter(peer -> !destination(peer).isEmpty()).toList();
+        List<NetworkPeer> members = peers.values().stream().filter(peer -> !destination(peer).isEmpty())
+                .filter(peer -> encrypted() || !peer.getBehindNat()).toList();
         boolean allFollow = members.stream().noneMatch(peer -> peer.getKeepsOwnMtu() && !peer.getDown());
         return (allFollow ? members.stream() : own().stream()).mapToInt(NetworkPeer::getMtu)
                 .filter(mtu -> mtu > 0).min();

@@ -44,6 +44,15 @@ public interface Machine {
         return succeeds("sh", "-c", "command -v " + program);
     }
 
+    /**
+     * The prefix of a command that outlives the node. Newer versions of systemd cannot restart a unit with delegated controllers while
+     * a process is left in it, so the command gets a scope of its own. Without default dependencies, it serves during a shutdown.
+     */
+    default List<String> outsideTheUnit() throws InterruptedException {
+        String scope = "systemd-run --scope --quiet --collect --description=osmia-network --property=DefaultDependencies=no";
+        return succeeds("sh", "-c", "test -n \"$INVOCATION_ID\" && " + scope + " true") ? List.of(scope.split(" ", -1)) : List.of();
+    }
+
     /** Whether a table of family {@code ip} has this chain. */
     default boolean hasChain(String table, String chain) throws InterruptedException {
         return succeeds("nft", "list", "chain", "ip", table, chain);

@@ -47,6 +47,8 @@ public final class Tunnel {
     /** This node and its peers, as the device has them. */
     private List<NetworkPeer> configured = List.of();
     private String device = "";
+    /** An earlier process of the node may have left a device. */
+    private boolean searchedLeftover;
 
     /** @param port the UDP port of this node */
     public Tunnel(Machine machine, Path folder, String self, int port) {
@@ -168,7 +170,9 @@ public final class Tunnel {
         Optional<String> left = find(machine);
         String name = left.orElse(KernelNames.tunnel(self));
         if (left.isEmpty() && !machine.succeeds("ip", "link", "add", name, "type", "wireguard")) {
-            machine.run("env", "WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1", "setsid", "wireguard-go", name);
+            List<String> command = new ArrayList<>(machine.outsideTheUnit());
+            command.addAll(List.of("env", "WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1", "setsid", "wireguard-go", name));
+            machine.run("", command);
         }
         machine.run("ip", "link", "set", name, "netns", Gateway.NAMESPACE);
         return name;
@@ -176,6 +180,10 @@ public final class Tunnel {
 
     /** Removes the device, which also ends its wireguard-go process. */
     public void remove() throws InterruptedException {
+        if (device.isEmpty() && !searchedLeftover) {
+            device = find(gateway).orElse("");
+            searchedLeftover = true;
+        }
         if (!device.isEmpty()) {
             gateway.succeeds("ip", "link", "del", device);
             device = "";

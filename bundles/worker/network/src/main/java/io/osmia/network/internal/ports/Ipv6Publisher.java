@@ -71,6 +71,9 @@ public final class Ipv6Publisher {
     public void keep(List<KnownNetwork> networks, List<PortPublication> publications)
             throws IOException, InterruptedException {
         Optional<KnownNetwork> ingress = networks.stream().filter(KnownNetwork::ingress).findFirst();
+        if (isOn(networks) && ingress.isPresent()) {
+            guard(ingress.get().info().orElseThrow());
+        }
         List<Forward> wanted = isOn(networks) ? forwards(ingress.orElse(networks.getFirst()), publications) : List.of();
         if (!wanted.equals(applied) || !yielded.ports().isEmpty()) {
             applied = null;
@@ -82,8 +85,6 @@ public final class Ipv6Publisher {
                     .ifPresent(port -> Defects.recurs("port " + port.published() + "/" + port.protocol()
                             + " is published on [::], which needs 'osmia cluster update --publish-ipv6'",
                             PortPublisher.AUDIT));
-        } else if (ingress.isPresent()) {
-            guard(ingress.get().info().orElseThrow());
         }
     }
 

@@ -99,7 +99,9 @@ public final class RelayProcess {
             }
         }
         List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && setsid --fork \"$@\" >>log 2>&1",
-                folder.toString(), Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+                folder.toString()));
+        command.addAll(machine.outsideTheUnit());
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
         command.addAll(List.of("-cp", ".", Relay.class.getName(), KernelNames.path(Gateway.NAMESPACE)));
         machine.run("", command);
