@@ -30,8 +30,8 @@ final class Images {
 
     /** Returns why the pull has failed; an existing image is then used (rule 6.15.5). */
     Optional<Pulls.Failure> pull(String image, String registryAuth) throws ExecutorException, InterruptedException {
-        // The engine would ask whichever program has port 443 of this machine.
-        if (image.startsWith("localhost/")) {
+        // For an image that a stack has built, the engine would ask whichever program has port 443 of this machine.
+        if (image.matches("localhost/[a-z0-9-]+:[0-9a-f]{12}")) {
             return Optional.of(new Pulls.Failure("localhost is no registry; copy it with 'osmia image push'", false));
         }
         PullPolicy policy = engine.settings().pull();
