@@ -1,7 +1,6 @@
 package io.osmia.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.shell.OfflineCommand;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -25,7 +24,8 @@ class ReportTest {
             sparse.setLength(3L << 30);
         }
         Files.writeString(conf.resolve("small.cfg"), "retries = 17\n");
-        new Report(dir.resolve("home"), dir).write(dir.resolve("out"), new PrintStream(OutputStream.nullOutputStream()));
+        new Report(dir.resolve("home"), dir).write(dir.resolve("out"),
+                new PrintStream(OutputStream.nullOutputStream()));
         assertThat(dir.resolve("out")).content().contains("huge.cfg: not read", "retries = 17");
     }
 

@@ -176,7 +176,8 @@ public final class NetworkBench {
                 servers.add(serve(place, SINK, "9010"));
                 servers.add(serve(place, GREETER, "9011"));
             }
-            HostCluster.await("the tunnel is up", () -> !output(near, TELL, HostCluster.address(far) + ":9011", "").isEmpty());
+            HostCluster.await("the tunnel is up",
+                    () -> !output(near, TELL, HostCluster.address(far) + ":9011", "").isEmpty());
             record Row(String what, String client, String port, String unit) {}
             for (Row row : List.of(new Row("throughput", FLOOD, ":9010", "Gbit/s"),
                     new Row("new connections", KNOCK, ":9011", "/s"))) {

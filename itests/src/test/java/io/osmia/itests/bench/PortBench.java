@@ -19,7 +19,8 @@ public final class PortBench {
     private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 5);
 
     /** The figures of one way to the task. */
-    private record Way(String name, List<String> client, String address, List<Double> gigabits, List<Double> connections) {
+    private record Way(String name, List<String> client, String address, List<Double> gigabits,
+            List<Double> connections) {
 
         Way(String name, HostCluster cluster, String address) {
             this(name, cluster.hosts().node(cluster.hosts().client()), address, new ArrayList<>(), new ArrayList<>());
@@ -79,9 +80,11 @@ public final class PortBench {
     }
 
     private static void compare(Way way, Way other) throws IOException {
-        String greeting = anyFamily("my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 1); print $s && sysread($s, $b, 1) ? 1 : 0");
+        String greeting = anyFamily(
+                "my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 1); print $s && sysread($s, $b, 1) ? 1 : 0");
         for (Way each : List.of(way, other)) {
-            HostCluster.await("the port is open", () -> NetworkBench.number(each.client(), greeting, each.address() + ":9001") > 0);
+            HostCluster.await("the port is open",
+                    () -> NetworkBench.number(each.client(), greeting, each.address() + ":9001") > 0);
         }
         for (int round = 0; round <= ROUNDS; round++) {
             way.measure(round);

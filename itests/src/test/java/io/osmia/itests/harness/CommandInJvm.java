@@ -1,7 +1,6 @@
 package io.osmia.itests.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.osmia.client.connect.Connections;
 import io.osmia.shell.Shell;
 import io.osmia.shell.Surroundings;
@@ -38,7 +37,8 @@ public final class CommandInJvm {
         return run(out -> new AtTerminal.Screen(out, true, () -> 100), "", at(socket), words);
     }
 
-    private static Distribution.Result run(Function<OutputStream, PrintStream> printer, String input, Map<String, String> environment,
+    private static Distribution.Result run(Function<OutputStream, PrintStream> printer, String input,
+            Map<String, String> environment,
             String... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -1,7 +1,6 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -43,7 +42,8 @@ class LibraryListIT {
             JsonObject component = each.getAsJsonObject();
             List<String> paths = texts(component.get("evidence"), "occurrences", "location");
             paths.forEach(path -> LIBRARIES
-                    .add(path + " " + component.get("name").getAsString() + "@" + component.get("version").getAsString()));
+                    .add(path + " " + component.get("name").getAsString() + "@"
+                            + component.get("version").getAsString()));
             texts(component, "hashes", "content").forEach(hash -> HASHES.add(hash + "  " + String.join(" ", paths)));
         }
     }

@@ -91,7 +91,8 @@ final class Clients {
 
     void assertSiteAnswersOnIpv6(Machine machine) throws IOException, InterruptedException {
         site.sh("curl -6 -fsS --fail-early -m 5 --noproxy '*' --interface 2001:db8:1::9 -H 'Connection: close' --http1.1"
-                + " --cacert media/acme.crt --connect-to '::[" + machine.ipv6Address + "]:' 'https://shop.example.org/[1-10]'");
+                + " --cacert media/acme.crt --connect-to '::[" + machine.ipv6Address
+                + "]:' 'https://shop.example.org/[1-10]'");
     }
 
     /** Both the query and its answer need many packets of full size. */

@@ -83,7 +83,8 @@ final class GuideCluster {
         for (MatchResult block : blocks(section)) {
             for (Machine machine : machines) {
                 if (block.group(1).contains(machine.name)) {
-                    machine.sh(version.adapt(script(block), machine).replace(Engine.DOCKER.debianPackage, machine.engine.debianPackage));
+                    machine.sh(version.adapt(script(block), machine).replace(Engine.DOCKER.debianPackage,
+                            machine.engine.debianPackage));
                 }
             }
         }

@@ -20,7 +20,8 @@ final class PluginChanges {
             for (Engine engine : Engine.values()) {
                 machine.sh(update(jar(cluster, engine, "8.0.0")));
             }
-            assertThat(cluster.onAll("osmia plugin ls")).filteredOn(line -> line.matches("(docker|podman) .* active .*"))
+            assertThat(cluster.onAll("osmia plugin ls"))
+                    .filteredOn(line -> line.matches("(docker|podman) .* active .*"))
                     .hasSize(6).allMatch(line -> line.contains("8.0.0"));
         });
     }

@@ -1,7 +1,6 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.util.List;
 
@@ -21,7 +20,8 @@ final class PublicCapture {
     /** Machines only visit each other's web site. One more visit shows that the capture has worked until now. */
     void assertNoTrafficOfTheCluster(List<Machine> machines) throws IOException, InterruptedException {
         int earlier = packets().size();
-        machines.getFirst().sh("curl -fsS --connect-to ::%s: https://shop.example.org".formatted(machines.getLast().publicAddress));
+        machines.getFirst().sh(
+                "curl -fsS --connect-to ::%s: https://shop.example.org".formatted(machines.getLast().publicAddress));
         Site.await("the visit in the capture", () -> assertThat(packets()).hasSizeGreaterThan(earlier));
         assertThat(packets()).allMatch(packet -> packet.matches(".*\\.(80|443)[ :].*tcp \\d+"));
     }

@@ -19,8 +19,10 @@ public record ReadersTerminal(Node node, Path folder, List<String> prefix) imple
     @Override
     public Distribution.Result run(String command) throws Exception {
         // The commands of a Compose project and relative paths need the working directory.
-        if (!command.replaceAll("'[^']*'", "").matches("osmia (?!stack (up|exec|run|restart|down))[^|<>;]*") || command.contains(" ./")) {
-            return sh(command.replaceFirst("^docker compose", System.getProperty("osmia.programs") + "/docker-compose"));
+        if (!command.replaceAll("'[^']*'", "").matches("osmia (?!stack (up|exec|run|restart|down))[^|<>;]*")
+                || command.contains(" ./")) {
+            return sh(
+                    command.replaceFirst("^docker compose", System.getProperty("osmia.programs") + "/docker-compose"));
         }
         String[] words = sh("printf '%s\\n' " + command).lines().stream().skip(1)
                 .map(word -> Files.isRegularFile(folder.resolve(word)) ? folder.resolve(word).toString() : word)

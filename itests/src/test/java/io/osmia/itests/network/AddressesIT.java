@@ -1,7 +1,6 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grpc.StatusRuntimeException;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.AskingAgain;
@@ -117,7 +116,8 @@ class AddressesIT {
     void machinesWithOnlyIpv6FormACluster() throws Exception {
         machines(2);
         for (int host = 1; host <= 2; host++) {
-            hosts.sh(host, "ip link del eth1; ip addr flush dev eth0; ip addr add 2001:db8::" + host + "/64 dev eth0 nodad");
+            hosts.sh(host,
+                    "ip link del eth1; ip addr flush dev eth0; ip addr add 2001:db8::" + host + "/64 dev eth0 nodad");
         }
         cluster.addNode().start();
         awaitAddresses("2001:db8:0:0:0:0:0:1");
@@ -151,7 +151,8 @@ class AddressesIT {
         String[] addresses = {"203.0.113.1", "203.0.113.2", "203.0.113.3"};
         for (int host : List.of(1, 2, 3)) {
             addresses[host - 1] = hosts.address(host);
-            cluster.whileStopped(host, () -> cluster.on(host).flag("--advertise-remote-api", hosts.address(host) + ":4242"));
+            cluster.whileStopped(host,
+                    () -> cluster.on(host).flag("--advertise-remote-api", hosts.address(host) + ":4242"));
             awaitAddresses(addresses);
         }
         HostCluster.await("the problem ends", () -> !cluster.on(1).cli("status").out().contains("network-unencrypted"));

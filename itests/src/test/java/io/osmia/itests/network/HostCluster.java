@@ -1,7 +1,6 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grpc.StatusRuntimeException;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.engines.PrivateRegistry;
@@ -229,7 +228,8 @@ public final class HostCluster implements AutoCloseable {
 
     Distribution.Result doctor(int host) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(hosts.node(host));
-        command.addAll(List.of(Distribution.launcher(), "node", "doctor", "--state-dir", on(host).stateDir().toString()));
+        command.addAll(
+                List.of(Distribution.launcher(), "node", "doctor", "--state-dir", on(host).stateDir().toString()));
         return Distribution.run(Map.of(), command);
     }
 

@@ -1,7 +1,6 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.Programs;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Wanted;

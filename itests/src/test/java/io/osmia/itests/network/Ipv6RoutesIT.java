@@ -2,7 +2,6 @@ package io.osmia.itests.network;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -22,11 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class Ipv6RoutesIT {
 
-    private static final String CURL = "curl -sS -m 10 --noproxy '*' --cacert roots.crt --connect-to '::[2001:db8::1]:' ";
+    private static final String CURL =
+            "curl -sS -m 10 --noproxy '*' --cacert roots.crt --connect-to '::[2001:db8::1]:' ";
     private static final String URL = " https://six.shop.test 2>&1 || true";
 
     @Test
-    void theCaAndVisitorsArriveAndTheRouteSeesTheirOwnAddress(@TempDir(factory = OnDisk.class) Path dir) throws Exception {
+    void theCaAndVisitorsArriveAndTheRouteSeesTheirOwnAddress(@TempDir(factory = OnDisk.class) Path dir)
+            throws Exception {
         try (HttpsCluster https = new HttpsCluster(dir)) {
             Hosts hosts = https.cluster.hosts();
             String seen = "six 2001:db8::" + hosts.client();
@@ -59,7 +60,8 @@ class Ipv6RoutesIT {
 
             hosts.installUfw(1);
             hosts.sh(1, "ufw allow from 10.0.5.0/24; ufw --force enable");
-            assertThat(https.cluster.doctor(1).out()).contains("no rule lets IPv6 clients reach port 443/tcp", "ufw allow 80/tcp");
+            assertThat(https.cluster.doctor(1).out()).contains("no rule lets IPv6 clients reach port 443/tcp",
+                    "ufw allow 80/tcp");
         }
     }
 

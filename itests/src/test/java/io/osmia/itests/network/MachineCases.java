@@ -4,7 +4,6 @@ import static io.osmia.itests.network.HostCluster.address;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Distribution;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
@@ -95,12 +94,13 @@ abstract class MachineCases {
             Distribution.Result closed = cluster.doctor(2);
             assertThat(closed.code()).isEqualTo(1);
             assertThat(closed.out())
-                    .contains("-> for node in 10.0.5.1 10.0.5.3; do iptables-legacy -I INPUT -s $node -p udp --dport 4789 -j ACCEPT; done", "at 10.0.5.1")
+                    .contains(
+                            "-> for node in 10.0.5.1 10.0.5.3; do iptables-legacy -I INPUT -s $node -p udp --dport 4789 -j ACCEPT; done",
+                            "at 10.0.5.1")
                     .containsPattern("engine +ok");
         } finally {
             hosts.sh(2, "iptables -A INPUT -p udp -m multiport --dports 4789,51820:51821 -j ACCEPT");
         }
     }
 
-    
 }

@@ -27,9 +27,10 @@ final class Perl {
                     + " while ($s->recv(my $b, 500)) { $s->send(hostname . qq( $b)) }";
 
     /** A web server whose only page has 10,000,000 bytes. */
-    static final String DOWNLOAD = "$SIG{CHLD} = 'IGNORE'; my $s = IO::Socket::INET->new(LocalPort => 80, Listen => 50) or die;"
-            + " while (my $c = $s->accept) { next if fork; my $get = <$c> =~ /^GET/; 1 while <$c> =~ /\\S/;"
-            + " print $c qq(HTTP/1.0 200 OK\\r\\nContent-Length: 10000000\\r\\n\\r\\n), 'x' x ($get * 1e7); exit }";
+    static final String DOWNLOAD =
+            "$SIG{CHLD} = 'IGNORE'; my $s = IO::Socket::INET->new(LocalPort => 80, Listen => 50) or die;"
+                    + " while (my $c = $s->accept) { next if fork; my $get = <$c> =~ /^GET/; 1 while <$c> =~ /\\S/;"
+                    + " print $c qq(HTTP/1.0 200 OK\\r\\nContent-Length: 10000000\\r\\n\\r\\n), 'x' x ($get * 1e7); exit }";
 
     private Perl() {}
 

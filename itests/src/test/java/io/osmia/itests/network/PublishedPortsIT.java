@@ -2,7 +2,6 @@ package io.osmia.itests.network;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -67,7 +66,8 @@ class PublishedPortsIT {
         cluster.start(JoinTokens::getWorker);
         cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
         web = cluster.task("web", 1, "if (!fork) {" + Perl.ECHO + "} if (!fork) {" + MIRROR + "} " + Perl.GREETER,
-                "-p", "8080-8081:80", "-p", "8082:82", "-p", "53:53/udp", "-p", "[::]:7011:80", "-p", "127.0.0.1:7012:80",
+                "-p", "8080-8081:80", "-p", "8082:82", "-p", "53:53/udp", "-p", "[::]:7011:80", "-p",
+                "127.0.0.1:7012:80",
                 "-p", "published=7013,target=80,preserve-source", "-p", "published=7014,target=80,mode=host",
                 "--stop-signal", "SIGKILL");
         awaitServed("10.0.5.2:8080");
@@ -96,7 +96,8 @@ class PublishedPortsIT {
     }
 
     private static String send(String server) throws Exception {
-        return hosts.perl(CLIENT, CONNECT + "$s->send('ping'); alarm 2; $s->recv($b, 500); print $b", server, "udp").out();
+        return hosts.perl(CLIENT, CONNECT + "$s->send('ping'); alarm 2; $s->recv($b, 500); print $b", server, "udp")
+                .out();
     }
 
     private static void awaitServed(String server) {
@@ -171,8 +172,9 @@ class PublishedPortsIT {
     @Test
     @Order(4)
     void theRelayOutlivesItsNodeAndTheNodeReplacesADeadRelay() throws Throwable {
-        Process open = Perl.start(hosts.node(CLIENT), CONNECT + "do { print $s qq(here\\n); print scalar <$s> } while <STDIN>",
-                "[2001:db8::2]:8082");
+        Process open =
+                Perl.start(hosts.node(CLIENT), CONNECT + "do { print $s qq(here\\n); print scalar <$s> } while <STDIN>",
+                        "[2001:db8::2]:8082");
         assertThat(open.inputReader().readLine()).isEqualTo("here");
 
         cluster.whileStopped(2, () -> {
@@ -233,7 +235,8 @@ class PublishedPortsIT {
                 "IO::Socket::INET->new(LocalAddr => $_, PeerAddr => '10.0.0.2:9', Proto => 'udp')->send('x') for @ARGV",
                 "240.111.9.9", own);
 
-        eventually(() -> assertThat(hosts.sh(1, inGateway + "list table ip seen")).contains(own).doesNotContain("240.111."));
+        eventually(() -> assertThat(hosts.sh(1, inGateway + "list table ip seen")).contains(own)
+                .doesNotContain("240.111."));
     }
 
     @Test
@@ -242,7 +245,8 @@ class PublishedPortsIT {
         hosts.sh(2, ofTheManual("nft add .* inet private"));
         try {
             assertThat(ask("10.0.5.2:8080") + ask("[2001:db8::2]:8080")).isEmpty();
-            assertThat(hosts.perl(1, "print IO::Socket::INET->new('10.0.5.2:8080')->getline").out()).startsWith(web.getId());
+            assertThat(hosts.perl(1, "print IO::Socket::INET->new('10.0.5.2:8080')->getline").out())
+                    .startsWith(web.getId());
         } finally {
             hosts.sh(2, "nft delete table inet private");
         }
@@ -251,7 +255,8 @@ class PublishedPortsIT {
     @Test
     @Order(9)
     void theDoctorReadsATableThatAProgramOwns() throws Exception {
-        Process owner = new ProcessBuilder(Stream.concat(hosts.node(2).stream(), Stream.of("nft", "-i")).toList()).start();
+        Process owner =
+                new ProcessBuilder(Stream.concat(hosts.node(2).stream(), Stream.of("nft", "-i")).toList()).start();
         try {
             owner.outputWriter().append("""
                     add table inet firewalld { flags owner; }
@@ -259,7 +264,8 @@ class PublishedPortsIT {
                     """).flush();
             await("the table exists", () -> hosts.sh(2, "nft list ruleset").contains("filter_INPUT"));
 
-            assertThat(cluster.doctor(2).out()).contains("for node in 10.0.5.1; do firewall-cmd", "address=$node port port=4789");
+            assertThat(cluster.doctor(2).out()).contains("for node in 10.0.5.1; do firewall-cmd",
+                    "address=$node port port=4789");
         } finally {
             owner.destroyForcibly().waitFor();
         }
@@ -288,8 +294,10 @@ class PublishedPortsIT {
 
         cluster.osmia("cluster", "update", "--publish-ipv6");
         awaitServed("[2001:db8::2]:7013");
-        assertThat(Distribution.osmia("node", "leave", "--state-dir", cluster.on(2).stateDir().toString()).code()).isZero();
+        assertThat(Distribution.osmia("node", "leave", "--state-dir", cluster.on(2).stateDir().toString()).code())
+                .isZero();
 
-        eventually(() -> assertThat(hosts.sh(2, "ss -Hltn sport 7013; nft list tables")).doesNotContain("7013", "osm_"));
+        eventually(
+                () -> assertThat(hosts.sh(2, "ss -Hltn sport 7013; nft list tables")).doesNotContain("7013", "osm_"));
     }
 }

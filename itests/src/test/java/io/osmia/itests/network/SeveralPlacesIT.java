@@ -2,7 +2,6 @@ package io.osmia.itests.network;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.AskingAgain;
@@ -70,7 +69,8 @@ class SeveralPlacesIT {
         cluster = new HostCluster(dir, 4).listeningEverywhere();
         hosts = cluster.hosts();
         hosts.sh(hosts.client(), "ip addr add 203.0.113.254/24 dev eth0");
-        hosts.sh(1, "ip addr flush dev eth0; ip addr add 203.0.113.1/24 dev eth0; ip route add default via 203.0.113.254");
+        hosts.sh(1,
+                "ip addr flush dev eth0; ip addr add 203.0.113.1/24 dev eth0; ip route add default via 203.0.113.254");
         hosts.sh(2, ROUTER.formatted(2, 1460, ""));
         onRouter(2, "iptables -t nat -A PREROUTING -i wan -j DNAT --to 192.168.2.2");
         hosts.sh(3, ROUTER.formatted(3, 1500, "--random-fully"));
@@ -115,8 +115,10 @@ class SeveralPlacesIT {
                 .replace("osmia.min-running: \"1\"", "")
                 .replaceFirst("image: traefik.*", "image: " + PostgresImage.NAME + "\n    entrypoint: /traefik")
                 .replace("volumes: [", "volumes: ['" + traefik + ":/traefik:ro', ");
-        AskingAgain.cli(cluster.manager(), "route", "enable", "--stack", Files.writeString(dir.resolve("routes.yml"), stack).toString());
-        AskingAgain.cli(cluster.manager(), "service", "create", "--name", "db", "--publish", "5432:5432", PostgresImage.NAME);
+        AskingAgain.cli(cluster.manager(), "route", "enable", "--stack",
+                Files.writeString(dir.resolve("routes.yml"), stack).toString());
+        AskingAgain.cli(cluster.manager(), "service", "create", "--name", "db", "--publish", "5432:5432",
+                PostgresImage.NAME);
         cluster.awaitRunning("db", 1);
         return cluster.running("db").getFirst();
     }
@@ -147,7 +149,8 @@ class SeveralPlacesIT {
         await(BLOCKED, SeveralPlacesIT::isBlocked);
         String status = cluster.manager().cli("status").out();
         System.out.println(status);
-        assertThat(status).containsOnlyOnce("do not pass").contains("between n3 and n4", "Forward UDP port 51820 to n3");
+        assertThat(status).containsOnlyOnce("do not pass").contains("between n3 and n4",
+                "Forward UDP port 51820 to n3");
 
         onRouter(3, "iptables -t nat -A PREROUTING -i wan -p udp --dport 51820 -j DNAT --to 192.168.3.2");
         await("the end of the problem", () -> !isBlocked());
@@ -162,9 +165,11 @@ class SeveralPlacesIT {
 
     private static void allWorksThrough(int host) throws Exception {
         awaitDownload(host);
-        String query = "print `psql -At 'host=$ARGV[0] user=postgres connect_timeout=5' -c \"select repeat('x', 99999)\"`";
+        String query =
+                "print `psql -At 'host=$ARGV[0] user=postgres connect_timeout=5' -c \"select repeat('x', 99999)\"`";
         await("the database through n" + host, () -> Perl.run(visitor(host), query, address(host)).length() == 100_000);
-        String route = "--cacert " + dir.resolve("root.crt") + " --connect-to ::" + address(host) + ": https://files.localhost";
+        String route = "--cacert " + dir.resolve("root.crt") + " --connect-to ::" + address(host)
+                + ": https://files.localhost";
         // Connections go to the proxies in turn, so each one has to answer.
         await("the route through n" + host, () -> {
             for (int proxy = 0; proxy < cluster.ready(); proxy++) {
@@ -177,7 +182,8 @@ class SeveralPlacesIT {
     }
 
     private static void awaitDownload(int host) {
-        await("the download through n" + host, () -> Perl.download(visitor(host), address(host) + ":8080") == 10_000_000);
+        await("the download through n" + host,
+                () -> Perl.download(visitor(host), address(host) + ":8080") == 10_000_000);
     }
 
     /** The visitors of a home worker are in its LAN. */

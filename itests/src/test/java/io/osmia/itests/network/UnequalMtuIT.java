@@ -3,7 +3,6 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
@@ -29,12 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
 class UnequalMtuIT {
 
-    private static final String ECHO = "if (fork) { my $s = IO::Socket::INET->new(LocalPort => 7, Proto => 'udp') or die;"
-            + " while ($s->recv(my $b, 9000)) { $s->send($b) } } ";
+    private static final String ECHO =
+            "if (fork) { my $s = IO::Socket::INET->new(LocalPort => 7, Proto => 'udp') or die;"
+                    + " while ($s->recv(my $b, 9000)) { $s->send($b) } } ";
 
     /** Sends one datagram of each size, again if ICMP reports the MTU of the path, and prints the sizes that come back. */
-    private static final String DATAGRAMS = "$| = 1; alarm 20; my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Proto => 'udp');"
-            + " for (1200, 1350, 8000) { $s->send('x' x $_); $s->recv(my $b, 9000) // ($!{EMSGSIZE} && redo); print length $b, ' ' }";
+    private static final String DATAGRAMS =
+            "$| = 1; alarm 20; my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Proto => 'udp');"
+                    + " for (1200, 1350, 8000) { $s->send('x' x $_); $s->recv(my $b, 9000) // ($!{EMSGSIZE} && redo); print length $b, ' ' }";
 
     @TempDir(factory = OnDisk.class)
     private Path dir;
@@ -51,7 +52,8 @@ class UnequalMtuIT {
             cluster.of(Path.of(released.isEmpty() ? Distribution.launcher() : released)).start(JoinTokens::getWorker);
             cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
             cluster.osmia("network", "create", "--opt", "encrypted", "safe");
-            cluster.service("big", ECHO + Perl.DOWNLOAD, "--mode", "global", "--network", "safe", "--publish", "8080:80",
+            cluster.service("big", ECHO + Perl.DOWNLOAD, "--mode", "global", "--network", "safe", "--publish",
+                    "8080:80",
                     "--publish", "7:7/udp");
             cluster.task("small", 2, Perl.GREETER, "--publish", "8081:80", "--hostname", "readable");
             cluster.awaitRunning("big", 3);
@@ -108,7 +110,8 @@ class UnequalMtuIT {
     private static void awaitMtus(List<Task> tasks, String mtus) {
         for (Task task : tasks) {
             await("the MTUs " + mtus, () -> Perl
-                    .run(inside(task), "print join ' ', `ip link show eth0; ip link show eth1` =~ /mtu (\\d+)/g").equals(mtus));
+                    .run(inside(task), "print join ' ', `ip link show eth0; ip link show eth1` =~ /mtu (\\d+)/g")
+                    .equals(mtus));
         }
     }
 

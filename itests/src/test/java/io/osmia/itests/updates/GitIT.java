@@ -1,7 +1,6 @@
 package io.osmia.itests.updates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
@@ -143,7 +142,8 @@ class GitIT {
         osmia.runs("git sync lost");
         for (String loss : List.of("rm .env", ": > .env", "rm compose.override.yaml")) {
             git.commit("lost", "git checkout -q " + whole + " .; " + loss);
-            assertThat(osmia.tries("git sync lost").err()).contains(loss.replaceAll(".* ", "") + " is missing or empty");
+            assertThat(osmia.tries("git sync lost").err())
+                    .contains(loss.replaceAll(".* ", "") + " is missing or empty");
         }
         assertThat(osmia.runs("service ls")).contains("lost_extra", "lost_second");
         osmia.runs("service rm lost_second");
@@ -157,7 +157,8 @@ class GitIT {
     void aCommitWaitsForTheRegistryAndItsImageIsThenPinned() throws Exception {
         try (PrivateRegistry registry = PrivateRegistry.withPassword(dir.resolve("registry"))) {
             String digest = registry.images().push("app", new byte[0], "1");
-            String auth = new RegistryAuth(PrivateRegistry.USER, PrivateRegistry.PASSWORD, "").encode(registry.address());
+            String auth =
+                    new RegistryAuth(PrivateRegistry.USER, PrivateRegistry.PASSWORD, "").encode(registry.address());
             RegistriesGrpc.newBlockingStub(osmia.manager().channel())
                     .login(LoginRequest.newBuilder().setRegistry(registry.address()).setRegistryAuth(auth).build());
             git.commit("late", "compose.yaml", WEB.replace("localhost/web", registry.address() + "/app"));

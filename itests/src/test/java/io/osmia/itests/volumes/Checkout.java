@@ -1,7 +1,6 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
@@ -24,7 +23,8 @@ record Checkout(Hosts hosts, int host, PrivateEngine engine, Path dir, Path fold
 
     private Map<String, String> environment() {
         return Map.of(
-                "PATH", Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + System.getProperty("osmia.programs"),
+                "PATH",
+                Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + System.getProperty("osmia.programs"),
                 "DOCKER_HOST", "unix://" + engine.socket(),
                 "DOCKER_CONFIG", dir + "/docker",
                 "DOCKER_BUILDKIT", "0",
@@ -34,7 +34,8 @@ record Checkout(Hosts hosts, int host, PrivateEngine engine, Path dir, Path fold
 
     /** Runs {@code osmia stack} in this JVM, which saves a start. */
     String stack(String line) {
-        Distribution.Result result = CommandInJvm.run(environment(), Stack.words("stack " + line).toArray(String[]::new));
+        Distribution.Result result =
+                CommandInJvm.run(environment(), Stack.words("stack " + line).toArray(String[]::new));
         assertThat(result.code()).as("%s: %s%s", line, result.out(), result.err()).isZero();
         return result.out() + result.err();
     }
@@ -43,7 +44,8 @@ record Checkout(Hosts hosts, int host, PrivateEngine engine, Path dir, Path fold
     String sh(String script) throws IOException, InterruptedException {
         Path output = dir.resolve("output-" + host);
         ProcessBuilder shell = new ProcessBuilder(
-                Stream.concat(hosts.node(host).stream(), Stream.of("sh", "-ec", "cd " + folder + "; " + script)).toList())
+                Stream.concat(hosts.node(host).stream(), Stream.of("sh", "-ec", "cd " + folder + "; " + script))
+                        .toList())
                 .redirectErrorStream(true).redirectOutput(output.toFile());
         shell.environment().putAll(environment());
         Process process = shell.start();

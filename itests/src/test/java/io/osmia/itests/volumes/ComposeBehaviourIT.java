@@ -2,7 +2,6 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
@@ -104,7 +103,8 @@ class ComposeBehaviourIT {
                 deploy: {labels: [osmia.volumes=disposable], placement: {constraints: [node.hostname==n2]}}
             """);
         project.write("Dockerfile", "FROM " + PrivateDocker.IMAGE + "\nVOLUME /uploads");
-        project.sh("docker build -t localhost/uploads .; docker tag localhost/uploads localhost/old-docker:0123456789ab");
+        project.sh(
+                "docker build -t localhost/uploads .; docker tag localhost/uploads localhost/old-docker:0123456789ab");
         project.stack(UP);
         assertThat(hosts.engine(2).get("/images/json")).contains("old-docker:").doesNotContain("0123456789ab");
         List<Task> first = ENGINES.stream().map(engine -> hosts.task("old_" + engine)).toList();
@@ -113,7 +113,8 @@ class ComposeBehaviourIT {
         }
         project.sh("sed -i s/osmia.volumes=disposable// compose.yaml");
         assertThat(project.stack(UP)).contains("loses the files in /uploads");
-        assertThat(ENGINES).map(engine -> hosts.task("old_" + engine).getId()).isEqualTo(first.stream().map(Task::getId).toList());
+        assertThat(ENGINES).map(engine -> hosts.task("old_" + engine).getId())
+                .isEqualTo(first.stream().map(Task::getId).toList());
 
         project.sh("sed -i 's/9999/8888/; s/node.hostname==n.//' compose.yaml");
         project.stack(UP);
@@ -150,13 +151,15 @@ class ComposeBehaviourIT {
         project.sh("mkdir root; cp -L --parents $(ldd /bin/sh | grep -o '/[^ ]*') root");
         assertThat(project.stack(UP)).contains("service web is pinned to n2");
         assertThat(cluster.running("proxy_web")).map(cluster::hostOf).containsExactly(2, 2);
-        await("Traefik has the route", () -> cluster.hosts().get("http://" + cluster.hosts().address(1) + ":8080/").contains("hello"));
+        await("Traefik has the route",
+                () -> cluster.hosts().get("http://" + cluster.hosts().address(1) + ":8080/").contains("hello"));
         assertThat(docker(project, hosts.task("proxy_web"), "exec", "wget -qO- machine:8080")).isEqualTo("hello");
     }
 
     @Test
     void aPlanTakesMoreFilesThanFitIntoOneMessage() throws Exception {
-        Checkout project = project("large", "services: {web: {image: BUSYBOX, volumes: [./a:/a:ro, ./b:/b:ro, ./c:/c:ro]}}");
+        Checkout project =
+                project("large", "services: {web: {image: BUSYBOX, volumes: [./a:/a:ro, ./b:/b:ro, ./c:/c:ro]}}");
         for (int file = 0; file < 12; file++) {
             project.write("abc".charAt(file % 3) + "/" + file, "x".repeat(470_000));
         }
@@ -165,7 +168,8 @@ class ComposeBehaviourIT {
 
     @Test
     void aSecondProjectOfTheSameNameAndAMissingExternalVolumeAreRefused() throws Exception {
-        String file = "services: {db: {image: BUSYBOX, scale: 0, volumes: ['rows:/a']}}\nvolumes: {rows: {external: true}}";
+        String file =
+                "services: {db: {image: BUSYBOX, scale: 0, volumes: ['rows:/a']}}\nvolumes: {rows: {external: true}}";
         Checkout production = project("production/app", file);
         assertThat(production.sh("! osmia stack up")).contains("no node has the external volume rows");
         production.sh("docker volume create rows; osmia stack up");

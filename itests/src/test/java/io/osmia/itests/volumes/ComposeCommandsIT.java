@@ -2,7 +2,6 @@ package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
@@ -69,7 +68,8 @@ class ComposeCommandsIT {
             user = new ProjectShell(hosts, 1, Files.createDirectory(dir.resolve("shop")));
             Files.writeString(user.folder().resolve("compose.yaml"), PROJECT);
             user.sh("echo secret >token; echo one >site.conf");
-            assertAll(this::up, () -> runOn("n1"), () -> runOn("n2"), this::run, this::stopAndStart, this::atATerminal, this::asDeployer, this::down);
+            assertAll(this::up, () -> runOn("n1"), () -> runOn("n2"), this::run, this::stopAndStart, this::atATerminal,
+                    this::asDeployer, this::down);
         }
     }
 
@@ -92,7 +92,8 @@ class ComposeCommandsIT {
     }
 
     private void atATerminal() throws Exception {
-        assertThat(user.sh(3, "script -qec \"osmia stack run --rm tool 'tty; exit 3'\" /dev/null")).contains("/dev/pts/");
+        assertThat(user.sh(3, "script -qec \"osmia stack run --rm tool 'tty; exit 3'\" /dev/null"))
+                .contains("/dev/pts/");
         user.endAfter("web is up", false, "osmia stack run web");
         assertThat(hosts.osmia("service ls")).doesNotContain("-run-");
     }
@@ -119,13 +120,15 @@ class ComposeCommandsIT {
         String history = hosts.osmia("stack history --format json shop");
         assertThat(user.stack("stop")).containsSubsequence("shop_web stopped", "shop_db stopped");
         assertThat(hosts.osmia("stack ps shop")).doesNotContain("RUNNING");
-        assertThat(user.stack("start web").lines()).containsExactly("service shop_db started", "service shop_web started");
+        assertThat(user.stack("start web").lines()).containsExactly("service shop_db started",
+                "service shop_web started");
         assertThat(user.stack("start")).isEqualTo("service shop_agent started");
         assertThat(hosts.osmia("stack history --format json shop")).isEqualTo(history);
 
         user.sh("echo two >site.conf");
         user.stack("COLOUR=blue restart web");
-        assertThat(user.stack("exec -T web sh -c 'echo $COLOUR; cat /etc/site.conf /files/a'")).isEqualTo("red\ntwo\nblue 9");
+        assertThat(user.stack("exec -T web sh -c 'echo $COLOUR; cat /etc/site.conf /files/a'"))
+                .isEqualTo("red\ntwo\nblue 9");
         assertThat(user.stack("up")).contains("up to date");
     }
 

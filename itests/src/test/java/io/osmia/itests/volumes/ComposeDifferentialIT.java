@@ -2,7 +2,6 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.BusyboxRoot;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateRegistry;
@@ -72,7 +71,8 @@ class ComposeDifferentialIT {
     private static final String EXTRA = "  extra: {<<: *server, image: *app, ports: [\"8085:80\"]}\n";
 
     private enum Step {
-        WRITE, RUN, MOVE_TAG, PULL, PULL_ALWAYS, EDIT, ADD_OR_REMOVE, BUILD, EDIT_MOUNTED_FILE, RESTART, STOP, KILL, ILL, DOWN
+        WRITE, RUN, MOVE_TAG, PULL, PULL_ALWAYS, EDIT, ADD_OR_REMOVE, BUILD, EDIT_MOUNTED_FILE, RESTART, STOP, KILL,
+        ILL, DOWN
     }
 
     private record Side(Checkout checkout, boolean inCluster) {
@@ -138,7 +138,8 @@ class ComposeDifferentialIT {
         for (int host = 1; host <= REFERENCE; host++) {
             engines.add(cluster.own(PrivateDocker.startOn(cluster.hosts().node(host))));
             registry.serve(engines.getLast());
-            cluster.with(host, "io.osmia.executor.docker.cfg", "host = " + engines.getLast().host() + "\n").withoutPodman(host);
+            cluster.with(host, "io.osmia.executor.docker.cfg", "host = " + engines.getLast().host() + "\n")
+                    .withoutPodman(host);
         }
         compose = side(REFERENCE, false);
         osmia = side(SERVER, true);
@@ -295,7 +296,8 @@ class ComposeDifferentialIT {
     }
 
     private void writeProject() throws IOException {
-        write("compose.yaml", PROJECT.formatted(registry.address(), setting, 8082 + setting % 2) + (extra ? EXTRA : ""));
+        write("compose.yaml",
+                PROJECT.formatted(registry.address(), setting, 8082 + setting % 2) + (extra ? EXTRA : ""));
     }
 
     private void writeDockerfile() throws IOException {

@@ -1,7 +1,6 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
@@ -69,7 +68,8 @@ class DataCopiesIT {
         restartSecondNode("executor = docker\n");
         hosts.osmia("volume move db.1 n2");
         hosts.awaitOutput("task exec db.1 cat /data/rows", "row row row");
-        HostCluster.await("the node remembers the new engine", () -> Files.readString(dir.resolve("n2/worker/engine")).equals("docker\n"));
+        HostCluster.await("the node remembers the new engine",
+                () -> Files.readString(dir.resolve("n2/worker/engine")).equals("docker\n"));
         hosts.osmia("volume discard db.1");
         assertThat(hosts.engine(2).get("/volumes")).doesNotContain("\"data\"");
         assertThat(docker.get("/volumes")).contains("\"data\"");
@@ -113,7 +113,8 @@ class DataCopiesIT {
     @Test
     void aRestoreReplacesAllVolumesOrHoldsTheTaskBack() throws Exception {
         Path link = Files.createSymbolicLink(dir.resolve("link"), Files.writeString(dir.resolve("linked"), "text"));
-        hosts.create("pair", "--backup @yearly --backup-command true --volume one:/one --volume two:/two --bind " + link + ":/link",
+        hosts.create("pair",
+                "--backup @yearly --backup-command true --volume one:/one --volume two:/two --bind " + link + ":/link",
                 "trap 'touch /two/late; exit' TERM; sleep 9999 & wait");
         if (cluster.hostOf(hosts.task("pair")) == 1) {
             hosts.osmia("volume move pair.1");
@@ -136,7 +137,8 @@ class DataCopiesIT {
         // The task fills the second volume while it stops, so the node refuses only that one.
         hosts.in(1, "two", "rm late");
         assertThat(hosts.refusal("volume restore pair.1")).contains("volume two has files");
-        assertThat(hosts.awaitOutput("task why pair.1", "a restore has broken off")).contains("'osmia volume restore --overwrite pair.1'");
+        assertThat(hosts.awaitOutput("task why pair.1", "a restore has broken off"))
+                .contains("'osmia volume restore --overwrite pair.1'");
         hosts.osmia("volume restore --overwrite pair.1");
         assertThat(hosts.osmia("task exec pair.1 cat /one/rows")).isEqualTo("text");
         hosts.osmia("service rm pair");

@@ -1,7 +1,6 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Distribution;
 import io.osmia.shell.Shell;
 import io.osmia.shell.Surroundings;
@@ -34,7 +33,8 @@ record ProjectShell(VolumeHosts hosts, int host, Path folder) {
 
     private Map<String, String> environment() {
         return Map.of(
-                "PATH", Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + System.getProperty("osmia.programs"),
+                "PATH",
+                Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + System.getProperty("osmia.programs"),
                 "DOCKER_HOST", "unix://" + hosts.engine(host).socket(),
                 "DOCKER_CONFIG", folder.resolveSibling("docker").toString(),
                 "DOCKER_BUILDKIT", "0",
@@ -95,7 +95,8 @@ record ProjectShell(VolumeHosts hosts, int host, Path folder) {
         Process process = command("echo $$; exec " + command).start();
         try (BufferedReader output = process.inputReader()) {
             ProcessHandle program = ProcessHandle.of(Long.parseLong(output.readLine())).orElseThrow();
-            assertThat(output.lines().peek(System.err::println).anyMatch(line::equals)).as("it prints %s", line).isTrue();
+            assertThat(output.lines().peek(System.err::println).anyMatch(line::equals)).as("it prints %s", line)
+                    .isTrue();
             assertThat(killed ? program.destroyForcibly() : program.destroy()).isTrue();
             assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
         } finally {

@@ -2,7 +2,6 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -85,7 +84,8 @@ class RunningMoveIT {
             }
             PostgresImage.build(hosts.engine(SERVER), dir);
             user.sh("chmod +x order; docker build -qt localhost/web .; docker-compose up -d");
-            user.sh("docker save localhost/postgres localhost/web | docker -H unix://" + hosts.engine(1).socket() + " load");
+            user.sh("docker save localhost/postgres localhost/web | docker -H unix://" + hosts.engine(1).socket()
+                    + " load");
             Process client = startClient();
             try {
                 measure("compose down and up", () -> user.sh("docker-compose down; docker-compose up -d"));
@@ -108,15 +108,17 @@ class RunningMoveIT {
         command.addAll(List.of("curl", "-sN", "--noproxy", "*", "--rate", "4/s", "--connect-timeout", "0.5", "-m", "10",
                 "http://" + machines.address(SERVER) + ":8080/cgi-bin/order?[1-99999]"));
         Process client = new ProcessBuilder(command).start();
-        Thread.ofPlatform().daemon().start(() -> client.inputReader().lines().filter(line -> line.startsWith("confirmed "))
-                .forEach(line -> confirmed.add(new Order(line.split(" ")[1], System.nanoTime()))));
+        Thread.ofPlatform().daemon()
+                .start(() -> client.inputReader().lines().filter(line -> line.startsWith("confirmed "))
+                        .forEach(line -> confirmed.add(new Order(line.split(" ")[1], System.nanoTime()))));
         return client;
     }
 
     private void refusalsStopNothing() throws Exception {
         assertThat(user.stack(1, "", "up")).contains("volume shop_data at /var/lib/postgresql/data stays on n2",
                 "at /uploads stays on n2", "port 8080/tcp of shop_web also opens on n1", "give --yes");
-        assertThat(user.stack(1, "", "up --yes -f ./compose.yaml -f ./elsewhere.yaml")).contains("service shop_db would");
+        assertThat(user.stack(1, "", "up --yes -f ./compose.yaml -f ./elsewhere.yaml"))
+                .contains("service shop_db would");
         assertThat(user.stack(1, "", "run --rm web true")).contains("moves only as a whole");
         hasAllOrders("docker-compose");
     }
@@ -126,7 +128,8 @@ class RunningMoveIT {
         user.sh("docker tag localhost/web localhost/former; docker tag localhost/postgres localhost/web");
         measure("the move", () -> user.stack("up --yes"));
         hasAllOrders("osmia stack");
-        assertThat(user.sh("docker inspect -f {{.Image}} " + hosts.task("shop_web").getStatus().getContainer().getContainerId()))
+        assertThat(user.sh(
+                "docker inspect -f {{.Image}} " + hosts.task("shop_web").getStatus().getContainer().getContainerId()))
                 .isEqualTo(image);
         assertThat(policy()).isEqualTo("unless-stopped");
         user.sh("docker tag localhost/former localhost/web");
@@ -140,7 +143,8 @@ class RunningMoveIT {
 
     private void aFailedMoveGoesBack() throws Exception {
         user.sh("docker-compose up -d --force-recreate");
-        assertThat(user.stack(5, "", "up --yes -f ./compose.yaml -f ./broken.yaml")).contains("runs under Compose again");
+        assertThat(user.stack(5, "", "up --yes -f ./compose.yaml -f ./broken.yaml"))
+                .contains("runs under Compose again");
         hasAllOrders("docker-compose");
         assertThat(policy()).isEqualTo("always");
         assertThat(hosts.osmia("service ls")).doesNotContain("shop");
@@ -185,7 +189,8 @@ class RunningMoveIT {
         List<String> numbers = confirmed.stream().map(Order::number).toList();
         String exec = "exec -T web sh -c 'echo $(cat /uploads/*);"
                 + " echo $(psql -h db -U postgres -Atc \"select n from orders\")'";
-        List<String> stored = (tool.equals("docker-compose") ? user.sh(tool + " " + exec) : user.stack(exec)).lines().toList();
+        List<String> stored =
+                (tool.equals("docker-compose") ? user.sh(tool + " " + exec) : user.stack(exec)).lines().toList();
         assertThat(stored).hasSize(2).allSatisfy(line -> assertThat(line.split(" ")).containsAll(numbers));
     }
 

@@ -1,7 +1,6 @@
 package io.osmia.settings;
 
 import static io.osmia.settings.ServiceSettings.PORT_ADDRESSES;
-
 import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.PortConfig;

@@ -6,7 +6,6 @@ import static io.osmia.settings.ValueType.TIME;
 import static io.osmia.settings.ValueType.matching;
 import static io.osmia.settings.ValueType.oneOf;
 import static io.osmia.settings.ValueType.text;
-
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.HostPorts;
 import io.osmia.settings.Setting.Flag.Kind;
@@ -286,7 +285,8 @@ public final class ServiceSettings {
 
     /** Executors read it. It has no level, so that a project stays deployable during an upgrade. */
     public static final Setting<String> RELABEL = add(label(FILES, "osmia.selinux-relabel",
-            matching("TARGET:OPTION", "/[^,:]*+:[zZ](?:,/[^,:]*+:[zZ])*+", "give targets of bind mounts, each with :z or :Z"))
+            matching("TARGET:OPTION", "/[^,:]*+:[zZ](?:,/[^,:]*+:[zZ])*+",
+                    "give targets of bind mounts, each with :z or :Z"))
             .describe("Bind mounts whose files get an SELinux label: z for a shared one, Z for a private one.",
                     "/data:Z"));
 

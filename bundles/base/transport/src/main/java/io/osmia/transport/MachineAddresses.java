@@ -58,7 +58,8 @@ public final class MachineAddresses {
         try {
             return NetworkInterface.networkInterfaces()
                     .filter(wanted.and(MachineAddresses::isUsable))
-                    .sorted(Comparator.comparing(MachineAddresses::isBridge).thenComparingInt(NetworkInterface::getIndex))
+                    .sorted(Comparator.comparing(MachineAddresses::isBridge)
+                            .thenComparingInt(NetworkInterface::getIndex))
                     .flatMap(NetworkInterface::inetAddresses)
                     .filter(address -> family.isInstance(address) && isRoutable(address))
                     .findFirst().map(MachineAddresses::text);

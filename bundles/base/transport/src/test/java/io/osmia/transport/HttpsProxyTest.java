@@ -1,7 +1,6 @@
 package io.osmia.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.ProxyAdvice;
 import java.net.Proxy;
 import java.net.ProxySelector;

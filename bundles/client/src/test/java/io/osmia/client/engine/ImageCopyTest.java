@@ -1,7 +1,6 @@
 package io.osmia.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;

@@ -150,8 +150,9 @@ final class StackAction {
         if (request.getAction() == PageStackRequest.Action.REMOVE) {
             // A removal places no task, so its plan is only the list of objects.
             GetPlanResponse.Builder plan = GetPlanResponse.newBuilder();
-            changes.stream().filter(change -> change.action().equals("remove")).forEach(change -> plan.addChangesBuilder().setAction(ObjectChange.Action.REMOVE)
-                    .setKind(change.kind()).setName(change.name()));
+            changes.stream().filter(change -> change.action().equals("remove"))
+                    .forEach(change -> plan.addChangesBuilder().setAction(ObjectChange.Action.REMOVE)
+                            .setKind(change.kind()).setName(change.name()));
             return plan.build();
         }
         // The warnings have the findings already, with their lines.

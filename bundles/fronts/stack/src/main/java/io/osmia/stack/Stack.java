@@ -177,14 +177,16 @@ public final class Stack {
      */
     public static void requireOwner(String name, StackInput input, OsmiaClient client, Consumer<String> warnings) {
         Namespace namespace = new Namespace(name);
-        new Project(namespace, withFiles(input, new Findings(_ -> {})), new DeployOptions(false, DeployOptions.Resolve.DEFAULT, _ -> Optional.empty()),
+        new Project(namespace, withFiles(input, new Findings(_ -> {})),
+                new DeployOptions(false, DeployOptions.Resolve.DEFAULT, _ -> Optional.empty()),
                 ClusterFacts.of(client, namespace), NodeFacts.of(client, namespace),
                 ProjectRecord.read(client, namespace), new Findings(warnings)).requireOwner();
     }
 
     ProjectDeployment deployment(DeployOptions options, ClusterFacts cluster, NodeFacts nodes, ProjectRecord record,
             Findings findings) {
-        return new ProjectDeployment(new Project(namespace, input, options, cluster, nodes, record, findings), document);
+        return new ProjectDeployment(new Project(namespace, input, options, cluster, nodes, record, findings),
+                document);
     }
 
     StackSpecs placed(ProjectDeployment deployment) {

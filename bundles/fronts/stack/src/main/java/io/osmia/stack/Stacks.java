@@ -120,7 +120,8 @@ public final class Stacks {
         List<Service> services = services(stack);
         List<StackChange> changes = new ArrayList<>(
                 ProjectRecord.read(client, namespace).beforeRemoving(services.stream().map(Service::getSpec).toList()));
-        new StoredStack(client, namespace).withOneOffJobs().values().forEach(service -> changes.add(StackDiff.removal(service)));
+        new StoredStack(client, namespace).withOneOffJobs().values()
+                .forEach(service -> changes.add(StackDiff.removal(service)));
         for (PayloadKind kind : PayloadKind.values()) {
             kind.list(client, ListSecretsRequest.Filters.newBuilder().putAllLabels(namespace.filter())).stream()
                     .map(PayloadKind::asSecret)

@@ -1,7 +1,6 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StartPeriod;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
@@ -160,6 +159,7 @@ class ComposeReadingTest {
 
         assertThat(stack.builds()).map(ImageBuild::arguments)
                 .containsExactly(
-                        List.of("--build-arg=A=1", "--target=last", "--no-cache-filter=last", "--file=" + dir + "/app/Other", dir + "/app"));
+                        List.of("--build-arg=A=1", "--target=last", "--no-cache-filter=last",
+                                "--file=" + dir + "/app/Other", dir + "/app"));
     }
 }

@@ -1,7 +1,6 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ContainerSpec;

@@ -2,7 +2,6 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.OneOffJobs;
 import io.osmia.settings.ServiceSettings;
@@ -83,7 +82,8 @@ class DailyCommandsTest {
     @Test
     void aMalformedLabelRestoresNothing() {
         assertThat(StoppedSpecs.started(
-                folder.spec("deploy: {replicas: 0, labels: {osmia.stack.stopped: 'replicas=x&&osmia.route.proxy=true'}}")))
+                folder.spec(
+                        "deploy: {replicas: 0, labels: {osmia.stack.stopped: 'replicas=x&&osmia.route.proxy=true'}}")))
                 .isEqualTo(folder.spec("deploy: {replicas: 0}"));
     }
 

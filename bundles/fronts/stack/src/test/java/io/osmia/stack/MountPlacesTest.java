@@ -2,7 +2,6 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.client.engine.NodePath;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.mounts.ClusterFacts;
@@ -264,7 +263,8 @@ class MountPlacesTest {
     @CsvSource({"mode: global, true", "labels: [osmia.volumes=disposable], true", "replicas: 1, false"})
     void aWrittenFileConstrainsOnlyAServiceThatDoesNotFollowIt(String setting, boolean constrained) {
         deploy("services: {web: {image: app, volumes: ['./db/rows:/rows'], deploy: {" + setting + "}}}");
-        assertThat(spec("web").getTask().getPlacement().getConstraintsList().contains("node.id==n1")).isEqualTo(constrained);
+        assertThat(spec("web").getTask().getPlacement().getConstraintsList().contains("node.id==n1"))
+                .isEqualTo(constrained);
     }
 
     @Test

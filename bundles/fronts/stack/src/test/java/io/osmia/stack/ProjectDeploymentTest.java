@@ -2,7 +2,6 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.gson.JsonParser;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodePath;
@@ -119,7 +118,8 @@ class ProjectDeploymentTest {
                 stack.placed(deployment).services().stream().map(service -> service.spec().toBuilder()).toList();
         deployment.complete(specs, this::spec);
         store(deployment.recorded(List.of(new StackChange("any", "", TrialRequest.newBuilder()))));
-        specs.forEach(spec -> services.put(spec.getAnnotations().getName(), Service.newBuilder().setSpec(spec).build()));
+        specs.forEach(
+                spec -> services.put(spec.getAnnotations().getName(), Service.newBuilder().setSpec(spec).build()));
         return spec("s_web");
     }
 
@@ -238,7 +238,8 @@ class ProjectDeploymentTest {
         ServiceSpec.Builder released = folder.spec("environment: {A: 'False'}").toBuilder();
         released.getTaskBuilder().getContainerBuilder().setImage("nginx:latest@" + digest(16));
         services.put("s_web", Service.newBuilder().setSpec(released).build());
-        Task.Builder task = Task.newBuilder().setNodeId("n1").setSlot(1).setServiceAnnotations(released.getAnnotations());
+        Task.Builder task =
+                Task.newBuilder().setNodeId("n1").setSlot(1).setServiceAnnotations(released.getAnnotations());
         task.getStatusBuilder().getContainerBuilder().setContainerId("c1");
         tasks.add(task.build());
         engine.put("/containers/c1/json", "{'Mounts': [{'Destination': '/data', 'Name': '" + ANONYMOUS + "'}]}");
@@ -258,7 +259,8 @@ class ProjectDeploymentTest {
         deploy("");
         folder.write(".env", "STAGE=staging");
         remove();
-        assertThatThrownBy(() -> deploy("")).hasMessageContainingAll("/production on n1", "another .env", "--take-over");
+        assertThatThrownBy(() -> deploy("")).hasMessageContainingAll("/production on n1", "another .env",
+                "--take-over");
         options = options.withTakeOver(true);
         deploy("");
         options = options.withTakeOver(false);

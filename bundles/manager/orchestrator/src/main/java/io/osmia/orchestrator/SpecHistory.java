@@ -2,7 +2,6 @@ package io.osmia.orchestrator;
 
 import static io.osmia.store.RecordKind.FORMER_SPECS;
 import static io.osmia.store.RecordKind.REVISIONS;
-
 import com.google.protobuf.CodedOutputStream;
 import io.osmia.model.TaskCredentials;
 import io.osmia.settings.StoppedSpecs;
@@ -52,7 +51,7 @@ public final class SpecHistory {
         }
         long last = revisions.getLast().getNumber();
         if (former.getSpec().getSerializedSize() <= MOST_BYTES) {
-            FORMER_SPECS.putIfRoom(tx, key(former.getId(), last), 
+            FORMER_SPECS.putIfRoom(tx, key(former.getId(), last),
                     withoutCredentials(StoppedSpecs.started(former.getSpec())));
         }
         revisions.add(revision(tx, last + 1, spec, author));

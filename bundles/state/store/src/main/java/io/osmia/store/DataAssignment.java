@@ -91,7 +91,8 @@ public final class DataAssignment {
         }
         if (use.policy() == VolumePolicy.DISPOSABLE) {
             List<LocalData> others = copiesOfOthers();
-            return others.isEmpty() ? use.task() : DataClaims.with(use.task(), DataClaim.newBuilder().addAllCopies(others).build());
+            return others.isEmpty() ? use.task()
+                    : DataClaims.with(use.task(), DataClaim.newBuilder().addAllCopies(others).build());
         }
         if (use.isUser()) {
             // A removed service of the same name may have left backups, which those of an empty volume must not displace.
@@ -175,7 +176,8 @@ public final class DataAssignment {
     /** The data of other slots that a disposable task writes. Its new files would hide their loss, unless the node notes that first. */
     private List<LocalData> copiesOfOthers() {
         List<LocalData> copies = new ArrayList<>();
-        for (String name : NamedVolumes.names(NamedVolumes.mounts(use.task(), true).stream().filter(mount -> !mount.getReadonly()))) {
+        for (String name : NamedVolumes
+                .names(NamedVolumes.mounts(use.task(), true).stream().filter(mount -> !mount.getReadonly()))) {
             new DataRecord(tx, name).on(nodeId).filter(DataRecord::hasSlots)
                     .ifPresent(copy -> copies.add(demanded(copy).toBuilder().clearUsers().clearMissedBy().build()));
         }

@@ -57,7 +57,8 @@ final class DataChoice {
     }
 
     DataPlacement decide() {
-        if (waits.forOperation(nodeIds(homes)).or(waits::forRestore).or(waits::forEngine).orElse(null) instanceof Wait wait) {
+        if (waits.forOperation(nodeIds(homes)).or(waits::forRestore).or(waits::forEngine)
+                .orElse(null) instanceof Wait wait) {
             return wait;
         }
         DataPlacement placement = homes.isEmpty() ? withoutData() : withData();

@@ -130,7 +130,8 @@ public final class DataMigration {
         String nodeId = old.getLeftOnNodeId();
         List<String> recorded = DataRecord.copiesOn(view, nodeId).stream().map(LocalData::getName).toList();
         List<String> known = old.getVolumesList().stream()
-                .filter(name -> recorded.contains(name) || ReportedVolumes.find(view, nodeId, name).isPresent()).toList();
+                .filter(name -> recorded.contains(name) || ReportedVolumes.find(view, nodeId, name).isPresent())
+                .toList();
         return known.isEmpty() ? old.getVolumesList() : known;
     }
 

@@ -208,7 +208,8 @@ public final class DataRecord {
 
     /** Makes the copy stale. */
     public void replace(LocalData copy, long generation) {
-        put(after(copy.toBuilder().clearUsers().clearMissedBy().clearUnfinishedRestore().setGeneration(generation), Event.REPLACED));
+        put(after(copy.toBuilder().clearUsers().clearMissedBy().clearUnfinishedRestore().setGeneration(generation),
+                Event.REPLACED));
     }
 
     public void vanished(LocalData copy) {

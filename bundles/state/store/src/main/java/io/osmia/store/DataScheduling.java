@@ -110,7 +110,8 @@ public final class DataScheduling {
             return !DataUse.of(view, task).isExclusive();
         }
         return claim.getCopiesList().stream()
-                .anyMatch(copy -> new DataRecord(view, copy.getName()).present(copy).getGeneration() != copy.getGeneration())
+                .anyMatch(copy -> new DataRecord(view, copy.getName()).present(copy).getGeneration() != copy
+                        .getGeneration())
                 && DataUse.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE;
     }
 

@@ -47,11 +47,13 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
     Optional<Wait> forRestore() {
         for (LocalData home : homes) {
             if (!home.getUnfinishedRestore().isEmpty()) {
-                String node = DataNodes.isDown(view, home.getNodeId()) ? "NODE" : DataNodes.argument(view, home.getNodeId());
+                String node =
+                        DataNodes.isDown(view, home.getNodeId()) ? "NODE" : DataNodes.argument(view, home.getNodeId());
                 return Optional.of(everywhere("a restore has broken off, so its " + text(home)
                         + " may not match the other volumes; repeat it with 'osmia volume restore --overwrite "
                         + home.getUnfinishedRestore() + "' and the same --from" + writer(home)
-                                .map(slot -> ", or accept the present files with 'osmia volume release " + slot + " " + node + "'")
+                                .map(slot -> ", or accept the present files with 'osmia volume release " + slot + " "
+                                        + node + "'")
                                 .orElse(WITHOUT_WRITER)));
             }
         }
@@ -161,7 +163,8 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
     /** As {@link #writer}, for a move, which takes no job. */
     private Optional<String> movable(LocalData copy) {
         return Stream.concat(Stream.of(use), new DataUsers(view, copy).present().stream())
-                .filter(user -> user.hasHome() && user.written().contains(copy.getName())).map(DataUse::user).findFirst();
+                .filter(user -> user.hasHome() && user.written().contains(copy.getName())).map(DataUse::user)
+                .findFirst();
     }
 
     private static Wait everywhere(String reason) {

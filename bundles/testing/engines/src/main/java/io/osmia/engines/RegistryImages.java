@@ -1,7 +1,6 @@
 package io.osmia.engines;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.hash.Hashing;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

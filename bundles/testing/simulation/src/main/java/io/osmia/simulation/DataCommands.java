@@ -79,7 +79,8 @@ final class DataCommands {
             if (!answer.getNodeId().equals(before) || usedElsewhere || answer.getVolumesCount() > 1) {
                 oracle.part(volume);
             }
-            machine(answer.getNodeId()).ifPresentOrElse(chosen -> oracle.chose(cluster, name(answer), volume, disk(chosen.id())),
+            machine(answer.getNodeId()).ifPresentOrElse(
+                    chosen -> oracle.chose(cluster, name(answer), volume, disk(chosen.id())),
                     () -> oracle.released(cluster, name(answer), volume));
         }
     }
@@ -116,7 +117,8 @@ final class DataCommands {
 
     private void begin(Map<VolumeSlot, String> targets, Kind kind, String runId) {
         List<SlotVolumes> run = writeAll(tx -> targets.entrySet().stream()
-                .map(target -> new SlotEdits(tx, target.getKey()).begin(VolumeOperation.newBuilder().setId(cluster.ids().next())
+                .map(target -> new SlotEdits(tx, target.getKey()).begin(VolumeOperation.newBuilder()
+                        .setId(cluster.ids().next())
                         .setRunId(runId).setKind(kind).setNodeId(target.getValue()).setLeadership(cluster.term())))
                 .toList());
         later(run, () -> {
@@ -167,7 +169,8 @@ final class DataCommands {
         VolumeOperation operation = begun.getOperation();
         return isReachable(operation.getNodeId()) && (operation.getKind() == Kind.RESTORE
                 || (isReachable(operation.getSourceNodeId())
-                        && sources(begun).entrySet().stream().allMatch(source -> source.getValue().has(source.getKey()))));
+                        && sources(begun).entrySet().stream()
+                                .allMatch(source -> source.getValue().has(source.getKey()))));
     }
 
     private boolean isReachable(String node) {
@@ -179,7 +182,8 @@ final class DataCommands {
         Disk disk = cluster.agent(begun.getOperation().getSourceNodeId()).disk;
         Map<String, Disk> sources = new TreeMap<>();
         begun.getOperation().getVolumesList().forEach(volume -> sources.put(volume, disk));
-        DataGroup.of(cluster.view(), begun).copies().forEach(copy -> sources.replace(copy.getName(), disk.in(copy.getEngine())));
+        DataGroup.of(cluster.view(), begun).copies()
+                .forEach(copy -> sources.replace(copy.getName(), disk.in(copy.getEngine())));
         return sources;
     }
 
@@ -221,14 +225,16 @@ final class DataCommands {
         }
         arrive(run);
         for (SlotVolumes begun : run) {
-            begun.getVolumesList().forEach(volume -> oracle.chose(cluster, name(begun), volume, disk(begun.getOperation().getNodeId())));
+            begun.getVolumesList().forEach(
+                    volume -> oracle.chose(cluster, name(begun), volume, disk(begun.getOperation().getNodeId())));
         }
     }
 
     private void arrive(List<SlotVolumes> run) {
         writeAll(tx -> {
             run.forEach(begun -> edits(tx, begun).requireStopped(begun));
-            return run.stream().map(begun -> edits(tx, begun).arrive(begun, begun.getOperation().getVolumesList())).toList();
+            return run.stream().map(begun -> edits(tx, begun).arrive(begun, begun.getOperation().getVolumesList()))
+                    .toList();
         });
     }
 

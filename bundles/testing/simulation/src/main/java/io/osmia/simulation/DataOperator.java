@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 final class DataOperator {
 
     private static final Pattern ADVICE =
-            Pattern.compile("osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+|restore --overwrite shop)");
+            Pattern.compile(
+                    "osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+|restore --overwrite shop)");
     private static final Pattern ENGINE_ADVICE = Pattern.compile("on node (\\w+), which now uses .* --executor (\\w+)");
     private static final Pattern RESTART_ADVICE = Pattern.compile("osmia service restart (\\w+)");
 
@@ -70,7 +71,8 @@ final class DataOperator {
 
     void step() {
         List<Task> writers = cluster.view().find(Table.TASKS, By.ALL).stream()
-                .filter(task -> TaskFacts.isWanted(task) && (task.getSlot() != 0 || task.hasJobIteration()) && users.hasService(task.getServiceId())
+                .filter(task -> TaskFacts.isWanted(task) && (task.getSlot() != 0 || task.hasJobIteration())
+                        && users.hasService(task.getServiceId())
                         && !Disk.written(task).isEmpty())
                 .toList();
         if (writers.isEmpty()) {
@@ -147,8 +149,9 @@ final class DataOperator {
     private void delete(Agent machine, String volume) {
         List<Task> tasks = cluster.view().find(Table.TASKS, By.node(machine.id())).stream()
                 .filter(task -> WriteOracle.isWanted(cluster, task) && Disk.written(task).contains(volume)).toList();
-        boolean established = tasks.stream().anyMatch(task -> keeps(machine, task)) && tasks.stream().allMatch(TaskFacts::isRunning)
-                && machine.disk.reported.contains(volume);
+        boolean established =
+                tasks.stream().anyMatch(task -> keeps(machine, task)) && tasks.stream().allMatch(TaskFacts::isRunning)
+                        && machine.disk.reported.contains(volume);
         cluster.history().add("%s starts anew without its volume %s", machine.id(), volume);
         machine.killMachine();
         machine.disk.delete(volume);
@@ -216,9 +219,11 @@ final class DataOperator {
     private void followAdvice(List<String> messages, boolean late) {
         SortedMap<String, List<String>> advised = new TreeMap<>();
         for (String message : messages) {
-            List<String> lines = ADVICE.matcher(message).results().map(match -> match.group(1).replace(" --overwrite", "")).toList();
+            List<String> lines =
+                    ADVICE.matcher(message).results().map(match -> match.group(1).replace(" --overwrite", "")).toList();
             for (String command : lines) {
-                advised.computeIfAbsent(command.split(" ", 3)[1].replaceFirst("cron.1|job.0|shop", "app.1"), _ -> new ArrayList<>())
+                advised.computeIfAbsent(command.split(" ", 3)[1].replaceFirst("cron.1|job.0|shop", "app.1"),
+                        _ -> new ArrayList<>())
                         .add(command);
             }
             RESTART_ADVICE.matcher(message).results().forEach(match -> restart(match.group(1)));

@@ -1,7 +1,6 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
-
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
@@ -113,8 +112,9 @@ final class DataRules {
     private static void placed(SimulatedCluster cluster, Commit commit, Task task) {
         View view = commit.after();
         // A disposable task runs anywhere, and the operation fails beside it.
-        require(DataUse.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE || DataSlots.operations(view, List.of(task.getNodeId()), Disk.names(task)).stream()
-                .noneMatch(slot -> slot.getOperation().getStep() == Step.STOPPED),
+        require(DataUse.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE
+                || DataSlots.operations(view, List.of(task.getNodeId()), Disk.names(task)).stream()
+                        .noneMatch(slot -> slot.getOperation().getStep() == Step.STOPPED),
                 "no task starts during the last pass of a copy", what(task));
         List<String> homes = DataUse.of(view, task).homes(commit.before()).stream().filter(LocalData::getWritten)
                 .map(LocalData::getNodeId).toList();

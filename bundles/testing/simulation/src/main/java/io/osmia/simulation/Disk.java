@@ -26,7 +26,8 @@ final class Disk implements DataChecks.Disk {
 
     /** A volume or folder. It outlives the deletion of its files. */
     private static final class Place {
-        @Nullable Set<String> files;
+        @Nullable
+        Set<String> files;
         DataMark mark = DataMark.getDefaultInstance();
         final Set<String> deleted = new HashSet<>();
     }

@@ -99,7 +99,8 @@ final class Settings {
             case "every" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key(), "@every " + value);
             case "overlap", "missed", "timeout", "suspended" ->
                 spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key() + "." + name, value);
-            case "depends-on", "depends-on.started", "on-node-lost", "min-running" -> label(spec, "osmia." + name, value);
+            case "depends-on", "depends-on.started", "on-node-lost", "min-running" ->
+                label(spec, "osmia." + name, value);
             case "canary", "promote-after", "keep-old" -> label(spec, "osmia.update." + name, value);
             case "blue-green" -> label(spec, ServiceSettings.ORDER.key(), value.equals("no") ? "" : name);
             case "port" -> port(spec, PortConfig.PublishMode.HOST, value);

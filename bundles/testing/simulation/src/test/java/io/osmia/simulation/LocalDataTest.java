@@ -2,7 +2,6 @@ package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-
 import io.osmia.api.notification.Problem;
 import io.osmia.containers.internal.tasks.ContainerSync;
 import io.osmia.localdata.internal.DataProblems;
@@ -175,9 +174,11 @@ class LocalDataTest {
         cluster.agent("b").disk.volume("data").add("rows");
         cluster.agent("b").reportVolumes();
         settle();
-        write(tx -> DataMigration.SLOTS.put(tx, "db.1", oldSlot().addVolumes("later").setNodeId("a").setLeftOnNodeId(former).build()));
+        write(tx -> DataMigration.SLOTS.put(tx, "db.1",
+                oldSlot().addVolumes("later").setNodeId("a").setLeftOnNodeId(former).build()));
         settle();
-        assertThat(DataRecord.copiesOn(cluster.view(), former)).extracting(LocalData::getName).containsExactly(missed.split(" "));
+        assertThat(DataRecord.copiesOn(cluster.view(), former)).extracting(LocalData::getName)
+                .containsExactly(missed.split(" "));
     }
 
     @ParameterizedTest
@@ -187,7 +188,8 @@ class LocalDataTest {
         users.create("files", "stack=shop", "local-volume=uploads", "constraint=node.id==b");
         settle();
         new DataCommands(cluster, users).run("restore shop");
-        for (int left = 30_000; left > 0 && !cluster.agent("a").disk.files("data").contains("an early backup"); left--) {
+        for (int left = 30_000; left > 0
+                && !cluster.agent("a").disk.files("data").contains("an early backup"); left--) {
             cluster.run(Duration.ofMillis(1));
         }
         cluster.agent("b").killMachine();
@@ -213,7 +215,8 @@ class LocalDataTest {
         run("move db.1 a");
         assertThat(DataUpkeep.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(false);
         run("move other.1 a");
-        assertThat(DataUpkeep.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(true, true);
+        assertThat(DataUpkeep.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(true,
+                true);
     }
 
     @Test
@@ -236,7 +239,8 @@ class LocalDataTest {
 
     @Test
     void aJobThatHasSharedAFolderWithoutARecordRunsAgain() {
-        users.create("job", "compose=tools", "completions=1", "image=finishing", "local-volume=/files", "volume-policy=stay");
+        users.create("job", "compose=tools", "completions=1", "image=finishing", "local-volume=/files",
+                "volume-policy=stay");
         settle();
         users.create("web", "local-volume=/files", "volume-policy=stay");
         settle();
@@ -268,7 +272,8 @@ class LocalDataTest {
         cluster.run(Duration.ofMillis(20));
         users.set("db", "volume-policy=stay");
         settle();
-        assertThat(DataRecord.allCopies(cluster.view())).extracting(LocalData::getState).containsExactly(State.UNRESOLVED, State.CURRENT);
+        assertThat(DataRecord.allCopies(cluster.view())).extracting(LocalData::getState)
+                .containsExactly(State.UNRESOLVED, State.CURRENT);
     }
 
     @Test
@@ -284,8 +289,10 @@ class LocalDataTest {
     }
 
     private void containerWritesOnB(String volume) {
-        Task task = ContainerTasks.with(Task.newBuilder().setId("single").setNodeId("b").setDesiredState(TaskState.RUNNING)
-                .setStatus(TaskStatus.newBuilder().setState(TaskState.ASSIGNED)).build(), record -> record.addVolumes(volume));
+        Task task = ContainerTasks.with(
+                Task.newBuilder().setId("single").setNodeId("b").setDesiredState(TaskState.RUNNING)
+                        .setStatus(TaskStatus.newBuilder().setState(TaskState.ASSIGNED)).build(),
+                record -> record.addVolumes(volume));
         write(tx -> tx.create(Table.TASKS, task));
         cluster.agent("b").disk.volume(volume).add("rows");
         EngineContainer created = EngineContainer.newBuilder().setId("c1").setName("single")

@@ -46,8 +46,8 @@ public record EngineMounts(Path socket) {
     /** The id of the task's container, in any state. */
     public String containerOf(String taskId) throws IOException {
         String filter = "{\"label\":[\"" + EngineLabels.TASK_ID + "=" + taskId + "\"]}";
-        if (get("/containers/json?all=1&filters=" + URLEncoder.encode(filter, StandardCharsets.UTF_8))
-                instanceof JsonArray found && !found.isEmpty()) {
+        if (get("/containers/json?all=1&filters="
+                + URLEncoder.encode(filter, StandardCharsets.UTF_8)) instanceof JsonArray found && !found.isEmpty()) {
             return GoJson.text(found.get(0), "Id");
         }
         throw new IOException("it has no container");

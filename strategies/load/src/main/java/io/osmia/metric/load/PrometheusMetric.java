@@ -79,7 +79,8 @@ public final class PrometheusMetric implements MetricSource {
         } catch (ExecutionException e) {
             return Reading.missing("the request to Prometheus failed: " + e.getCause() + ProxyAdvice.of(url));
         } catch (TimeoutException e) {
-            return Reading.missing("Prometheus did not answer within " + timeLimit.toSeconds() + " s" + ProxyAdvice.of(url));
+            return Reading
+                    .missing("Prometheus did not answer within " + timeLimit.toSeconds() + " s" + ProxyAdvice.of(url));
         } finally {
             client.shutdownNow();
         }

@@ -23,7 +23,8 @@ import java.util.TreeMap;
 record Deployment(String commit, long began, State state, String reason, Map<String, String> watched,
         Fingerprints specs, List<String> implicitFiles) {
 
-    static final Deployment NONE = new Deployment("", 0, State.NEW, "", Map.of(), new Fingerprints(Map.of()), List.of());
+    static final Deployment NONE =
+            new Deployment("", 0, State.NEW, "", Map.of(), new Fingerprints(Map.of()), List.of());
 
     /** A commit is either REFUSED, or goes through WRITING and STARTING to DEPLOYED or FAILED. */
     enum State {

@@ -1,7 +1,6 @@
 package io.osmia.addon.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +60,8 @@ final class GitProgram implements AutoCloseable {
             secrets.addAll(List.of(credentials.split(":", 2)));
         }
         // git has its own rules for these variables, and also takes a proxy with a password.
-        if (!remote.isSsh() && !System.getenv().getOrDefault("https_proxy", System.getenv().getOrDefault("HTTPS_PROXY", "")).isEmpty()) {
+        if (!remote.isSsh() && !System.getenv()
+                .getOrDefault("https_proxy", System.getenv().getOrDefault("HTTPS_PROXY", "")).isEmpty()) {
             proxyAdvice = " (HTTPS_PROXY is set; to connect directly, the server has to be in NO_PROXY)";
         }
         if (!remote.ca().isEmpty()) {

@@ -71,7 +71,8 @@ final class StackSync {
                 finish(deployment, answer);
             } else if (begin(deployment)) {
                 plan.apply();
-                finish(deployment.starting(plan, Fingerprints.stored(context.client(), source.stack()), files.used()), answer);
+                finish(deployment.starting(plan, Fingerprints.stored(context.client(), source.stack()), files.used()),
+                        answer);
             }
         }
     }

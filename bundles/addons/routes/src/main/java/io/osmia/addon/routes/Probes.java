@@ -28,7 +28,8 @@ import javax.net.ssl.SSLSocket;
  * @param behindProxies whether names lead to trusted proxies, such as a CDN
  * @param ipv6 whether published ports are open on IPv6
  */
-record Probes(String thumbprint, Map<Integer, Integer> proxyPorts, boolean behindProxies, boolean ipv6, Predicate<String> isNode) {
+record Probes(String thumbprint, Map<Integer, Integer> proxyPorts, boolean behindProxies, boolean ipv6,
+        Predicate<String> isNode) {
 
     static final String CHALLENGE_PATH = "/.well-known/acme-challenge/";
     private static final int HTTP = 80;

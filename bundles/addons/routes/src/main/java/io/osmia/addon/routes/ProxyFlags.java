@@ -48,7 +48,8 @@ record ProxyFlags(List<String> flags) {
                 changed.add(option + Ipv6Visitors.PROXY_SOURCES);
             }
             changed.replaceAll(flag -> has(flag, option) && !flag.contains(Ipv6Visitors.PROXY_SOURCES)
-                    ? flag + "," + Ipv6Visitors.PROXY_SOURCES : flag);
+                    ? flag + "," + Ipv6Visitors.PROXY_SOURCES
+                    : flag);
         }
         return new ProxyFlags(changed);
     }

@@ -67,7 +67,8 @@ final class RouteLoop {
     /** The proxies get their values before anything that can be refused. */
     private void update(RouteTable table, AcmeProvider provider) throws InterruptedException {
         Probes probes =
-                new Probes(thumbprint, table.proxyPorts(), !table.proxy().trustedProxies().isEmpty(), table.ipv6(), this::isNode);
+                new Probes(thumbprint, table.proxyPorts(), !table.proxy().trustedProxies().isEmpty(), table.ipv6(),
+                        this::isNode);
         ServedCertificates served = new ServedCertificates(table, ofUser.all(), certificates);
         if (certificates.keep(served.wanted(), probes)) {
             served = new ServedCertificates(table, ofUser.all(), certificates);
@@ -127,7 +128,9 @@ final class RouteLoop {
             problems.add(Problem.warning(PROXY_OUTDATED, "plugin", "", "routes", "The proxy cuts uploads after 60 s.")
                     .next("This adds the missing flag, and replaces the proxies one by one.", "osmia route enable"));
         } else if (table.ipv6() && !table.proxy().withIpv6Clients().equals(table.proxy())) {
-            problems.add(Problem.warning(PROXY_OUTDATED, "plugin", "", "routes", "The proxy does not see the addresses of IPv6 clients.")
+            problems.add(Problem
+                    .warning(PROXY_OUTDATED, "plugin", "", "routes",
+                            "The proxy does not see the addresses of IPv6 clients.")
                     .next("This adds the missing flag, and replaces the proxies one by one.", "osmia route enable"));
         } else if (table.stackOutdated()) {
             problems.add(Problem

@@ -1,7 +1,6 @@
 package io.osmia.addon.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;

@@ -1,7 +1,6 @@
 package io.osmia.addon.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.Ipv6Visitors;
 import java.util.List;
 import org.junit.jupiter.api.Test;

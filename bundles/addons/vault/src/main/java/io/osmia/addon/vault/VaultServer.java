@@ -68,13 +68,16 @@ final class VaultServer implements AutoCloseable {
             // The limit of the future also covers a body that arrives slowly; that of a request does not.
             HttpResponse<String> answer = response.get(TIME_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
             if (answer.statusCode() == 407) {
-                throw new IOException(address + " is behind a proxy that asks for a password" + ProxyAdvice.of(address));
+                throw new IOException(
+                        address + " is behind a proxy that asks for a password" + ProxyAdvice.of(address));
             }
             return new Reply(answer.statusCode(), parsed(answer.body()));
         } catch (ExecutionException e) {
-            throw new IOException("the request to " + address + " failed: " + e.getCause() + ProxyAdvice.of(address), e);
+            throw new IOException("the request to " + address + " failed: " + e.getCause() + ProxyAdvice.of(address),
+                    e);
         } catch (TimeoutException e) {
-            throw new IOException(address + " did not answer within " + TIME_LIMIT.toSeconds() + " s" + ProxyAdvice.of(address), e);
+            throw new IOException(
+                    address + " did not answer within " + TIME_LIMIT.toSeconds() + " s" + ProxyAdvice.of(address), e);
         } finally {
             response.cancel(true);
         }

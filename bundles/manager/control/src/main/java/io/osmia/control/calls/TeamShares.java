@@ -56,7 +56,8 @@ record TeamShares(View view, Team team) {
             Service stored = former instanceof Service known ? known : Service.getDefaultInstance();
             ofServices(stored, service, "tasks", limits.tasks(), this::tasks);
             ofServices(stored, service, "dynamic ports", DYNAMIC_PORTS, TeamShares::dynamicPorts);
-            ofServices(stored, service, "routes", ClusterLimit.ROUTES.of(ClusterRules.stored(view)), TeamShares::routes);
+            ofServices(stored, service, "routes", ClusterLimit.ROUTES.of(ClusterRules.stored(view)),
+                    TeamShares::routes);
             ofServices(stored, service, "KiB of the cluster's state", limits.bytes() >> 10,
                     spec -> bytes(Stream.of(Service.newBuilder().setSpec(spec).build())) >> 10);
             addresses(stored, service);

@@ -2,7 +2,6 @@ package io.osmia.control.calls;
 
 import static io.osmia.control.internal.TestCluster.spec;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.osmia.control.internal.TestCluster;

@@ -48,7 +48,8 @@ public record DataUpkeep(Tx tx) {
      * with a mark is left to {@link #recognize}.
      */
     public void mountedByContainer(String nodeId, String name) {
-        if (!DataMigration.isPending(tx) && ReportedVolumes.find(tx, nodeId, name).filter(NodeVolume::hasMark).isEmpty()) {
+        if (!DataMigration.isPending(tx)
+                && ReportedVolumes.find(tx, nodeId, name).filter(NodeVolume::hasMark).isEmpty()) {
             DataRecord.change(tx, name, record -> record.put(record.onOrNew(nodeId).toBuilder()));
         }
     }

@@ -171,7 +171,8 @@ public final class LocalVolumeService extends UnaryService {
     }
 
     private List<VolumeSlot> slots(SlotVolumesRequest request) {
-        return request.getStack().isEmpty() ? List.of(slot(request)) : VolumeSlot.ofStack(access.store().view(), access.view(), request.getStack());
+        return request.getStack().isEmpty() ? List.of(slot(request))
+                : VolumeSlot.ofStack(access.store().view(), access.view(), request.getStack());
     }
 
     private SlotVolumes restore(SlotVolumesRequest request) {

@@ -169,7 +169,8 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
     public static void beforeReplacing(Tx tx, Map<SlotVolumes, Set<String>> incoming) {
         incoming.keySet().forEach(begun -> new SlotEdits(tx, VolumeSlot.of(begun)).requireStopped(begun));
         SlotVolumes first = incoming.keySet().iterator().next();
-        if (first.getOperation().getKind() != Kind.RESTORE || incoming.values().stream().mapToInt(Set::size).sum() < 2) {
+        if (first.getOperation().getKind() != Kind.RESTORE
+                || incoming.values().stream().mapToInt(Set::size).sum() < 2) {
             return;
         }
         List<LocalData> homes = new ArrayList<>();

@@ -40,7 +40,8 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
                 "has several copies; choose one with 'osmia volume release " + use.user() + " NODE'");
         boolean partlyDown = DataNodes.isDown(tx, homes.getLast().getNodeId());
         boolean halfRestored = new DataGroup(tx, homes).isHalfRestored();
-        return misses || partlyDown || halfRestored || (!waits && (runs || isHeldBack(homes))) ? release(homes.getFirst().getNodeId())
+        return misses || partlyDown || halfRestored || (!waits && (runs || isHeldBack(homes)))
+                ? release(homes.getFirst().getNodeId())
                 : releaseToAnyNode(use);
     }
 
@@ -131,7 +132,8 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
                 users.addAll(followers(use, record, home, target));
                 if (home.getNodeId().equals(nodeId) && !home.equals(target)) {
                     // They run in the former engine.
-                    edits().evict(new DataGroup(tx, List.of(home)).tasks().filter(task -> DataUse.of(tx, task).binds()));
+                    edits().evict(
+                            new DataGroup(tx, List.of(home)).tasks().filter(task -> DataUse.of(tx, task).binds()));
                 }
             }
             record.choose(users, target, evidence.apply(target), tx.now());
@@ -162,7 +164,8 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
             if (kept.isPresent()) {
                 record.start(List.of(user), kept.get());
                 record.giveUp(List.of(user), copy -> DataRecord.isSamePlace(copy, home), tx.now());
-            } else if (home.getNodeId().equals(target.getNodeId()) || target.getMissedByList().contains(user) || users.find(user).isEmpty()) {
+            } else if (home.getNodeId().equals(target.getNodeId()) || target.getMissedByList().contains(user)
+                    || users.find(user).isEmpty()) {
                 followers.add(user);
             }
         }

@@ -29,8 +29,10 @@ final class SlotUpkeep {
 
     static List<Edit> of(View view, Task task) {
         if (ContainerTasks.is(task)) {
-            return ContainerTasks.record(task).getVolumesList().stream().map(name -> Edit.of("data of container", task.getId(),
-                    tx -> new DataUpkeep(tx).mountedByContainer(task.getNodeId(), name))).toList();
+            return ContainerTasks.record(task).getVolumesList().stream()
+                    .map(name -> Edit.of("data of container", task.getId(),
+                            tx -> new DataUpkeep(tx).mountedByContainer(task.getNodeId(), name)))
+                    .toList();
         }
         List<Edit> edits = new ArrayList<>();
         if (!written(view, task).isEmpty()) {
@@ -80,7 +82,8 @@ final class SlotUpkeep {
             return List.of();
         }
         DataUse use = DataUse.of(view, task);
-        return use.written().stream().filter(name -> use.isUser() && (!use.hasUsed(view, name) || isApart(view, use, name))).toList();
+        return use.written().stream()
+                .filter(name -> use.isUser() && (!use.hasUsed(view, name) || isApart(view, use, name))).toList();
     }
 
     /** While it was disposable, an update may have given the slot tasks on two nodes. Their claims are not exclusive. */
@@ -111,7 +114,8 @@ final class SlotUpkeep {
                 slot.change(tx, stored -> stored.clearEvictedTaskIds().clearLostTaskIds());
             }
             slot.change(tx, stored -> stored.clearVolumes().addAllVolumes(kept));
-            if (isOver(tx, slot) || (!unbound.isEmpty() && kept.isEmpty() && slot.stored(tx).getEvictedTaskIdsCount() == 0)) {
+            if (isOver(tx, slot)
+                    || (!unbound.isEmpty() && kept.isEmpty() && slot.stored(tx).getEvictedTaskIdsCount() == 0)) {
                 DataSlots.RECORDS.remove(tx, key);
             }
         }));

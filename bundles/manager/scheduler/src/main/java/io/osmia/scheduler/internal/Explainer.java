@@ -48,7 +48,8 @@ final class Explainer {
         // Only the running scheduler knows recent failures; the filters of plugins see none here.
         FailureMemory failures = new FailureMemory();
         Pipeline common =
-                Pipeline.of(task, ExecutorNeed.of(task.getSpec()), group.underlay(), group.forPlugins(), plugins, containment::setAside,
+                Pipeline.of(task, ExecutorNeed.of(task.getSpec()), group.underlay(), group.forPlugins(), plugins,
+                        containment::setAside,
                         node -> group.candidate(node, failures, Instant.EPOCH), tracker);
         Pipeline pipeline = VolumeUse.of(view).filter(task).map(common::and).orElse(common);
 

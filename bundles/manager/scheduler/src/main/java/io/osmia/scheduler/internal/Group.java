@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param strategy which strategy is to place them
  * @param forPlugins the group as plugins see it
  */
-record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strategy, TaskGroup forPlugins, Underlay underlay) {
+record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strategy, TaskGroup forPlugins,
+        Underlay underlay) {
 
     static Group of(View view, List<Task> tasks) {
         Task first = tasks.getFirst();

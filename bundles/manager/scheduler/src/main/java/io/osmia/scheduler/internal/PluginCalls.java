@@ -70,7 +70,8 @@ final class PluginCalls {
     Pipeline pipeline(Group group, Function<NodeState, Candidate> candidates, CallTracker tracker) {
         Task task = group.sample();
         return Pipeline.of(
-                task, needs.of(task.getSpec()), group.underlay(), group.forPlugins(), plugins.get(), filter -> isSkipped(filter, group),
+                task, needs.of(task.getSpec()), group.underlay(), group.forPlugins(), plugins.get(),
+                filter -> isSkipped(filter, group),
                 candidates, tracker);
     }
 

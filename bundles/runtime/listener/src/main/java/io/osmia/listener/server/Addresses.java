@@ -45,7 +45,8 @@ public final class Addresses {
 
     /** The address at which this node reaches its own listener. */
     public static String self(InetSocketAddress bound) {
-        return bound.getAddress().isAnyLocalAddress() ? format(MachineAddresses.LOOPBACK, bound.getPort()) : format(bound);
+        return bound.getAddress().isAnyLocalAddress() ? format(MachineAddresses.LOOPBACK, bound.getPort())
+                : format(bound);
     }
 
     /**
@@ -61,6 +62,7 @@ public final class Addresses {
             boolean portIsOpen = bare || advertise.substring(colon).equals(":0");
             return portIsOpen ? host + ":" + bound.getPort() : advertise;
         }
-        return bound.getAddress().isAnyLocalAddress() ? format(MachineAddresses.guess(), bound.getPort()) : format(bound);
+        return bound.getAddress().isAnyLocalAddress() ? format(MachineAddresses.guess(), bound.getPort())
+                : format(bound);
     }
 }

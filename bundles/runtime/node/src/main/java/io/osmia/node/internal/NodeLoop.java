@@ -2,7 +2,6 @@ package io.osmia.node.internal;
 
 import static io.osmia.settings.node.NodeSetting.FORCE_NEW_CLUSTER;
 import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
-
 import io.osmia.ca.CaException;
 import io.osmia.ca.CertificateRenewal;
 import io.osmia.ca.KeyFile;

@@ -12,7 +12,6 @@ import static io.osmia.settings.node.NodeSetting.LISTEN_REMOTE_API;
 import static io.osmia.settings.node.NodeSetting.SEAL;
 import static io.osmia.settings.node.NodeSetting.UNLOCK_KEY;
 import static java.util.Objects.requireNonNull;
-
 import io.osmia.ca.CaException;
 import io.osmia.ca.Join;
 import io.osmia.ca.KeyOptions;

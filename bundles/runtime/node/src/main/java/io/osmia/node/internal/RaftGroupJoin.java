@@ -136,8 +136,9 @@ final class RaftGroupJoin implements AutoCloseable {
 
     /** Leaves out the host, so that the leader takes the source address of the call (rule 8.4.2), unless that would be loopback. */
     private JoinResponse joinAsSeen(HostPort manager) {
-        Optional<String> source = Optional.ofNullable(new InetSocketAddress(manager.host(), manager.port()).getAddress())
-                .flatMap(resolved -> MachineAddresses.sourceTo(resolved.getHostAddress()));
+        Optional<String> source =
+                Optional.ofNullable(new InetSocketAddress(manager.host(), manager.port()).getAddress())
+                        .flatMap(resolved -> MachineAddresses.sourceTo(resolved.getHostAddress()));
         JoinRequest.Builder request = applicant.request().toBuilder();
         HostPort api = HostPort.parse(request.getAddress());
         if (source.isPresent() && !request.getRaftAddress().isEmpty()) {

@@ -1,7 +1,6 @@
 package io.osmia.node.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.transport.NodeArrival;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.osmia.executor.podman.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.executor.Dns;
 import io.osmia.api.executor.Driver;

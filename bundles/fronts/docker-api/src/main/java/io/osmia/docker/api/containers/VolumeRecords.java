@@ -57,7 +57,8 @@ record VolumeRecords(List<LocalData> all, Listing listing) {
     Optional<String> check(String name, List<String> constraints) throws HttpException {
         Optional<String> question = openQuestion(name);
         if (question.isPresent() && constraints.stream().noneMatch(PIN.asMatchPredicate())) {
-            throw new HttpException(409, question.get() + "; with '-e constraint:node==NODE' the container takes the volume of that node");
+            throw new HttpException(409,
+                    question.get() + "; with '-e constraint:node==NODE' the container takes the volume of that node");
         }
         return question.or(() -> formerFiles(name));
     }
@@ -65,13 +66,16 @@ record VolumeRecords(List<LocalData> all, Listing listing) {
     private Optional<String> openQuestion(String name) {
         for (LocalData copy : named(name)) {
             if (copy.getState() == State.UNRESOLVED && copy.getMissedByCount() > 0) {
-                return Optional.of("volume " + name + " has copies with different writes; see 'osmia volume local', and choose"
-                        + " one with 'osmia volume release " + copy.getMissedBy(0)
-                        + " NODE'; if that service is removed, deploy it again first");
+                return Optional
+                        .of("volume " + name + " has copies with different writes; see 'osmia volume local', and choose"
+                                + " one with 'osmia volume release " + copy.getMissedBy(0)
+                                + " NODE'; if that service is removed, deploy it again first");
             }
-            if (copy.getState() == State.CURRENT && copy.getUsersCount() > 0 && !listing.unreachable().isEmpty() && isNew(name)) {
-                return Optional.of("volume " + name + " has the data of " + copy.getUsers(0) + " on node " + copy.getNodeId()
-                        + ", which does not answer; start that node, or use another name");
+            if (copy.getState() == State.CURRENT && copy.getUsersCount() > 0 && !listing.unreachable().isEmpty()
+                    && isNew(name)) {
+                return Optional
+                        .of("volume " + name + " has the data of " + copy.getUsers(0) + " on node " + copy.getNodeId()
+                                + ", which does not answer; start that node, or use another name");
             }
         }
         return Optional.empty();
@@ -79,7 +83,8 @@ record VolumeRecords(List<LocalData> all, Listing listing) {
 
     private Optional<String> formerFiles(String name) {
         return named(name).stream().filter(copy -> copy.getState() == State.LOST && isNew(name)).findFirst()
-                .map(lost -> "volume " + name + " is new and empty; its files on node " + lost.getNodeId() + " are lost");
+                .map(lost -> "volume " + name + " is new and empty; its files on node " + lost.getNodeId()
+                        + " are lost");
     }
 
     private boolean isNew(String name) {

@@ -2,7 +2,6 @@ package io.osmia.docker.api.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.gson.JsonObject;
 import io.osmia.docker.api.containers.LocalVolumes.Copy;
 import io.osmia.docker.api.containers.LocalVolumes.Listing;
@@ -29,13 +28,16 @@ class VolumeRecordsTest {
 
     @Test
     void anyOtherContainerIsRefused() {
-        List<String> loose = List.of("constraint:node==~a", "constraint:node!=c", "constraint:node==n*", "constraint:node.id==/^(a|b)$/");
-        assertThatThrownBy(() -> unresolved.check("data", loose)).hasMessageContainingAll("release db.1 NODE", "constraint:node==NODE");
+        List<String> loose = List.of("constraint:node==~a", "constraint:node!=c", "constraint:node==n*",
+                "constraint:node.id==/^(a|b)$/");
+        assertThatThrownBy(() -> unresolved.check("data", loose)).hasMessageContainingAll("release db.1 NODE",
+                "constraint:node==NODE");
     }
 
     @Test
     void theStaleCopyInAnotherEngineDoesNotHideTheCurrentOne() {
-        assertThat(records(List.of("a"), copy("a", State.CURRENT).addUsers("db.1"), copy("a", State.STALE)).nodes("data"))
+        assertThat(
+                records(List.of("a"), copy("a", State.CURRENT).addUsers("db.1"), copy("a", State.STALE)).nodes("data"))
                 .containsExactly("a");
     }
 
@@ -58,6 +60,7 @@ class VolumeRecordsTest {
         JsonObject volume = new JsonObject();
         volume.addProperty("Name", "data");
         List<Copy> listed = listedOn.stream().map(id -> new Copy(Node.newBuilder().setId(id).build(), volume)).toList();
-        return new VolumeRecords(Stream.of(copies).map(LocalData.Builder::build).toList(), new Listing(listed, List.of()));
+        return new VolumeRecords(Stream.of(copies).map(LocalData.Builder::build).toList(),
+                new Listing(listed, List.of()));
     }
 }

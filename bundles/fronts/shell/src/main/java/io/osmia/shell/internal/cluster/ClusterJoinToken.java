@@ -59,8 +59,9 @@ final class ClusterJoinToken extends SessionCommand {
                             + " on this machine, give this command a state directory and a port of its own:");
         } else {
             if (Subnet.isPublic(address.replaceFirst(":[0-9]+$", ""))) {
-                Words.print(session.out(), "", "The address below is public. If the machines share a private network, let the"
-                        + " first node join at this manager's private address: the cluster then uses that network.");
+                Words.print(session.out(), "",
+                        "The address below is public. If the machines share a private network, let the"
+                                + " first node join at this manager's private address: the cluster then uses that network.");
             }
             session.out().println("To add a " + kind + " to this cluster, run on its machine:");
         }

@@ -76,7 +76,8 @@ final class AttachedJob {
                 }
                 String why = TaskTexts.why(task);
                 if (state.getNumber() > TaskState.STARTING_VALUE) {
-                    throw Failure.refused("job " + name + " has not started: " + (why.isEmpty() ? "its task is " + state : why));
+                    throw Failure.refused(
+                            "job " + name + " has not started: " + (why.isEmpty() ? "its task is " + state : why));
                 }
                 if (!why.isEmpty() && !why.equals(reason)) {
                     reason = why;
@@ -86,7 +87,8 @@ final class AttachedJob {
             }
             session.client().sleep(POLL);
         }
-        throw Failure.timedOut("job " + name + " has not started in time; see 'osmia stack ps', or give a longer --timeout");
+        throw Failure
+                .timedOut("job " + name + " has not started in time; see 'osmia stack ps', or give a longer --timeout");
     }
 
     /** A shell of the node may have interrupted the command, and cancelled its context. */

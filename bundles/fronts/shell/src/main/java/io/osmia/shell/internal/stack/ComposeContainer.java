@@ -26,7 +26,8 @@ record ComposeContainer(JsonElement inspection) {
 
     /** Without those of {@code compose run}, and those that only have the labels of an image which Compose has built. */
     static List<ComposeContainer> inspect(UserEngine engine, List<String> ids) throws IOException {
-        return JsonParser.parseString(engine.run(List.of("container", "inspect"), ids)).getAsJsonArray().asList().stream()
+        return JsonParser.parseString(engine.run(List.of("container", "inspect"), ids)).getAsJsonArray().asList()
+                .stream()
                 .map(ComposeContainer::new)
                 .filter(container -> container.label("container-number").matches("[0-9]{1,9}")
                         && !container.label("oneoff").equals("True"))

@@ -133,7 +133,8 @@ final class ComposeMove {
             removeServices(services);
             startContainers();
             throw Failure.notUpdated("project " + steps.name() + " was not moved"
-                    + (project.of(names(specs)).stream().allMatch(ComposeContainer::runs) ? ", and runs under Compose again"
+                    + (project.of(names(specs)).stream().allMatch(ComposeContainer::runs)
+                            ? ", and runs under Compose again"
                             : "; the containers that ran before this command run again, and 'docker compose start' starts the others"));
         }
     }
@@ -186,7 +187,8 @@ final class ComposeMove {
                     "remove them");
             steps.awaitStop(names::contains, session.now().plus(STOPPING));
             if (whole) {
-                removeRest(removal.only(change -> change.action().equals("remove") && !change.kind().equals("service")));
+                removeRest(
+                        removal.only(change -> change.action().equals("remove") && !change.kind().equals("service")));
             }
         } catch (Failure | StatusRuntimeException e) {
             throw Failure.refused(reason(e) + "; the containers stay stopped, because tasks may write their data;"

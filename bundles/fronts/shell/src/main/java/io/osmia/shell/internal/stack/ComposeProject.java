@@ -48,12 +48,14 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
         } catch (IOException e) {
             // Most machines that deploy have no engine.
             if (String.valueOf(e.getMessage()).contains("permission denied")) {
-                steps.warn("you may not use this machine's engine, so a project that runs there is not moved; to move one, use sudo");
+                steps.warn(
+                        "you may not use this machine's engine, so a project that runs there is not moved; to move one, use sudo");
             }
             return Optional.empty();
         }
         try {
-            List<ComposeContainer> found = new ArrayList<>(ids.isEmpty() ? List.of() : ComposeContainer.inspect(engine, ids));
+            List<ComposeContainer> found =
+                    new ArrayList<>(ids.isEmpty() ? List.of() : ComposeContainer.inspect(engine, ids));
             List<ComposeContainer> moved = recorded(steps, found);
             found.removeAll(moved);
             if (found.isEmpty()) {
@@ -61,7 +63,8 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
             }
             Map<String, Node> nodes = nodes(NodeEngines.of(steps.session().client()), engine, found);
             if (nodes.size() < found.size()) {
-                steps.warn("the Compose project " + stack.name() + " of your engine stays as it is, and its data are not moved;"
+                steps.warn("the Compose project " + stack.name()
+                        + " of your engine stays as it is, and its data are not moved;"
                         + " a move needs an operator, and that engine on a node that is up");
                 return Optional.empty();
             }
@@ -79,7 +82,8 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
             // Nodes show the containers that were made at the cluster's socket, and hide all others.
             for (ComposeContainer container : containers) {
                 if (!(holder(engines, "/containers/" + container.id() + "/json").orElse(null) instanceof Node node)) {
-                    nodeOf(engine, engines).ifPresent(own -> containers.forEach(any -> nodes.putIfAbsent(any.id(), own)));
+                    nodeOf(engine, engines)
+                            .ifPresent(own -> containers.forEach(any -> nodes.putIfAbsent(any.id(), own)));
                     break;
                 }
                 nodes.put(container.id(), node);
@@ -109,7 +113,8 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
 
     private static List<ComposeContainer> recorded(StackRun steps, List<ComposeContainer> containers) {
         String moved = record(steps).map(config -> config.getSpec().getData().toStringUtf8()).orElse("");
-        return containers.stream().filter(container -> !container.runs() && moved.contains(container.lastRun() + "\n")).toList();
+        return containers.stream().filter(container -> !container.runs() && moved.contains(container.lastRun() + "\n"))
+                .toList();
     }
 
     private static Optional<Config> record(StackRun steps) {
@@ -151,7 +156,8 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
     /** The image that the files name now, if they named another one when the container was made. */
     Optional<String> otherImage(ComposeContainer container) {
         return stack.image(container.key())
-                .filter(image -> !ImageReference.localName(image).equals(ImageReference.localName(container.imageName())));
+                .filter(image -> !ImageReference.localName(image)
+                        .equals(ImageReference.localName(container.imageName())));
     }
 
     /** By the names of the services in the files. */
@@ -161,7 +167,8 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
             Map<Integer, Map<String, String>> volumes = new TreeMap<>();
             replicas.forEach(replica -> volumes.put(replica.number(), replica.anonymousVolumes()));
             ComposeContainer first = replicas.getFirst();
-            services.put(key, new RunningService(node(first).getId(), otherImage(first).isEmpty() ? first.imageId() : "", volumes));
+            services.put(key, new RunningService(node(first).getId(),
+                    otherImage(first).isEmpty() ? first.imageId() : "", volumes));
         });
         return services;
     }

@@ -43,14 +43,17 @@ final class CurrentFiles {
                 .filter(change -> change.action().equals("create") && !change.kind().equals("service")).toList()),
                 "run the command again");
         return spec -> changes.stream()
-                .filter(change -> change.request().hasUpdateService() && change.name().equals(spec.getAnnotations().getName()))
-                .findFirst().map(change -> withFiles(spec, change.withStoredIds(session.client()).spec().getTask().getContainer()))
+                .filter(change -> change.request().hasUpdateService()
+                        && change.name().equals(spec.getAnnotations().getName()))
+                .findFirst()
+                .map(change -> withFiles(spec, change.withStoredIds(session.client()).spec().getTask().getContainer()))
                 .orElse(spec);
     }
 
     private static boolean hasFiles(Service service) {
         ContainerSpec container = service.getSpec().getTask().getContainer();
-        return ServiceSettings.COMPOSE.isSet(service.getSpec()) && container.getSecretsCount() + container.getConfigsCount() > 0;
+        return ServiceSettings.COMPOSE.isSet(service.getSpec())
+                && container.getSecretsCount() + container.getConfigsCount() > 0;
     }
 
     private static ServiceSpec withFiles(ServiceSpec spec, ContainerSpec wanted) {
@@ -60,13 +63,16 @@ final class CurrentFiles {
         // An uploaded folder is a tmpfs with a secret for each file, and its files come and go.
         Predicate<String> inFolder = target -> present.getMountsList().stream().anyMatch(mount -> mount.getReadonly()
                 && wanted.getMountsList().contains(mount) && target.startsWith(mount.getTarget() + "/"));
-        container.addAllSecrets(merged(present.getSecretsList(), wanted.getSecretsList(), one -> one.getFile().getName(), inFolder));
-        container.addAllConfigs(merged(present.getConfigsList(), wanted.getConfigsList(), one -> one.getFile().getName(), _ -> false));
+        container.addAllSecrets(
+                merged(present.getSecretsList(), wanted.getSecretsList(), one -> one.getFile().getName(), inFolder));
+        container.addAllConfigs(
+                merged(present.getConfigsList(), wanted.getConfigsList(), one -> one.getFile().getName(), _ -> false));
         return result.build();
     }
 
     /** In the order of the wanted ones, so that the next deployment finds nothing to change. */
-    private static <T> List<T> merged(List<T> present, List<T> wanted, Function<T, String> target, Predicate<String> inFolder) {
+    private static <T> List<T> merged(List<T> present, List<T> wanted, Function<T, String> target,
+            Predicate<String> inFolder) {
         Predicate<String> mounted = inFolder.or(present.stream().map(target).toList()::contains);
         Predicate<String> replaced = inFolder.or(wanted.stream().map(target).toList()::contains);
         return Stream.concat(wanted.stream().filter(file -> mounted.test(target.apply(file))),

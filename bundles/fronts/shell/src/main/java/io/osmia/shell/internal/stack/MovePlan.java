@@ -39,19 +39,23 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
         List<String> lines = new ArrayList<>();
         String folder = project.containers().getFirst().folder();
         lines.add("the Compose project " + project.steps().name() + " becomes a stack"
-                + (Path.of("").toAbsolutePath().startsWith(folder) ? "" : "; it was started in another folder, " + folder));
+                + (Path.of("").toAbsolutePath().startsWith(folder) ? ""
+                        : "; it was started in another folder, " + folder));
         for (ServiceSpec spec : specs()) {
             List<ComposeContainer> containers = containers(spec);
             for (ComposeContainer container : containers) {
                 String node = NodeName.of(project.node(container));
-                lines.add("container " + container.name() + " on " + node + (container.runs() ? " stops" : " has stopped")
-                        + project.otherImage(container).map(other -> "; the files change its image to " + other)
-                                .orElse("; its service keeps that version of " + container.imageName()));
+                lines.add(
+                        "container " + container.name() + " on " + node + (container.runs() ? " stops" : " has stopped")
+                                + project.otherImage(container).map(other -> "; the files change its image to " + other)
+                                        .orElse("; its service keeps that version of " + container.imageName()));
                 container.volumes().forEach(
-                        (target, volume) -> lines.add("  volume " + shortened(volume) + " at " + target + " stays on " + node));
+                        (target, volume) -> lines
+                                .add("  volume " + shortened(volume) + " at " + target + " stays on " + node));
             }
             String others = nodes.stream()
-                    .filter(node -> containers.stream().noneMatch(own -> project.node(own).getId().equals(node.getId())))
+                    .filter(node -> containers.stream()
+                            .noneMatch(own -> project.node(own).getId().equals(node.getId())))
                     .map(NodeName::of).sorted().collect(Collectors.joining(", "));
             for (PortConfig port : spec.getEndpoint().getPortsList()) {
                 if (port.getPublishMode() == PortConfig.PublishMode.INGRESS) {
@@ -73,7 +77,8 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
     private static String port(ServiceSpec spec, PortConfig port, String others) {
         String addresses = PortAddresses.in(spec.getAnnotations()).of(port).stream().map(PortAddresses::text)
                 .collect(Collectors.joining(", "));
-        return (port.getPublishedPort() == 0 ? "a free port for " + port.getTargetPort() : "port " + port.getPublishedPort())
+        return (port.getPublishedPort() == 0 ? "a free port for " + port.getTargetPort()
+                : "port " + port.getPublishedPort())
                 + "/" + port.getProtocol().name().toLowerCase(Locale.ROOT) + " of " + spec.getAnnotations().getName()
                 + " also opens on " + (others.isEmpty() ? "each node that joins" : others)
                 + (addresses.isEmpty() ? "" : ", only at " + addresses);
@@ -109,7 +114,8 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
         sources.putAll(container.writtenPaths());
         sources.forEach((target, source) -> {
             boolean mounted = wanted.getMountsList().stream()
-                    .anyMatch(mount -> NamedVolumes.normalized("/" + mount.getTarget()).equals(target) && shows(mount, source));
+                    .anyMatch(mount -> NamedVolumes.normalized("/" + mount.getTarget()).equals(target)
+                            && shows(mount, source));
             boolean uploaded = NamedVolumes.isFolder(source) && wanted.getSecretsList().stream()
                     .anyMatch(secret -> (secret.getFile().getName() + "/").startsWith(target + "/"));
             if (!mounted && !uploaded) {
@@ -132,18 +138,22 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
 
     private void checkTasks(ServiceSpec spec, ServicePlan service) {
         // After a killed move nothing is left to protect, and a plan does not expect the tasks that it has begun to start.
-        boolean stopsContainers = specs().stream().flatMap(any -> containers(any).stream()).anyMatch(ComposeContainer::runs);
+        boolean stopsContainers =
+                specs().stream().flatMap(any -> containers(any).stream()).anyMatch(ComposeContainer::runs);
         if (stopsContainers && !service.getConverges()) {
             throw refusal("service " + service.getName() + " would not start"
                     + (service.getPendingCount() == 0 ? "" : ": " + service.getPending(0).getReason())
                     + "; see 'osmia stack up --plan'");
         }
         List<String> homes = containers(spec).stream().map(project::node).map(NodeName::of).toList();
-        List<String> targets = service.getStepsList().stream().map(PlanStep::getToNode).filter(node -> !node.isEmpty()).toList();
-        if (!homes.isEmpty() && !targets.isEmpty() && Collections.disjoint(homes, targets) && NamedVolumes.anyWritten(spec.getTask(), true)
+        List<String> targets =
+                service.getStepsList().stream().map(PlanStep::getToNode).filter(node -> !node.isEmpty()).toList();
+        if (!homes.isEmpty() && !targets.isEmpty() && Collections.disjoint(homes, targets)
+                && NamedVolumes.anyWritten(spec.getTask(), true)
                 && VolumePolicy.of(spec, List::of) == VolumePolicy.STAY) {
             throw refusal("service " + service.getName() + " would start on " + targets.getFirst()
-                    + ", but its container's data are on " + homes.getFirst() + "; check its constraints, and 'osmia volume local'");
+                    + ", but its container's data are on " + homes.getFirst()
+                    + "; check its constraints, and 'osmia volume local'");
         }
     }
 

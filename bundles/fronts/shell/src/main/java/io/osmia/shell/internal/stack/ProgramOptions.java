@@ -16,7 +16,8 @@ import picocli.CommandLine.Spec;
 /** The flags of {@code stack exec} and {@code stack run}. As in Compose, input and a terminal are the default. */
 final class ProgramOptions {
 
-    @Option(names = {"-i", "--interactive"}, fallbackValue = "true", description = "Pass standard input on (default), unless --interactive=false.")
+    @Option(names = {"-i",
+        "--interactive"}, fallbackValue = "true", description = "Pass standard input on (default), unless --interactive=false.")
     private @Nullable Boolean interactive;
 
     @Option(names = {"-t", "--tty"}, description = "Give the program a terminal. Default if you are at one.")
@@ -25,10 +26,12 @@ final class ProgramOptions {
     @Option(names = {"-T", "--no-tty", "--no-TTY"}, description = "Give the program no terminal.")
     private boolean noTty;
 
-    @Option(names = {"-e", "--env"}, paramLabel = "KEY[=VALUE]", description = "A further environment variable. Without a value: yours. Repeatable.")
+    @Option(names = {"-e",
+        "--env"}, paramLabel = "KEY[=VALUE]", description = "A further environment variable. Without a value: yours. Repeatable.")
     private List<String> env = new ArrayList<>();
 
-    @Option(names = {"-w", "--workdir"}, paramLabel = "DIR", description = "Working directory. Default: that of the service.")
+    @Option(names = {"-w",
+        "--workdir"}, paramLabel = "DIR", description = "Working directory. Default: that of the service.")
     private String dir = "";
 
     @Option(names = {"-u", "--user"}, paramLabel = "USER", description = "User. Default: that of the service.")

@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 /** The flags with which Compose chooses a project. They may also stand before the command: see {@link ComposeFlags}. */
 class ProjectOptions {
 
-    @Option(names = {"-p", "--project-name"}, paramLabel = "STACK", description = "Name of the stack. Default: that of the Compose project in this folder.")
+    @Option(names = {"-p",
+        "--project-name"}, paramLabel = "STACK", description = "Name of the stack. Default: that of the Compose project in this folder.")
     String name = "";
 
     @Option(names = "--file", paramLabel = "FILE", description = "A file of the Compose project; also as 'stack -f FILE COMMAND'. Repeatable. Default: compose.yaml and its override file.")
@@ -71,7 +72,8 @@ class ProjectOptions {
         boolean own = name.isEmpty() || !files().isEmpty()
                 || name.equals(reading(session, () -> Stack.projectName(input(session, true))));
         if (!own) {
-            Warning.print(session, "the project here has another name than " + name + ", so its files are not used; -f names them");
+            Warning.print(session,
+                    "the project here has another name than " + name + ", so its files are not used; -f names them");
         }
         return own;
     }
@@ -92,11 +94,13 @@ class ProjectOptions {
         String stack = stack(session);
         try {
             if (name.isEmpty()) {
-                Stack.requireOwner(stack, input(session, true), session.client(), warning -> Warning.print(session, warning));
+                Stack.requireOwner(stack, input(session, true), session.client(),
+                        warning -> Warning.print(session, warning));
             }
             return stack;
         } catch (StackException e) {
-            throw Failure.refused(e.problems().getFirst().split("; ", 2)[0] + "; if you mean that stack, give -p " + stack);
+            throw Failure
+                    .refused(e.problems().getFirst().split("; ", 2)[0] + "; if you mean that stack, give -p " + stack);
         }
     }
 
@@ -111,7 +115,8 @@ class ProjectOptions {
         }
     }
 
-    Stack read(NodeConnection session, String stack, boolean asCompose, ServiceChoice choice, Consumer<String> warnings) {
+    Stack read(NodeConnection session, String stack, boolean asCompose, ServiceChoice choice,
+            Consumer<String> warnings) {
         return reading(session, () -> Stack.read(stack, input(session, asCompose), choice, warnings));
     }
 

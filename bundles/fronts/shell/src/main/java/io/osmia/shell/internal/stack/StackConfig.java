@@ -23,7 +23,8 @@ final class StackConfig extends SessionCommand {
 
     @Override
     protected void run() {
-        Stack stack = files.read(files.isCompose() || !files.name.isEmpty() ? files.name : "STACK", session, files.isCompose(), ServiceChoice.ALL);
+        Stack stack = files.read(files.isCompose() || !files.name.isEmpty() ? files.name : "STACK", session,
+                files.isCompose(), ServiceChoice.ALL);
         if (!quiet) {
             session.out().print(stack.toYaml());
         }

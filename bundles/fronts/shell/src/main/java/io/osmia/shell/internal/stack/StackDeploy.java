@@ -50,7 +50,8 @@ final class StackDeploy extends SessionCommand {
     @Option(names = "--no-deps", description = "Leave the dependencies of these services as they are.")
     private boolean noDependencies;
 
-    @Option(names = {"-y", "--yes"}, description = "Replace the containers of a project that runs under Compose, without asking.")
+    @Option(names = {"-y",
+        "--yes"}, description = "Replace the containers of a project that runs under Compose, without asking.")
     private boolean agreed;
 
     @Mixin
@@ -110,7 +111,8 @@ final class StackDeploy extends SessionCommand {
             return changes;
         };
         if (planned) {
-            exitWith(preview.show(session, () -> preparation.get().changes().stream().map(StackChange::planned).toList()));
+            exitWith(preview.show(session,
+                    () -> preparation.get().changes().stream().map(StackChange::planned).toList()));
             return;
         }
         StackChanges deployment = preparation.get();

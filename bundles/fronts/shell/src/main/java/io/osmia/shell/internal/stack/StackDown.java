@@ -54,7 +54,8 @@ final class StackDown extends SessionCommand {
             steps.say("stack " + steps.name() + " is not deployed");
             return;
         }
-        List<Service> services = words.isEmpty() ? steps.services() : new StackPart(session, steps.name(), words).services();
+        List<Service> services =
+                words.isEmpty() ? steps.services() : new StackPart(session, steps.name(), words).services();
         Instant end = session.now().plus(timeout);
         // A removal first records what the services need when they return.
         steps.apply(removal.only(change -> !change.action().equals("remove")), AGAIN);
@@ -81,7 +82,9 @@ final class StackDown extends SessionCommand {
                 || words.equals(List.of(files.name()))) {
             return true;
         }
-        throw Failure.usage(("'%1$s' is in this project, but arguments name stacks; write 'osmia stack down -p %2$s %1$s' for"
-                + " services, or 'osmia stack rm %1$s' for stacks").formatted(String.join(" ", words), files.name()));
+        throw Failure.usage(
+                ("'%1$s' is in this project, but arguments name stacks; write 'osmia stack down -p %2$s %1$s' for"
+                        + " services, or 'osmia stack rm %1$s' for stacks")
+                        .formatted(String.join(" ", words), files.name()));
     }
 }

@@ -40,9 +40,11 @@ final class StackExec extends SessionCommand {
         StackPart part = new StackPart(session, project.stackToChange(session), List.of(program.key));
         String name = StackPart.name(part.services().getFirst());
         Task task = part.tasks().stream()
-                .filter(any -> TaskFacts.isRunning(any) && (index == 0 || any.getSlot() == index)).min(TaskFacts.BY_SLOT)
+                .filter(any -> TaskFacts.isRunning(any) && (index == 0 || any.getSlot() == index))
+                .min(TaskFacts.BY_SLOT)
                 .orElseThrow(() -> Failure.refused("service " + name + " has no running task"
-                        + (index == 0 ? "" : " in slot " + index) + "; see 'osmia stack ps', or use 'osmia stack run'"));
+                        + (index == 0 ? "" : " in slot " + index)
+                        + "; see 'osmia stack ps', or use 'osmia stack run'"));
         start.setTty(start.getTty() && !ExecutorNeed.of(task.getSpec()).hostProcess());
         exitWith(new TaskProgram(session, start.setTaskId(task.getId())).run());
     }

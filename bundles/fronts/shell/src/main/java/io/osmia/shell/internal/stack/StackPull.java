@@ -59,7 +59,8 @@ final class StackPull extends SessionCommand {
             }
         }
         if (!failed.isEmpty()) {
-            throw Failure.refused("no node has pulled " + String.join(", ", failed) + "; check the name, and 'osmia registry ls'");
+            throw Failure.refused(
+                    "no node has pulled " + String.join(", ", failed) + "; check the name, and 'osmia registry ls'");
         }
     }
 

@@ -45,7 +45,8 @@ final class StackRm extends SessionCommand {
         Stacks stacks = new Stacks(session.client().linearizable());
         // Records and services go first, because one stack may use the network of another.
         List<StackChange> changes = names.stream().distinct().flatMap(name -> removal(session, stacks, name).stream())
-                .sorted(Comparator.comparing(change -> change.action().equals("remove") && !change.kind().equals("service")))
+                .sorted(Comparator
+                        .comparing(change -> change.action().equals("remove") && !change.kind().equals("service")))
                 .toList();
         Map<String, StackChange> byText = new LinkedHashMap<>();
         changes.forEach(change -> byText.put(change.toString(), change));

@@ -72,11 +72,13 @@ final class StackRunCommand extends SessionCommand {
     @Override
     protected void run() throws Exception {
         if (project.name.matches(".*:.*")) {
-            throw Failure.usage("-p names the stack; to publish a port, give it to a service of the file, and use 'osmia stack up'");
+            throw Failure.usage(
+                    "-p names the stack; to publish a port, give it to a service of the file, and use 'osmia stack up'");
         }
         ExecStart.Builder start = program.start(session);
         // Standard output belongs to the program.
-        StackRun steps = new StackRun(session.printingTo(quiet ? new PrintStream(OutputStream.nullOutputStream()) : session.err()),
+        StackRun steps = new StackRun(
+                session.printingTo(quiet ? new PrintStream(OutputStream.nullOutputStream()) : session.err()),
                 project.stack(session));
         boolean fromFiles = project.hasFilesOfStack(session)
                 && (steps.services().isEmpty() || new Stacks(session.client()).isCompose(steps.name()));
@@ -98,7 +100,8 @@ final class StackRunCommand extends SessionCommand {
         ImageBuilds builds = new ImageBuilds(steps.session(), steps.session().out());
         Map<ImageBuild, BuiltImage> built = images.builds(session) ? builds.build(stack.builds()) : Map.of();
         StackChanges all =
-                steps.prepare(() -> stack.changes(session.client(), images.options(session, false, built), steps::warn));
+                steps.prepare(
+                        () -> stack.changes(session.client(), images.options(session, false, built), steps::warn));
         built.forEach(builds::copyToNodes);
         String name = Stacks.serviceName(steps.name(), program.key);
         Predicate<StackChange> own = change -> change.kind().equals("service") && change.name().equals(name);
@@ -107,7 +110,8 @@ final class StackRunCommand extends SessionCommand {
         // The job waits for its dependencies by itself, but would take a task that is about to be replaced for ready.
         List<String> updated = others.changes().stream().filter(change -> change.request().hasUpdateService())
                 .map(StackChange::name).toList();
-        StackWait.await(session, steps.services().stream().filter(service -> updated.contains(StackPart.name(service))).toList(),
+        StackWait.await(session,
+                steps.services().stream().filter(service -> updated.contains(StackPart.name(service))).toList(),
                 service -> session.client().waitFor(service).stableFor(Duration.ZERO).timeout(timeout),
                 steps.session().out(), true);
         return all.changes().stream().filter(own).findFirst()
@@ -117,7 +121,8 @@ final class StackRunCommand extends SessionCommand {
     private ServiceSpec job(ServiceSpec service, ExecStart start) {
         String name = service.getAnnotations().getName();
         if (ExecutorNeed.of(service.getTask()).hostProcess()) {
-            throw Failure.refused("service " + name + " runs no container; use 'osmia stack exec', or 'osmia run osmia/host'");
+            throw Failure.refused(
+                    "service " + name + " runs no container; use 'osmia stack exec', or 'osmia run osmia/host'");
         }
         ServiceSpec.Builder job = OneOffJobs.of(service, name.substring(0, Math.min(name.length(), LONGEST_PREFIX))
                 + "-run-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt()));

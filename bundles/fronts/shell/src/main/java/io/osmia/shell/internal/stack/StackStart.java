@@ -80,7 +80,8 @@ final class StackStart extends SessionCommand {
         Map<String, Service> due = new TreeMap<>();
         for (Service service : all) {
             ServiceSpec spec = service.getSpec();
-            boolean idle = Schedule.isPeriodic(spec) || (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0);
+            boolean idle =
+                    Schedule.isPeriodic(spec) || (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0);
             boolean needsTasks =
                     ServiceSettings.STOPPED.isSet(spec) || (!idle && (restarts || !alive.contains(service.getId())));
             if (needsTasks && wanted.contains(StackPart.name(service))) {

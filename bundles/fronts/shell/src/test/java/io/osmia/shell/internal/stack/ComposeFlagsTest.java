@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.ExitCode;
 import io.osmia.shell.Shell;

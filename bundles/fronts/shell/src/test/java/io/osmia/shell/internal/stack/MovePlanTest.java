@@ -2,7 +2,6 @@ package io.osmia.shell.internal.stack;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.gson.JsonParser;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -26,7 +25,8 @@ class MovePlanTest {
         assertThatCode(() -> check("s_data", "s_data", "/data/")).doesNotThrowAnyException();
         assertThatCode(() -> check(ANONYMOUS, "{{if eq .Task.Slot \"1\"}}" + ANONYMOUS + "{{end}}", "/data"))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> check("s_data", "s_data-{{.Task.Slot}}", "/data")).hasMessageContaining("s_data at /data");
+        assertThatThrownBy(() -> check("s_data", "s_data-{{.Task.Slot}}", "/data"))
+                .hasMessageContaining("s_data at /data");
         assertThatThrownBy(() -> check("s_data", "s_data", "/other")).hasMessageContaining("s_data at /data");
         assertThatThrownBy(() -> check(ANONYMOUS, "s_data", "/data")).hasMessageContaining(ANONYMOUS);
     }

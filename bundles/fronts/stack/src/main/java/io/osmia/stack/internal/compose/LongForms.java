@@ -275,7 +275,8 @@ public final class LongForms {
                 .put("target", port.getTargetPort())
                 .put("published", port.getPublishedPort());
         return one.addresses().isEmpty() ? Stream.of(entry)
-                : one.addresses().stream().map(address -> entry.put("host_ip", address.equals(PortAddresses.IPV6) ? "::" : PortAddresses.text(address)));
+                : one.addresses().stream().map(address -> entry.put("host_ip",
+                        address.equals(PortAddresses.IPV6) ? "::" : PortAddresses.text(address)));
     }
 
     private Value mount(Value written) {

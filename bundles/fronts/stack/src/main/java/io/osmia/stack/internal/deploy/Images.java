@@ -45,11 +45,13 @@ public final class Images {
         }
         List<ResolveImageRequest> requests = List.copyOf(wanted.keySet());
         List<ResolveImageResponse> answers =
-                requests.stream().gather(Gatherers.mapConcurrent(PARALLEL_REQUESTS, (ResolveImageRequest request) -> resolve(client, request))).toList();
+                requests.stream().gather(Gatherers.mapConcurrent(PARALLEL_REQUESTS,
+                        (ResolveImageRequest request) -> resolve(client, request))).toList();
         wanted.forEach((request, tasks) -> tasks
                 .forEach(task -> pin(task, request.getImage(), answers.get(requests.indexOf(request)))));
         services.forEach(service -> LocalPlatforms.restrict(service.getTaskBuilder(), client,
-                options.resolve() == DeployOptions.Resolve.ALWAYS || options.resolve() == DeployOptions.Resolve.DEFAULT));
+                options.resolve() == DeployOptions.Resolve.ALWAYS
+                        || options.resolve() == DeployOptions.Resolve.DEFAULT));
     }
 
     /** Takes over what the stored spec knows of the same image. Returns the question for the registry, if there is one. */

@@ -76,8 +76,10 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
     /** The node to which an earlier deployment has sent the services with this bind mount. */
     Optional<String> deployedNode(String path) {
         return services.values().stream().map(Service::getSpec)
-                .filter(spec -> spec.getTask().getContainer().getMountsList().stream().anyMatch(mount -> mount.getSource().equals(path)))
-                .flatMap(spec -> ServiceSettings.FIRST_NODE.find(spec).stream()).filter(nodeNames::containsKey).findFirst();
+                .filter(spec -> spec.getTask().getContainer().getMountsList().stream()
+                        .anyMatch(mount -> mount.getSource().equals(path)))
+                .flatMap(spec -> ServiceSettings.FIRST_NODE.find(spec).stream()).filter(nodeNames::containsKey)
+                .findFirst();
     }
 
     boolean hasRecord(String nodeId, String path) {

@@ -86,7 +86,8 @@ public final class ProjectMounts {
     }
 
     private void resolve(MountedPath path) {
-        Optional<Place> known = stored.find(path).map(place -> new PlaceChoice(path, false, cluster, findings).ofStored(place, namespace));
+        Optional<Place> known = stored.find(path)
+                .map(place -> new PlaceChoice(path, false, cluster, findings).ofStored(place, namespace));
         if (known.isPresent() && path.isOfProject() && !path.isReadOnly() && path.storedMounts().findAny().isEmpty()) {
             requireSameData(path, known.get());
         }
@@ -127,7 +128,8 @@ public final class ProjectMounts {
                     cluster.paths().apply(path.source()).where(here::equals).stream().map(Node::getId).toList();
             boolean same = path.source().equals(known.path())
                     && holders.stream()
-                            .anyMatch(node -> List.of("", node).contains(known.nodeId()) || cluster.hasRecord(node, known.path()));
+                            .anyMatch(node -> List.of("", node).contains(known.nodeId())
+                                    || cluster.hasRecord(node, known.path()));
             if (!holders.isEmpty() && !same) {
                 throw path.at()
                         .problem(path + " has files in " + path.source() + " on " + cluster.nodeName(holders.getFirst())
@@ -155,7 +157,8 @@ public final class ProjectMounts {
         if (here.hasContent() && cluster.paths().apply(place.path()).where(state -> !state.equals(here)).stream()
                 .anyMatch(node -> node.getId().equals(place.nodeId()))) {
             findings.warn(path.at(), "the files of " + path + " here are not deployed: tasks mount " + place.path()
-                    + " on " + cluster.nodeName(place.nodeId()) + "; change them there, or add ':ro' and run 'osmia config rm "
+                    + " on " + cluster.nodeName(place.nodeId())
+                    + "; change them there, or add ':ro' and run 'osmia config rm "
                     + stored.name(path, place) + "' to upload them with each deployment");
         }
     }

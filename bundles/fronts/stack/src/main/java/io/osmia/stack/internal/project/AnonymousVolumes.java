@@ -85,7 +85,8 @@ final class AnonymousVolumes {
             for (Mount mount : mounts(project.former(service))) {
                 Value usual = VolumeKeys.anonymous(project.namespace(), service, writtenKey,
                         service.with(mount.getTarget()));
-                if (mount.getSource().contains(usual.get("name").text()) || AdoptedNames.isAnonymous(mount.getSource())) {
+                if (mount.getSource().contains(usual.get("name").text())
+                        || AdoptedNames.isAnonymous(mount.getSource())) {
                     targets.add(normalized(mount.getTarget()));
                 }
             }
@@ -165,7 +166,8 @@ final class AnonymousVolumes {
 
     /** Nodes do not report an anonymous volume before it has a record, so the scheduler has to be told where it is. */
     private Value marked(Value service) {
-        if (service.get("volumes").list().stream().noneMatch(mount -> adoptedKeys.contains(mount.get("source").text("")))) {
+        if (service.get("volumes").list().stream()
+                .noneMatch(mount -> adoptedKeys.contains(mount.get("source").text("")))) {
             return service;
         }
         Value result = service.byDefault("labels/" + ServiceSettings.ADOPTED_VOLUMES.key(), "true");
@@ -184,7 +186,8 @@ final class AnonymousVolumes {
         String name = wanted.getAnnotations().getName();
         List<String> added = ofImages.getOrDefault(name, List.of()).stream().map(AnonymousVolumes::target)
                 .filter(target -> mountAt(deployed, target).isEmpty()).toList();
-        if (added.isEmpty() || project.nodes().tasksOf(name).isEmpty() || deployed.hasReplicatedJob() || deployed.hasGlobalJob()) {
+        if (added.isEmpty() || project.nodes().tasksOf(name).isEmpty() || deployed.hasReplicatedJob()
+                || deployed.hasGlobalJob()) {
             return;
         }
         TaskSpec.Builder without = wanted.getTask().toBuilder();

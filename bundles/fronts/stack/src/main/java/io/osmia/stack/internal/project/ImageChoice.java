@@ -49,7 +49,8 @@ final class ImageChoice {
         this.policy = project.options().resolve() == Resolve.DEFAULT ? policy(service.get("pull_policy"))
                 : project.options().resolve();
         this.credentials =
-                Images.credentials(image, project.deployed(service).getTask().getContainer(), project.options()).orElse(null);
+                Images.credentials(image, project.deployed(service).getTask().getContainer(), project.options())
+                        .orElse(null);
     }
 
     private Resolve policy(Value key) {

@@ -76,7 +76,8 @@ final class ImageSupply implements Runnable {
                         .addQuery(EngineCall.pair("repo", parts[0])).addQuery(EngineCall.pair("tag", parts[1])))
                 .getFirst();
         if (!tagged.isOk()) {
-            throw new IOException("image " + name + " cannot be tagged on " + tagged.nodeName() + ": " + tagged.message());
+            throw new IOException(
+                    "image " + name + " cannot be tagged on " + tagged.nodeName() + ": " + tagged.message());
         }
         for (ImageCopy.Outcome outcome : ImageCopy.copy(engines(), name, original.json(),
                 ImageCopy.onNode(engines(), original.node(), name))) {

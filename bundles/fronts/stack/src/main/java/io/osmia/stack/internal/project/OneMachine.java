@@ -42,8 +42,10 @@ final class OneMachine {
     }
 
     private static boolean watchesEngine(Value service) {
-        return service.get("volumes").list().stream().anyMatch(mount -> DockerSocket.isSource(mount.get("source").text("")))
-                && !service.get("deploy").get("labels").get(ServiceSettings.DOCKER_SOCKET.key()).text("").equals("viewer")
+        return service.get("volumes").list().stream()
+                .anyMatch(mount -> DockerSocket.isSource(mount.get("source").text("")))
+                && !service.get("deploy").get("labels").get(ServiceSettings.DOCKER_SOCKET.key()).text("")
+                        .equals("viewer")
                 && service.get("command").texts().stream()
                         .noneMatch(word -> word.matches("(?i)--providers\\.(docker\\.)?swarm.*"));
     }
@@ -68,7 +70,8 @@ final class OneMachine {
         }
         Optional<String> node = node(reasons.keySet().stream().map(services::get).toList());
         return node.isEmpty() ? services
-                : services.changeEach(service -> reasons.containsKey(service.key()) ? pin(service, node.get()) : service);
+                : services
+                        .changeEach(service -> reasons.containsKey(service.key()) ? pin(service, node.get()) : service);
     }
 
     private Optional<String> node(List<Value> services) {
@@ -81,7 +84,8 @@ final class OneMachine {
         services.forEach(service -> candidates.addAll(presentNodes(service)));
         candidates.addAll(project.machines());
         project.nodes().nodes().stream()
-                .filter(node -> !NodeEngines.isDown(node) && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE)
+                .filter(node -> !NodeEngines.isDown(node)
+                        && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE)
                 .forEach(node -> candidates.add(node.getId()));
         return candidates.stream().filter(project.cluster().nodeNames()::containsKey).findFirst();
     }

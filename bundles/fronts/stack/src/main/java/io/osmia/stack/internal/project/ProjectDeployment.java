@@ -68,11 +68,12 @@ public final class ProjectDeployment {
         Value services = translated.get("services")
                 .changeEach(service -> !deployed.test(service) ? service.byDefault("image", Builds.UNBUILT)
                         : builds.withImage(service, project.options().built(), project.cluster().services(),
-                        project.running(service).filter(running -> !running.imageId().isEmpty()).isPresent()));
+                                project.running(service).filter(running -> !running.imageId().isEmpty()).isPresent()));
         chooseImages(services, deployed);
         ExternalVolumes external = new ExternalVolumes(project, translated.get("volumes"));
         Value withVolumes = project.findings().changeEach(services,
-                service -> volumes.addTo(deployed.test(service) ? external.checked(service) : service, written(service).key(), image(service.key())));
+                service -> volumes.addTo(deployed.test(service) ? external.checked(service) : service,
+                        written(service).key(), image(service.key())));
         project.findings().throwIfAny();
         ProjectMounts mounts = new ProjectMounts(volumes.complete(translated.put(withVolumes)), project.namespace(),
                 project.input(), project.cluster(), project.findings());
@@ -97,7 +98,8 @@ public final class ProjectDeployment {
             images.put(key, image);
             project.findings().attempt(() -> choice.report(image));
             if (image.original() instanceof EngineReply original) {
-                report.add("the image of " + key + " is taken from " + original.nodeName() + " as " + image.reference());
+                report.add(
+                        "the image of " + key + " is taken from " + original.nodeName() + " as " + image.reference());
             }
         });
     }
@@ -147,10 +149,12 @@ public final class ProjectDeployment {
     private Value asDeployed(Value service) {
         ServiceSpec deployed = project.deployed(service);
         Value result = service.get("volumes").list().isEmpty() ? service
-                : label(service, ServiceSettings.FIRST_NODE, ServiceSettings.FIRST_NODE.find(deployed).stream().toList());
+                : label(service, ServiceSettings.FIRST_NODE,
+                        ServiceSettings.FIRST_NODE.find(deployed).stream().toList());
         for (Value variable : written(service).get("environment").map().values()) {
             if (variable.isBoolean()
-                    && deployed.getTask().getContainer().getEnvList().contains(variable.key() + "=" + variable.text())) {
+                    && deployed.getTask().getContainer().getEnvList()
+                            .contains(variable.key() + "=" + variable.text())) {
                 result = result.put(result.get("environment").put(variable));
             }
         }
@@ -166,7 +170,8 @@ public final class ProjectDeployment {
             task.getContainerBuilder().setImage(image(key).reference());
             task.getPlacementBuilder().addAllPlatforms(image(key).platforms());
             if (!image(key).reference().startsWith("localhost/")) {
-                Objects.requireNonNull(choices.get(key)).credentials().ifPresent(task.getContainerBuilder()::setPullOptions);
+                Objects.requireNonNull(choices.get(key)).credentials()
+                        .ifPresent(task.getContainerBuilder()::setPullOptions);
             }
             volumes.postpone(service, stored.apply(name));
         }

@@ -76,7 +76,8 @@ public final class Builds {
      */
     public Value withImage(Value service, Map<ImageBuild, BuiltImage> built, Map<String, Service> stored,
             boolean runs) {
-        Optional<String> image = Optional.ofNullable(byService.get(service.key())).map(built::get).map(BuiltImage::name);
+        Optional<String> image =
+                Optional.ofNullable(byService.get(service.key())).map(built::get).map(BuiltImage::name);
         if (image.isPresent() || service.has("image")) {
             return image.map(name -> service.put("image", name)).orElse(service);
         }
@@ -116,7 +117,8 @@ public final class Builds {
             words.add("--file=" + dockerfile(build).map(Path::toString).orElse(build.get("dockerfile").text("-")));
         }
         words.add(context(build));
-        return new ImageBuild(namespace.repository(service.key()), build.position(), words, build.get("dockerfile_inline").text(""));
+        return new ImageBuild(namespace.repository(service.key()), build.position(), words,
+                build.get("dockerfile_inline").text(""));
     }
 
     private static Stream<String> values(Value value) {

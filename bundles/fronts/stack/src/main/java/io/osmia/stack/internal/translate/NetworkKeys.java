@@ -37,7 +37,8 @@ final class NetworkKeys {
                     .change("ports", ports -> ports.changeEach(NetworkKeys::withSource));
             if (renamed.put(namespace.serviceKey(name), result.named(namespace.serviceKey(name))) != null) {
                 throw service
-                        .problem("two services get the name " + namespace.serviceKey(name) + " in the cluster; rename one of them");
+                        .problem("two services get the name " + namespace.serviceKey(name)
+                                + " in the cluster; rename one of them");
             }
         }));
         Value networks =
@@ -66,7 +67,8 @@ final class NetworkKeys {
             dependencies = dependencies.put(link.child(namespace.serviceKey(name), null));
         }
         return service.put(service.get("depends_on").map().values().stream()
-                .map(dependency -> dependency.named(namespace.serviceKey(dependency.key()))).reduce(dependencies, Value::put));
+                .map(dependency -> dependency.named(namespace.serviceKey(dependency.key())))
+                .reduce(dependencies, Value::put));
     }
 
     private Set<String> aliases(Value service, Value services) {

@@ -44,7 +44,8 @@ final class RegistryHttp implements AutoCloseable {
             return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), LARGEST_BODY))
                     .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
-            throw new RegistryException(server + " " + problem(e.getCause() instanceof Throwable cause ? cause : e) + advice);
+            throw new RegistryException(
+                    server + " " + problem(e.getCause() instanceof Throwable cause ? cause : e) + advice);
         } catch (TimeoutException e) {
             throw new RegistryException(server + " does not answer in time" + advice);
         } catch (InterruptedException e) {

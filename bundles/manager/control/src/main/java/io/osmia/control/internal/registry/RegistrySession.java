@@ -1,7 +1,6 @@
 package io.osmia.control.internal.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.JsonObject;
 import io.osmia.api.ProxyAdvice;
 import io.osmia.model.RegistryAuth;

@@ -1,7 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
-
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
@@ -244,7 +243,8 @@ public final class NetworkFacts {
                                 : data(task, Node.getDefaultInstance()).task().name())
                         .setHostname(node == null ? "" : hostname(task, node))
                         .setStack(Ownership.stack(task.getServiceAnnotations()))
-                        .addAllProxyProtocolPorts(Ipv6Visitors.proxyProtocolPorts(task.getSpec().getContainer().getArgsList()))
+                        .addAllProxyProtocolPorts(
+                                Ipv6Visitors.proxyProtocolPorts(task.getSpec().getContainer().getArgsList()))
                         .addAllNameServers(dns.getNameserversList())
                         .addAllAliases(TaskNetworking.aliases(task, network))
                         .addAllSearch(dns.getSearchList()))

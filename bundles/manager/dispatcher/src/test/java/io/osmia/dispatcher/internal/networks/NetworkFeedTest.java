@@ -1,7 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grpc.Status;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.settings.PortAddresses;

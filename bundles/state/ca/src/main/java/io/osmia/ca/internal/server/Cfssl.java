@@ -142,7 +142,8 @@ public final class Cfssl implements ExternalCas, AutoCloseable {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause() + ProxyAdvice.of(post.uri().toString()), e);
         } catch (TimeoutException e) {
-            throw new IOException("no answer within " + timeout.toMillis() + " ms" + ProxyAdvice.of(post.uri().toString()), e);
+            throw new IOException(
+                    "no answer within " + timeout.toMillis() + " ms" + ProxyAdvice.of(post.uri().toString()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

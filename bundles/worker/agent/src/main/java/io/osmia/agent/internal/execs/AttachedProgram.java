@@ -70,7 +70,8 @@ final class AttachedProgram implements TaskExec.Session {
             task.start();
             return program;
         } catch (IOException e) {
-            throw new ExecutorException("cannot attach to task " + task.task().getId() + ": " + e.getMessage(), true, e);
+            throw new ExecutorException("cannot attach to task " + task.task().getId() + ": " + e.getMessage(), true,
+                    e);
         }
     }
 

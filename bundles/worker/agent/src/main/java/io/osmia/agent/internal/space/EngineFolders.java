@@ -24,7 +24,8 @@ record EngineFolders(Path data, Path images) {
     private static final Pattern ROOT = Pattern.compile("\\s*root\\s*=\\s*[\"'](/[^\"']*)[\"'].*");
 
     /** A snap has its own root file system, with these folders of the machine. */
-    private static final List<String> SHARED_WITH_SNAPS = List.of("/home", "/root", "/media", "/mnt", "/run", "/var/snap");
+    private static final List<String> SHARED_WITH_SNAPS =
+            List.of("/home", "/root", "/media", "/mnt", "/run", "/var/snap");
 
     /** @param info the engine's answer to {@code /info} */
     static Optional<EngineFolders> of(JsonElement info, Path containerdConfig) throws IOException {
@@ -63,8 +64,9 @@ record EngineFolders(Path data, Path images) {
     /** Why the engine cannot mount the files that the node writes for tasks. */
     Optional<String> objectionTo(Path stateDir) {
         return data.startsWith("/var/snap") && SHARED_WITH_SNAPS.stream().noneMatch(stateDir::startsWith)
-                ? Optional.of("Docker is a snap and cannot see the state directory, so tasks with networks cannot start;"
-                        + " install the package docker.io or docker-ce instead")
+                ? Optional
+                        .of("Docker is a snap and cannot see the state directory, so tasks with networks cannot start;"
+                                + " install the package docker.io or docker-ce instead")
                 : Optional.empty();
     }
 }

@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.agent.internal.task.Tasks;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
@@ -100,7 +99,8 @@ class ExecutorRegistryTest {
     private String engineAfterARunWith(String configured, boolean sole, Path dir) throws IOException {
         EngineMemory.attach(dir.resolve("engine"), configured, executors);
         new InstalledRuntime(executors)
-                .mark(List.of(LocalData.newBuilder().setName("data").setEngine(configured).setSoleEngine(sole).build()));
+                .mark(List
+                        .of(LocalData.newBuilder().setName("data").setEngine(configured).setSoleEngine(sole).build()));
         EngineMemory.attach(dir.resolve("engine"), "", executors);
         return runs("alpine");
     }

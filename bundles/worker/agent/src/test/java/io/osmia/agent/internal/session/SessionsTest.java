@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

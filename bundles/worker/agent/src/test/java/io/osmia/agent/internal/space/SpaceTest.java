@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonParser;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.model.NodeCondition;

@@ -36,13 +36,15 @@ record Firewall(NftRuleset ruleset, Map<String, String> iptables, List<String> n
             remedy = command("ip", protocol, port, "$node")
                     .map(command -> "for node in " + String.join(" ", nodes) + "; do " + command + "; done");
         }
-        return remedy.map(text -> new Finding(SUBJECT, "no rule lets other nodes reach port " + port + "/" + protocol, text));
+        return remedy.map(
+                text -> new Finding(SUBJECT, "no rule lets other nodes reach port " + port + "/" + protocol, text));
     }
 
     /** Returns a finding if the firewall keeps IPv6 clients from reaching this port. */
     Optional<Finding> ipv6Input(String protocol, int port) {
         return command("ip6", protocol, port, "")
-                .map(text -> new Finding(SUBJECT, "no rule lets IPv6 clients reach port " + port + "/" + protocol, text));
+                .map(text -> new Finding(SUBJECT, "no rule lets IPv6 clients reach port " + port + "/" + protocol,
+                        text));
     }
 
     /**

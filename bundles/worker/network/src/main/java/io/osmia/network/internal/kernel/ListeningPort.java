@@ -137,7 +137,8 @@ public record ListeningPort(String protocol, int port, String address) {
     /** Whether no program listens on the port at one of its IPv4 addresses. */
     public static boolean isFree(PortPublication.Port port) {
         try {
-            return isFreeForIpv4(port.protocol(), "0.0.0.0", port.published()) || (!port.addresses().isEmpty() && listensElsewhere(port));
+            return isFreeForIpv4(port.protocol(), "0.0.0.0", port.published())
+                    || (!port.addresses().isEmpty() && listensElsewhere(port));
         } catch (IOException e) {
             return false;
         }

@@ -49,8 +49,10 @@ public interface Machine {
      * a process is left in it, so the command gets a scope of its own. Without default dependencies, it serves during a shutdown.
      */
     default List<String> outsideTheUnit() throws InterruptedException {
-        String scope = "systemd-run --scope --quiet --collect --description=osmia-network --property=DefaultDependencies=no";
-        return succeeds("sh", "-c", "test -n \"$INVOCATION_ID\" && " + scope + " true") ? List.of(scope.split(" ", -1)) : List.of();
+        String scope =
+                "systemd-run --scope --quiet --collect --description=osmia-network --property=DefaultDependencies=no";
+        return succeeds("sh", "-c", "test -n \"$INVOCATION_ID\" && " + scope + " true") ? List.of(scope.split(" ", -1))
+                : List.of();
     }
 
     /** Whether a table of family {@code ip} has this chain. */

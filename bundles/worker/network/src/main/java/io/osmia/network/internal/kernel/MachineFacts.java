@@ -60,7 +60,8 @@ public final class MachineFacts {
     public static List<String> ipv6Addresses() throws IOException {
         Path table = NET.resolve("if_inet6");
         List<String> addresses = new ArrayList<>();
-        for (String line : Files.exists(table) ? Files.readAllLines(table, StandardCharsets.ISO_8859_1) : List.<String>of()) {
+        for (String line : Files.exists(table) ? Files.readAllLines(table, StandardCharsets.ISO_8859_1)
+                : List.<String>of()) {
             String[] columns = line.split(" +", -1);
             InetAddress address = InetAddress.getByAddress(HexFormat.of().parseHex(columns[0]));
             if (!address.isLinkLocalAddress() && (HexFormat.fromHexDigits(columns[4]) & TENTATIVE) == 0) {

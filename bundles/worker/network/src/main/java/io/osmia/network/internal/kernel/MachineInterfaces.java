@@ -18,7 +18,8 @@ public final class MachineInterfaces {
 
     /** Interfaces of Osmia and of container engines. They lead to no other node, and come and go with containers. */
     private static final Pattern LOCAL =
-            Pattern.compile("(" + KernelNames.INTERFACE + "|docker|podman|cni-podman)\\d+|docker_gwbridge|br-[0-9a-f]{12}");
+            Pattern.compile(
+                    "(" + KernelNames.INTERFACE + "|docker|podman|cni-podman)\\d+|docker_gwbridge|br-[0-9a-f]{12}");
 
     /** Keeps the node's description small. */
     private static final int MOST = 32;

@@ -171,7 +171,8 @@ public final class Tunnel {
         String name = left.orElse(KernelNames.tunnel(self));
         if (left.isEmpty() && !machine.succeeds("ip", "link", "add", name, "type", "wireguard")) {
             List<String> command = new ArrayList<>(machine.outsideTheUnit());
-            command.addAll(List.of("env", "WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1", "setsid", "wireguard-go", name));
+            command.addAll(
+                    List.of("env", "WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1", "setsid", "wireguard-go", name));
             machine.run("", command);
         }
         machine.run("ip", "link", "set", name, "netns", Gateway.NAMESPACE);

@@ -102,7 +102,8 @@ public final class Ipv6Publisher {
             List<String> backends = publication.backends();
             for (Port port : publication.ports().stream().filter(Port::isOpenOnIpv6).toList()) {
                 boolean header = port.protocol().equals("tcp") && port.preserveSource() && !backends.isEmpty()
-                        && backends.stream().allMatch(task -> accepting.getOrDefault(task, List.of()).contains(port.target()));
+                        && backends.stream()
+                                .allMatch(task -> accepting.getOrDefault(task, List.of()).contains(port.target()));
                 forwards.add(new Forward(port, header ? trusted : plain, header));
             }
         }
@@ -122,7 +123,8 @@ public final class Ipv6Publisher {
         Optional<Set<RelayedPort>> running = relay.ports();
         Set<ListeningPort> others = ListeningPort.on(publications);
         others.removeIf(listener -> !listener.ipv6() && !listener.everywhere());
-        running.orElse(Set.of()).forEach(own -> others.remove(new ListeningPort(own.protocol(), own.port(), own.address())));
+        running.orElse(Set.of())
+                .forEach(own -> others.remove(new ListeningPort(own.protocol(), own.port(), own.address())));
         yielded.update(publications, others, RunningTime.nanos());
         Set<RelayedPort> wanted = sockets(forwards, yielded.ports());
         if (wanted.isEmpty() ? running.isEmpty() : running.equals(Optional.of(wanted))) {

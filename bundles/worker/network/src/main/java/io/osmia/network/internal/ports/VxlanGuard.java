@@ -40,7 +40,8 @@ final class VxlanGuard {
         return new RuleTable(TABLE, FRAME, Map.of(
                 "nodes", Part.of(nodes.stream().map(node -> new Element("nodes", node)).toList()),
                 // The VXLAN number has 24 bits, and begins 12 bytes behind the start of the UDP header.
-                "stranger", new Part(List.of(new Element("strangers", Integer.toString(OverlaySwitches.PORT), "goto stranger")),
+                "stranger",
+                new Part(List.of(new Element("strangers", Integer.toString(OverlaySwitches.PORT), "goto stranger")),
                         List.of("@th,96,24 { " + numbers + " } counter drop"))));
     }
 }

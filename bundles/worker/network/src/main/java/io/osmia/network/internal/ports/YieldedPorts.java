@@ -81,7 +81,8 @@ final class YieldedPorts {
 
     private void save() {
         try {
-            Files.write(file, ports().stream().map(one -> one.protocol() + " " + one.port() + " " + one.address()).toList());
+            Files.write(file,
+                    ports().stream().map(one -> one.protocol() + " " + one.port() + " " + one.address()).toList());
         } catch (IOException e) {
             // A full disk is reported elsewhere, and must not keep the rules from changing.
         }

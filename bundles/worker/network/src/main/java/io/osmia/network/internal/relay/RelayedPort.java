@@ -15,7 +15,8 @@ public record RelayedPort(String protocol, String address, int port, String targ
 
     static RelayedPort parse(String line) {
         String[] words = line.split(" ", -1);
-        return new RelayedPort(words[0], words[1], Integer.parseInt(words[2]), words[3], Boolean.parseBoolean(words[4]));
+        return new RelayedPort(words[0], words[1], Integer.parseInt(words[2]), words[3],
+                Boolean.parseBoolean(words[4]));
     }
 
     String line() {

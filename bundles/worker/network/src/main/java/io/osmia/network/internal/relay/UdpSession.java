@@ -22,7 +22,8 @@ final class UdpSession implements Session {
         this.flow = flow;
         this.service = DatagramChannel.open(StandardProtocolFamily.INET);
         try {
-            service.connect(port.targetSocket()).configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
+            service.connect(port.targetSocket()).configureBlocking(false).register(selector, SelectionKey.OP_READ,
+                    this);
         } catch (IOException e) {
             close();
             throw e;

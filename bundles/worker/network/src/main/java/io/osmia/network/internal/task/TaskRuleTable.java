@@ -123,7 +123,8 @@ final class TaskRuleTable {
                         .map(key -> new Element("published", key)).toList()));
         String subnet = ingress.get().info().orElseThrow().getSubnet();
         String reachable = service.getProxy() ? subnet : ingress.get().own().orElseThrow().getAddress();
-        return new RuleTable(NAME, FRAME + INGRESS_FRAME.formatted(Ipv6Visitors.PROXY_SOURCES, subnet, reachable), parts);
+        return new RuleTable(NAME, FRAME + INGRESS_FRAME.formatted(Ipv6Visitors.PROXY_SOURCES, subnet, reachable),
+                parts);
     }
 
     /** Whether a change of the virtual addresses can make flows stale: an address is new, or has lost a backend. */

@@ -1,7 +1,6 @@
 package io.osmia.network.internal.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.network.Finding;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,8 @@ class FirewallTest {
         String place = "'family': '%s', 'table': '%s'".formatted((Object[]) table.split(" ", -1));
         String name = table.equals("ip filter") ? "FORWARD" : hook;
         return "{'chain': {%s, 'name': '%s', 'hook': '%s', 'policy': '%s'}}".formatted(place, name, hook, policy)
-                + Stream.of(rules).map(rule -> ", {'rule': {%s, 'chain': '%s', 'expr': [%s]}}".formatted(place, name, rule))
+                + Stream.of(rules)
+                        .map(rule -> ", {'rule': {%s, 'chain': '%s', 'expr': [%s]}}".formatted(place, name, rule))
                         .collect(Collectors.joining());
     }
 
@@ -38,7 +38,8 @@ class FirewallTest {
     @Test
     void vxlanIsOpenedToNodesAloneWithTheCommandOfTheFirewallInUse() {
         assertThat(nft().input("udp", 4789)).isEmpty();
-        assertThat(iptables("iptables", "-P INPUT DROP\n-A INPUT -j ufw-before-input").input("udp", 4789).map(Finding::remedy))
+        assertThat(iptables("iptables", "-P INPUT DROP\n-A INPUT -j ufw-before-input").input("udp", 4789)
+                .map(Finding::remedy))
                 .contains("for node in 10.0.5.2 10.0.5.3; do ufw allow from $node to any port 4789 proto udp; done");
         assertThat(nft(chain("inet filter", "input", "drop", accepting("tcp", "dport", "4789"),
                 accepting("ip", "saddr", "'127.0.0.1'"))).input("udp", 4789).map(Finding::remedy))

@@ -1,7 +1,6 @@
 package io.osmia.network.internal.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.network.internal.facts.Facts;
 import io.osmia.network.internal.facts.NetworkState;
 import io.osmia.network.internal.kernel.ResolvConf;

@@ -1,7 +1,6 @@
 package io.osmia.network.internal.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkNews;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.osmia.network.internal.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.network.internal.kernel.MachineInterfaces.Address;
 import java.util.List;
 import org.junit.jupiter.api.Test;

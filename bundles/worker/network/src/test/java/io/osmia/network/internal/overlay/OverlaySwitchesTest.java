@@ -2,7 +2,6 @@ package io.osmia.network.internal.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.network.internal.facts.Facts;
 import io.osmia.network.internal.facts.NetworkState;
 import io.osmia.network.internal.kernel.Machine;
@@ -53,7 +52,8 @@ class OverlaySwitchesTest {
 
     private void aSwitchExists() {
         shown.put("osm-n-4096 ip link show dev br0 up", "2: br0: <UP>");
-        shown.put("osm-n-4096 ip -d link show dev vx0 up", "vx0: <UP> mtu 1450 vxlan id 4096 local 127.0.0.1 srcport 0 0");
+        shown.put("osm-n-4096 ip -d link show dev vx0 up",
+                "vx0: <UP> mtu 1450 vxlan id 4096 local 127.0.0.1 srcport 0 0");
         shown.put("osm-n-4096 bridge fdb show dev vx0", """
                 02:42:0a:00:00:03 master br0 static
                 02:42:0a:00:00:03 dst 192.168.0.2 link-netnsid 0 self permanent

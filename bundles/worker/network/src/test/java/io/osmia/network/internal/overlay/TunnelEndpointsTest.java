@@ -1,7 +1,6 @@
 package io.osmia.network.internal.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.osmia.NetworkPeer;
 import java.util.List;
 import java.util.Set;

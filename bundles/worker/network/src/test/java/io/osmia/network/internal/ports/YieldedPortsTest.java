@@ -1,7 +1,6 @@
 package io.osmia.network.internal.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.network.internal.facts.PortPublication;
 import io.osmia.network.internal.facts.PortPublication.Port;
 import io.osmia.network.internal.kernel.ListeningPort;

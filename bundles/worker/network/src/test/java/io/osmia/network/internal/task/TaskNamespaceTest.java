@@ -1,7 +1,6 @@
 package io.osmia.network.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.network.internal.facts.Facts;
 import io.osmia.network.internal.task.TaskNamespace.Link;
 import java.io.IOException;
@@ -31,7 +30,8 @@ class TaskNamespaceTest {
     void itKeepsItsInterfaceAndItsWayOut() throws Exception {
         connection.enter(OptionalLong.of(7));
         connection.join(new Link(
-                Facts.BACK.getNetwork(), Facts.peer("back", "me", "10.0.0.2", "127.0.0.1").getPeer(), "10.0.0.9", 1450));
+                Facts.BACK.getNetwork(), Facts.peer("back", "me", "10.0.0.2", "127.0.0.1").getPeer(), "10.0.0.9",
+                1450));
         assertThat(commands).contains("ip netns attach osm-t-a1 7")
                 .anyMatch(command -> command.contains("addr replace 10.0.0.9/24 dev osm0"))
                 .noneMatch(command -> command.contains("eth0") || command.contains("route"));
