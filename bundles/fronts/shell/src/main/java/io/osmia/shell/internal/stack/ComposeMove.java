@@ -93,7 +93,8 @@ final class ComposeMove {
 
     void confirm(StackChanges deployment, boolean agreed) {
         new MovePlan(project, deployment).check();
-        if (!agreed && !(Prompt.hasPerson(session) && Prompt.agrees(session))) {
+        boolean interrupts = project.of(names(specs)).stream().anyMatch(ComposeContainer::runs);
+        if (interrupts && !agreed && !(Prompt.hasPerson(session) && Prompt.agrees(session))) {
             throw Failure.refused("nothing was changed; give --yes to move the project, or remove its containers with"
                     + " 'docker compose down', which gives up their anonymous volumes");
         }

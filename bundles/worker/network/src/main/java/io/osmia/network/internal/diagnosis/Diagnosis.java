@@ -7,7 +7,6 @@ import io.osmia.network.internal.MachineRequirements;
 import io.osmia.network.internal.NetworkComponent;
 import io.osmia.network.internal.dns.NameServer;
 import io.osmia.network.internal.facts.PortPublication;
-import io.osmia.network.internal.facts.PortPublication.Port;
 import io.osmia.network.internal.facts.SavedFacts;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.ListeningPort;
