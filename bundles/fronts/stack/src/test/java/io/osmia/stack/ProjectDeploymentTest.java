@@ -2,6 +2,7 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.gson.JsonParser;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodePath;
@@ -17,6 +18,7 @@ import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.wire.engine.PathState;
 import io.osmia.wire.osmia.ImageSettings;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.osmia.TrialRequest;
@@ -54,6 +56,7 @@ class ProjectDeploymentTest {
     /** The answers of n1 by path. */
     private final Map<String, String> engine = new HashMap<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<LocalData> copies = new ArrayList<>();
     private ProjectRecord record = new ProjectRecord(STACK, Secret.getDefaultInstance());
     private DeployOptions options = new DeployOptions(false, Resolve.DEFAULT, _ -> Optional.empty());
     /** The version of the tag in the registry; 0 during an outage. */
@@ -112,7 +115,7 @@ class ProjectDeploymentTest {
         Stack stack = folder.read(folder.write("a.yml", file));
         ProjectDeployment deployment = stack.deployment(options,
                 new ClusterFacts(services, Map.of(), Map.of("n1", "n1", "n2", "n2"),
-                        path -> new NodePath(Map.of(NODES.get(1), PathState.of(Path.of(path))), List.of()), List::of),
+                        path -> new NodePath(Map.of(NODES.get(1), PathState.of(Path.of(path))), List.of()), () -> copies),
                 new NodeFacts(NODES, tasks, this::ask, this::resolve), record, new Findings(warnings::add));
         List<ServiceSpec.Builder> specs =
                 stack.placed(deployment).services().stream().map(service -> service.spec().toBuilder()).toList();
@@ -245,7 +248,14 @@ class ProjectDeploymentTest {
         engine.put("/containers/c1/json", "{'Mounts': [{'Destination': '/data', 'Name': '" + ANONYMOUS + "'}]}");
         assertThat(deploy("environment: {A: False}")).isEqualTo(released.build());
         assertThat(warnings).singleElement().asString().contains("loses the files in /data");
+        ServiceSpec labelled = deploy("environment: {A: False}\ndeploy: {labels: {osmia.volumes: stay}}");
+        assertThat(labelled.getAnnotations().getLabelsMap()).containsEntry("osmia.volumes", "stay");
+        assertThat(labelled.getTask()).isEqualTo(released.getTask());
         assertThat(volumes(deploy("user: other"), 1)).containsExactly(ANONYMOUS);
+
+        remove();
+        copies.add(LocalData.newBuilder().setName(ANONYMOUS).addUsers("other_db.1").build());
+        assertThatThrownBy(() -> deploy("")).hasMessageContaining(ANONYMOUS + " of other_db.1");
     }
 
     @Test

@@ -73,6 +73,9 @@ final class StorageRules {
                     mount.source() + " must be directly in an allowed folder, or that folder read-only:"
                             + " otherwise a task could redirect a mount with a symbolic link",
                     KEY, mount.target());
+        } else if (folders.stream().anyMatch(folder -> contains(source, folder))
+                && review.object().labels().getOrDefault("osmia.selinux-relabel", "").contains(mount.target() + ":Z")) {
+            review.refuse("profiles", "the option Z would close " + mount.source() + " to all other tasks; use z", KEY, mount.target());
         }
     }
 

@@ -99,6 +99,12 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
     }
 
     @ParameterizedTest
+    @CsvSource({"/srv/shop/data,Z,ok", "/srv/shop,z,ok", "/srv/shop,Z,profiles"})
+    void relabelling(String source, String option, String rule) {
+        assertThat(rules(request(Map.of("osmia.selinux-relabel", "/data:" + option), Mount.bind(source, "/data", true)))).isEqualTo(rule);
+    }
+
+    @ParameterizedTest
     @CsvSource({"shop_data,ok", "'',ok", "{{.Service.Name}}-{{ .Task.Slot }},ok", "blog_data,volumes",
         "shop_/../blog_data,volumes",
         "shop_{{.Service.Labels.a}},volumes", "shop{{.Task.Slot}}_data,volumes"})

@@ -38,6 +38,8 @@ final class AnonymousVolumes {
     /** By the name of a service, the lines about the volumes that this deployment adds or takes over. */
     private final Map<String, List<String>> report = new TreeMap<>();
     private final Set<String> adoptedKeys = new HashSet<>();
+    /** By the name of a service, the labels that it has without these volumes. */
+    private final Map<String, Set<String>> ownLabels = new HashMap<>();
 
     AnonymousVolumes(Project project) {
         this.project = project;
@@ -51,6 +53,7 @@ final class AnonymousVolumes {
             added.add(at.with(null).put(at).put("type", "volume").put(VolumeKeys.ANONYMOUS, true)
                     .put("source", VolumeKeys.anonymous(project.namespace(), service, writtenKey, at).key()));
         }
+        ownLabels.put(project.name(service), service.get("deploy").get("labels").map().keySet());
         ofImages.put(project.name(service), added);
         Value result = service.append("volumes", added);
         for (Value mount : result.get("volumes").list()) {
@@ -100,6 +103,9 @@ final class AnonymousVolumes {
         boolean isNew = !adopted.isEmpty() || mountAt(project.deployed(service), target).isEmpty();
         mountAt(project.former(service), target)
                 .ifPresent(mount -> AdoptedNames.parse(mount.getSource()).forEach(adopted::putIfAbsent));
+        if (!project.deployed(service).hasTask() && project.running(service).isEmpty()) {
+            adopted.values().forEach(name -> project.record().requireOwnVolume(name, project.cluster().copies().get()));
+        }
         String usual = definition.get("name").text();
         if (adopted.isEmpty()) {
             definitions.add(definition);
@@ -199,6 +205,7 @@ final class AnonymousVolumes {
         }
         wanted.setTask(without);
         Stream.of(ServiceSettings.VOLUMES, ServiceSettings.FIRST_NODE).filter(label -> !label.isSet(deployed))
+                .filter(label -> !ownLabels.getOrDefault(name, Set.of()).contains(label.key()))
                 .forEach(label -> wanted.getAnnotationsBuilder().removeLabels(label.key()));
         report.remove(name);
         project.findings().warn("service " + name + " loses the files in " + String.join(", ", added)

@@ -6,7 +6,9 @@ import io.osmia.client.trial.PayloadKind;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.StackChange;
+import io.osmia.stack.StackException;
 import io.osmia.stack.internal.spec.Namespace;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -61,6 +63,16 @@ public record ProjectRecord(Namespace namespace, Secret stored) {
             }
         }
         return spec.build();
+    }
+
+    /** An edited record must not make an operator's deployment mount the volume of another stack. */
+    void requireOwnVolume(String volume, List<LocalData> copies) {
+        List<String> users = copies.stream().filter(copy -> copy.getName().equals(volume))
+                .flatMap(copy -> copy.getUsersList().stream()).toList();
+        if (!users.isEmpty() && users.stream().noneMatch(user -> user.startsWith(namespace.scoped("")))) {
+            throw new StackException("config " + name(namespace) + " names the volume " + volume + " of " + users.getFirst()
+                    + "; correct its labels with 'osmia config update'");
+        }
     }
 
     /** The change, if any, that has to precede the removal of these services. */
