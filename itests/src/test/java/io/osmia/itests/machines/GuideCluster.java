@@ -49,6 +49,10 @@ final class GuideCluster {
                         System.getProperty("java.home"),
                         Version.THIS_BUILD.debianPackage(), version.debianPackage()));
         capture = new PublicCapture(site);
+        if (version == Version.LAST_RELEASE) {
+            // With unequal MTUs, 1.0.0 loses packets of full size.
+            site.sh("ip route replace 203.0.113.0/24 dev public mtu 1300");
+        }
         machines = List.of(new Machine(site, 1, Engine.DOCKER), new Machine(site, 2, Engine.DOCKER),
                 new Machine(site, 3, version.thirdEngine(site)));
         for (Machine machine : machines) {
