@@ -10,6 +10,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.Collections;
+import java.util.List;
 
 /** The running tasks that outlast a DOWN node with their traffic, since a replacement could only wait for that node (rule 3.13.6). */
 public final class PinnedTasks {
@@ -50,7 +51,14 @@ public final class PinnedTasks {
         DataUse use = DataUse.of(view, task);
         return use.stays() && use.hasHome() && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
                 && !Collections.disjoint(use.written(), DataUse.of(view, service, task.getSlot()).written())
-                && use.homes(view).stream().allMatch(home -> home.getNodeId().equals(task.getNodeId()));
+                && waitsForNode(view, use);
+    }
+
+    /** With stay, no successor starts elsewhere while the slot uses or misses a copy on the task's node (rule 4.9.4). */
+    private static boolean waitsForNode(View view, DataUse use) {
+        List<String> homes = DataChoice.nodeIds(use.homes(view));
+        String nodeId = use.task().getNodeId();
+        return homes.isEmpty() || homes.contains(nodeId) || DataChoice.nodeIds(use.missed(view)).contains(nodeId);
     }
 
     private static boolean hasSuccessor(View view, Task task) {

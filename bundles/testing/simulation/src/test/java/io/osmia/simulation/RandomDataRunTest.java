@@ -11,9 +11,12 @@ class RandomDataRunTest {
         Seeds.check(20, RandomDataRun::new);
     }
 
-    /** A disposable task creates the deleted folder of another service anew. */
     @ParameterizedTest
-    @ValueSource(longs = 259)
+    @ValueSource(longs = {
+            259, // a disposable task creates the deleted folder of another service anew
+            30000083, // the node of a task goes down while its slot waits for the choice of a copy
+            31000792, // the data begin to count during a start-first update
+    })
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomDataRun(seed).check();
     }

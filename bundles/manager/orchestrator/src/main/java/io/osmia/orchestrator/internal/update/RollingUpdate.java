@@ -12,6 +12,7 @@ import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -309,6 +310,8 @@ final class RollingUpdate {
         if (task != null && TaskStates.observed(task) < TaskState.RUNNING_VALUE) {
             if (TaskStates.isBesidePredecessor(view, task)) {
                 takeOver(view, new Slot(key, wanted(view, key)), task, now, edits);
+            } else if (canNoLongerStartFirst(view, service, task)) {
+                retireOthers(view, key, task, edits);
             }
             return TaskStates.runnable(task) ? work : awaitSuccessor(view, key, work, now);
         }
@@ -317,12 +320,22 @@ final class RollingUpdate {
         }
         // a task that is being moved from its node already has a successor, which must not be stopped
         if (task != null && runs(task) && TaskStates.runnable(task)) {
-            List<Task> others = others(wanted(view, key), task);
-            if (!others.isEmpty()) {
-                edits.add(TaskEdits.retire(ids(others), task));
-            }
+            retireOthers(view, key, task, edits);
         }
         return new SlotProgress(work.task(), now);
+    }
+
+    /** If its data have begun to count meanwhile, the node holds a prepared task back until the old one stops (rule 4.9.6). */
+    private static boolean canNoLongerStartFirst(View view, Service service, Task task) {
+        return TaskStates.desires(task, TaskState.RUNNING) && Successors.canTakeOver(task)
+                && DataScheduling.writers(view, service.getSpec()).stopsFirst();
+    }
+
+    private static void retireOthers(View view, SlotKey key, Task task, List<Edit> edits) {
+        List<Task> others = others(wanted(view, key), task);
+        if (!others.isEmpty()) {
+            edits.add(TaskEdits.retire(ids(others), task));
+        }
     }
 
     /** Stops the predecessor of a task as soon as that task is prepared (rule 3.6.8). */
