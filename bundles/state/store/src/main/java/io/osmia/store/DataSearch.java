@@ -117,6 +117,7 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         Map<String, Long> counts =
                 candidates.stream().collect(Collectors.groupingBy(LocalData::getNodeId, Collectors.counting()));
         Comparator<LocalData> worstFirst = Comparator.comparing(this::isInUse).thenComparing(this::hasWriter)
+                .thenComparing(this::isHome)
                 .thenComparing(copy -> copy.getState() != State.LOST && copy.getWritten())
                 .thenComparing(copy -> !isOfNoSlot(copy))
                 .thenComparing(copy -> counts.getOrDefault(copy.getNodeId(), 0L))
@@ -140,6 +141,11 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
                 && tasksOn(copy).allMatch(task -> view.get(Table.SERVICES, task.getServiceId()) == null
                         || DataUse.of(view, task).binds()))
                 .toList();
+    }
+
+    /** Whether an existing slot starts on the copy, even if it has only waited so far. */
+    private boolean isHome(LocalData copy) {
+        return !new DataUsers(view, copy).present().isEmpty();
     }
 
     private boolean hasWriter(LocalData copy) {

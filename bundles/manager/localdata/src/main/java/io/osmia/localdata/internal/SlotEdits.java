@@ -232,6 +232,10 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         } else if (home.filter(copy -> DataGroup.isAt(tx, copy, target)).isEmpty()) {
             record.choose(List.of(slot.name(tx)), record.onOrNew(target), Evidence.NOTHING, tx.now());
         }
+        // A reader may still run on a copy that the slot has missed until now.
+        for (String node : record.staleNodes()) {
+            evict(DataUse.tasks(tx, node, List.of(record.name())).filter(task -> DataUse.of(tx, task).binds()));
+        }
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.osmia.orchestrator.internal.task;
 
+import io.osmia.model.Rebalance;
 import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
@@ -25,7 +27,10 @@ public final class SlotCheck {
     }
 
     public boolean dirty(View view, Service service, Task task) {
-        return check.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()));
+        // A rebalance leaves a task alone whose local data have begun to count since it was marked.
+        boolean bound = Rebalance.moves(service, task) && DataScheduling.binds(view, task);
+        Service compared = bound ? service.toBuilder().clearUpdateStatus().build() : service;
+        return check.dirtyOn(compared, task, () -> view.get(Table.NODES, task.getNodeId()));
     }
 
     /** An up-to-date task of the slot, preferably a running one, else one with the desired state RUNNING. */

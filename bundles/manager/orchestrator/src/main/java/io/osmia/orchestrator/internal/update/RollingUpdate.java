@@ -311,7 +311,9 @@ final class RollingUpdate {
             if (TaskStates.isBesidePredecessor(view, task)) {
                 takeOver(view, new Slot(key, wanted(view, key)), task, now, edits);
             } else if (canNoLongerStartFirst(view, service, task)) {
-                retireOthers(view, key, task, edits);
+                // In a rebalance the running task is up to date, and is the one that stays.
+                Task kept = check.clean(view, service, new Slot(key, wanted(view, key))).orElse(task);
+                retireOthers(view, key, kept, edits);
             }
             return TaskStates.runnable(task) ? work : awaitSuccessor(view, key, work, now);
         }
