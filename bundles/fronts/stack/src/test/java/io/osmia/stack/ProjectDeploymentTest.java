@@ -2,7 +2,6 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.gson.JsonParser;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodePath;
@@ -115,7 +114,8 @@ class ProjectDeploymentTest {
         Stack stack = folder.read(folder.write("a.yml", file));
         ProjectDeployment deployment = stack.deployment(options,
                 new ClusterFacts(services, Map.of(), Map.of("n1", "n1", "n2", "n2"),
-                        path -> new NodePath(Map.of(NODES.get(1), PathState.of(Path.of(path))), List.of()), () -> copies),
+                        path -> new NodePath(Map.of(NODES.get(1), PathState.of(Path.of(path))), List.of()),
+                        () -> copies),
                 new NodeFacts(NODES, tasks, this::ask, this::resolve), record, new Findings(warnings::add));
         List<ServiceSpec.Builder> specs =
                 stack.placed(deployment).services().stream().map(service -> service.spec().toBuilder()).toList();

@@ -13,11 +13,11 @@ class RandomDataRunTest {
 
     @ParameterizedTest
     @ValueSource(longs = {
-            259, // a disposable task creates the deleted folder of another service anew
-            30000083, // the node of a task goes down while its slot waits for the choice of a copy
-            31000792, // the data begin to count during a start-first update
-            32000695, // a reader finds the files of a restore that broke off
-            33000909, // the data begin to count during a rebalance
+        259, // a disposable task creates the deleted folder of another service anew
+        30000083, // the node of a task goes down while its slot waits for the choice of a copy
+        31000792, // the data begin to count during a start-first update
+        32000695, // a reader finds the files of a restore that broke off
+        33000909, // the data begin to count during a rebalance
     })
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomDataRun(seed).check();

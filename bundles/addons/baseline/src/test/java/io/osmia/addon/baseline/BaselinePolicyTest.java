@@ -101,7 +101,9 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
     @ParameterizedTest
     @CsvSource({"/srv/shop/data,Z,ok", "/srv/shop,z,ok", "/srv/shop,Z,profiles"})
     void relabelling(String source, String option, String rule) {
-        assertThat(rules(request(Map.of("osmia.selinux-relabel", "/data:" + option), Mount.bind(source, "/data", true)))).isEqualTo(rule);
+        assertThat(
+                rules(request(Map.of("osmia.selinux-relabel", "/data:" + option), Mount.bind(source, "/data", true))))
+                .isEqualTo(rule);
     }
 
     @ParameterizedTest

@@ -70,8 +70,9 @@ public record ProjectRecord(Namespace namespace, Secret stored) {
         List<String> users = copies.stream().filter(copy -> copy.getName().equals(volume))
                 .flatMap(copy -> copy.getUsersList().stream()).toList();
         if (!users.isEmpty() && users.stream().noneMatch(user -> user.startsWith(namespace.scoped("")))) {
-            throw new StackException("config " + name(namespace) + " names the volume " + volume + " of " + users.getFirst()
-                    + "; correct its labels with 'osmia config update'");
+            throw new StackException(
+                    "config " + name(namespace) + " names the volume " + volume + " of " + users.getFirst()
+                            + "; correct its labels with 'osmia config update'");
         }
     }
 

@@ -51,7 +51,8 @@ public interface Machine {
     default List<String> outsideTheUnit() throws InterruptedException {
         String scope =
                 "systemd-run --scope --quiet --collect --description=osmia-network --property=DefaultDependencies=no";
-        return System.getenv("INVOCATION_ID") != null && succeeds("sh", "-c", scope + " true") ? List.of(scope.split(" ", -1))
+        return System.getenv("INVOCATION_ID") != null && succeeds("sh", "-c", scope + " true")
+                ? List.of(scope.split(" ", -1))
                 : List.of();
     }
 
