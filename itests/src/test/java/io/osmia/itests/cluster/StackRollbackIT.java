@@ -127,7 +127,8 @@ class StackRollbackIT {
 
         assertThat(osmia(0, "stack history s").out())
                 .containsPattern("2 \\(failed\\).*-only-v1, migrate, \\+only-v2, report, web");
-        assertThat(osmia(0, "stack rollback s --wait").out()).contains("revision 1");
+        assertThat(osmia(0, "stack rollback s --wait").out()).contains("revision 1")
+                .containsSubsequence("s_web updated", "s_migrate updated");
         assertThat(specs()).isEqualTo(specs);
 
         assertThat(deploy(5, "--atomic", FILE.formatted("v4", "false")).err()).contains("s_migrate", "was taken back");

@@ -2,6 +2,7 @@ package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.model.FormerSpecs;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Namespace;
@@ -12,9 +13,11 @@ import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,15 +94,42 @@ public final class StackRollback {
                 changes.add(update(present, spec));
             }
         });
-        changes.sort(Comparator.comparing(change -> !releasesPorts(change)));
+        Map<String, Integer> order = depths(wanted);
+        // Otherwise a restored job could complete first, and release the update that its failure has held back.
+        changes.stream().filter(this::endsHeldUpdate).forEach(change -> order.put(change.name(), -1));
+        changes.sort(Comparator.comparing((StackChange change) -> !releasesPorts(change))
+                .thenComparing(change -> order.getOrDefault(change.name(), Integer.MIN_VALUE)));
         return StackDiff.checked(client, changes, new Findings(warnings));
+    }
+
+    /** The length of each service's longest chain of dependencies. */
+    private static Map<String, Integer> depths(Map<String, ServiceSpec> specs) {
+        Map<String, Integer> depths = new HashMap<>();
+        for (int round = 0; round < specs.size(); round++) {
+            specs.forEach((name, spec) -> depths.put(name, ServiceSettings.DEPENDS_ON.of(spec).stream()
+                    .mapToInt(dependency -> depths.getOrDefault(dependency, 0) + 1).max().orElse(0)));
+        }
+        return depths;
+    }
+
+    /** Whether a service with dependencies returns to the container that all its tasks still run. */
+    private boolean endsHeldUpdate(StackChange change) {
+        ServiceSpec spec = withoutCredentials(change.request().getUpdateService().getSpec());
+        List<String> dependencies = ServiceSettings.DEPENDS_ON.of(spec);
+        if (dependencies.isEmpty() || !dependencies.equals(ServiceSettings.DEPENDS_ON.of(change.former()))) {
+            return false;
+        }
+        return client.services().handle(change.name()).tasks().stream()
+                .filter(task -> task.getDesiredState() == TaskState.RUNNING)
+                .map(task -> task.getSpec().getContainer().toBuilder().clearPullOptions().build())
+                .distinct().toList().equals(List.of(spec.getTask().getContainer()));
     }
 
     private Map<String, Service> services() {
         return new StoredStack(client, new Namespace(stack)).services();
     }
 
-    /** In the order of the last deployments, which have dependencies first. A spec that is not kept has no task. */
+    /** In the order of the last deployments. A spec that is not kept has no task. */
     private Map<String, ServiceSpec> specsAt(long number, Map<String, Service> stored) {
         Map<String, ServiceSpec> specs = new LinkedHashMap<>();
         stored.forEach((name, service) -> specs.put(name, service.getSpec()));

@@ -3,15 +3,16 @@ package io.osmia.stack.internal.project;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** Pins the services that rely on Compose's single machine to one node. A file that places a service itself is left alone. */
 final class OneMachine {
@@ -19,14 +20,17 @@ final class OneMachine {
     private static final String ON_NODE = "node.id==";
 
     private final Project project;
-    private final Consumer<String> report;
+    /** By the name of a pinned service, the line about it. */
+    private final Map<String, String> pinned = new TreeMap<>();
     /** By the key of a service. */
     private final Map<String, String> reasons = new TreeMap<>();
 
-    /** @param services as the file has them, before their mounts have added constraints */
-    OneMachine(Project project, Value services, Consumer<String> report) {
+    OneMachine(Project project) {
         this.project = project;
-        this.report = report;
+    }
+
+    /** @param services as the file has them, before their mounts have added constraints */
+    void select(Value services) {
         Collection<Value> free = services.filter(service -> !isPlaced(service)).map().values();
         Optional<String> watched = free.stream().filter(OneMachine::watchesEngine).findFirst()
                 .map(watcher -> watcher.key() + " sees only the containers of its own machine");
@@ -96,6 +100,21 @@ final class OneMachine {
         return project.nodesOf(service).isEmpty() && first.isSet() ? List.of(first.text()) : project.nodesOf(service);
     }
 
+    /** An unchanged service of an earlier release stays up to date, and gets its constraint with its next change. */
+    void postpone(ServiceSpec.Builder wanted, ServiceSpec deployed) {
+        String name = wanted.getAnnotations().getName();
+        if (pinned.containsKey(name) && project.record().origin().isEmpty() && deployed.hasTask()
+                && deployed.getTask().getPlacement().getConstraintsCount() == 0
+                && StackDiff.keepsTasks(wanted.getTask(), deployed.getTask())) {
+            wanted.getTaskBuilder().getPlacementBuilder().clearConstraints();
+            pinned.remove(name);
+        }
+    }
+
+    Collection<String> report() {
+        return pinned.values();
+    }
+
     /** A constraint would stop a task on another node, or part it from its data. */
     private Value pin(Value service, String node) {
         String why = project.nodeName(node) + ", since " + reasons.get(service.key());
@@ -104,7 +123,9 @@ final class OneMachine {
                     + ", but it is on another node; choose one with deploy.placement.constraints");
             return service;
         }
-        report.accept("service " + service.key() + " is pinned to " + why);
+        if (!service.get("deploy").get("placement").has("constraints")) {
+            pinned.put(project.name(service), "service " + service.key() + " is pinned to " + why);
+        }
         return service.byDefault("deploy/placement/constraints", service.with(List.of(service.with(ON_NODE + node))));
     }
 }

@@ -40,6 +40,7 @@ public final class ProjectDeployment {
 
     private final Project project;
     private final AnonymousVolumes volumes;
+    private final OneMachine machine;
     private final List<String> report = new ArrayList<>();
     /** These three are by the key of a service in the cluster. */
     private final Map<String, Value> written = new HashMap<>();
@@ -54,6 +55,7 @@ public final class ProjectDeployment {
     public ProjectDeployment(Project project, Value document) {
         this.project = project;
         this.volumes = new AnonymousVolumes(project);
+        this.machine = new OneMachine(project);
         this.origin = project.hasFolder() ? Origin.checked(project) : null;
         document.get("services").map()
                 .forEach((key, service) -> written.put(project.namespace().serviceKey(key), service));
@@ -79,7 +81,8 @@ public final class ProjectDeployment {
                 project.input(), project.cluster(), project.findings());
         Value mounted = mounts.resolve();
         report.addAll(mounts.report());
-        return mounted.put(new OneMachine(project, services, report::add).pin(mounted.get("services"))
+        machine.select(services);
+        return mounted.put(machine.pin(mounted.get("services"))
                 .changeEach(service -> asDeployed(withRelabelling(withStartOrder(service)))));
     }
 
@@ -174,6 +177,7 @@ public final class ProjectDeployment {
                         .ifPresent(task.getContainerBuilder()::setPullOptions);
             }
             volumes.postpone(service, stored.apply(name));
+            machine.postpone(service, stored.apply(name));
         }
     }
 
@@ -189,7 +193,7 @@ public final class ProjectDeployment {
 
     /** The lines about mounts, images and pinned services, after {@link #complete}. */
     public List<String> report() {
-        return Stream.concat(volumes.report().stream(), report.stream()).toList();
+        return Stream.of(volumes.report(), report, machine.report()).flatMap(Collection::stream).toList();
     }
 
     public Runnable imageSupply(OsmiaClient client) {
