@@ -126,25 +126,27 @@
     <osgi.function.version>1.2.0</osgi.function.version>
 
     <!-- Wire. Guava, Gson, perfmark and the common protos have the versions that this gRPC declares. -->
+    <!-- gRPC 1.86 has run only in embedded nodes. A new minor version needs the benchmarks and the tests of calls' memory. -->
     <grpc.version>1.85.1</grpc.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <netty.package.version>4.2.21</netty.package.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <netty.package.version>4.2.22</netty.package.version>
+    <!-- Generated code refuses an older runtime, and programs that embed 1.0.0 may bring this one. -->
     <protobuf.version>4.36.2</protobuf.version>
     <common-protos.version>2.64.1</common-protos.version>
     <guava.version>33.6.0</guava.version>
     <failureaccess.version>1.0.3</failureaccess.version>
-    <commons-net.version>3.11.1</commons-net.version>
+    <commons-net.version>3.13.0</commons-net.version>
     <gson.version>2.14.0</gson.version>
     <perfmark.version>0.27.0</perfmark.version>
 
     <!-- Other libraries. The three Bouncy Castle jars always move together. -->
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus.version>10.10</nimbus.version>
+    <nimbus.version>10.11.1</nimbus.version>
     <docker-java.version>3.7.1</docker-java.version>
     <htm.version>3.1.1</htm.version>
     <!-- JLine 4 is a new major version, with which the console has not been tested. -->
     <jline.version>3.30.16</jline.version>
-    <!-- Kotlin is the one that OkHttp and Okio were built with; all three are inside one bundle. -->
+    <!-- Kotlin and Okio are those that OkHttp was built with; all three are inside one bundle. -->
     <kotlin.version>2.1.21</kotlin.version>
     <jagged.version>1.0.0</jagged.version>
     <acme4j.version>4.0.0</acme4j.version>
@@ -154,7 +156,7 @@
     <picocli.version>4.7.7</picocli.version>
     <preact.version>10.28.0</preact.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <sshd.version>2.20.1</sshd.version>
     <!-- The newest of this WebJar; npm has later ones. -->
@@ -163,19 +165,20 @@
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- What belongs to docker-java; inside its bundle. -->
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jackson.annotations.version>2.23</jackson.annotations.version>
-    <commons.codec.version>1.19.0</commons.codec.version>
+    <commons.codec.version>1.23.0</commons.codec.version>
     <commons.compress.version>1.28.0</commons.compress.version>
-    <commons.io.version>2.21.0</commons.io.version>
-    <commons.lang3.version>3.19.0</commons.lang3.version>
+    <commons.io.version>2.22.0</commons.io.version>
+    <commons.lang3.version>3.22.0</commons.lang3.version>
 
     <!-- Tests -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <commonmark.version>0.27.0</commonmark.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <!-- From 1.10 on, jqwik has a clause that restricts its use. -->
     <jqwik.version>1.9.3</jqwik.version>
     <!-- osmia-junit and osmia-tck are released for JUnit 5, and jqwik needs its platform. -->
     <junit.version>5.14.4</junit.version>
@@ -184,7 +187,7 @@
     <!-- Build -->
     <bnd.version>7.3.0</bnd.version>
     <doclint>all,-missing</doclint>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <maven.compiler.plugin.version>3.15.0</maven.compiler.plugin.version>
     <maven.surefire.version>3.6.1</maven.surefire.version>
     <!-- Seconds, and minutes of one test: only what hangs gets there. -->
@@ -208,7 +211,7 @@
     </test.parameters>
     <maven.toolchains.plugin.version>3.3.0</maven.toolchains.plugin.version>
     <formatter.version>2.29.0</formatter.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <protobuf.plugin.version>3.10.3</protobuf.plugin.version>
     <!-- Error Prone: its errors, NullAway for every package that is @NullMarked, and those of its warnings that are
          bugs more often than taste. A check is either an error or off: warnings that nobody reads help nobody.
