@@ -33,6 +33,8 @@ final class MavenProject {
     private static Path run(Path source, Path dir, Path home, String network, String phase)
             throws IOException, InterruptedException {
         Path project = copy(source, dir.resolve(source.getFileName()));
+        // Otherwise Maven finds this build's options in a parent folder, among them its version.
+        Files.createDirectories(project.resolve(".mvn"));
         Distribution.Result result = Distribution.run(
                 Map.of("JAVA_HOME", System.getProperty("java.home"),
                         "MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"),
