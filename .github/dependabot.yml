@@ -9,6 +9,7 @@ updates:
         update-types: [minor, patch]
     # pom.xml has the reasons.
     ignore:
+      - dependency-name: "net.jqwik*"
       - dependency-name: "org.junit*"
         update-types: ["version-update:semver-major"]
   - package-ecosystem: npm
