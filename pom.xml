@@ -135,7 +135,8 @@
     <common-protos.version>2.64.1</common-protos.version>
     <guava.version>33.6.0</guava.version>
     <failureaccess.version>1.0.3</failureaccess.version>
-    <commons-net.version>3.13.0</commons-net.version>
+    <!-- The newest needs Commons IO, which the alerts plugin would have to embed too. -->
+    <commons-net.version>3.11.1</commons-net.version>
     <gson.version>2.14.0</gson.version>
     <perfmark.version>0.27.0</perfmark.version>
 
