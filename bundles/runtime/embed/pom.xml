@@ -14,7 +14,8 @@
   <name>osmia-embed</name>
   <description>Runs nodes inside a Java program; the launcher of the distribution is one such program.</description>
 
-  <!-- A node runs the bundles that it finds on the class path, so this list defines the parts of an embedded node. -->
+  <!-- A node runs the bundles that it finds on the class path, so this list defines the parts of an embedded node.
+       A program may exclude those of OptionalBundle, so nothing that the others need may come through them alone. -->
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId></dependency>
@@ -44,6 +45,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId></dependency>
 

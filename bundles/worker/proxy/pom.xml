@@ -27,7 +27,7 @@
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-containers</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -5,9 +5,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static io.osmia.itests.architecture.OsmiaClasses.moduleOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.osmia.settings.node.OptionalBundle;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,11 +64,12 @@ class LayersTest {
             // The constraint enforcer and global services use the scheduler's placement rules.
             uses("orchestrator", "scheduler"),
             // It asks orchestrator which tasks are up to date, and ca for the root after a changed configuration.
-            uses("control", "ca", "secrets", "orchestrator", "scheduler"),
+            // Requests to engines meet their node as those of exec do in dispatcher.
+            uses("control", "ca", "dispatcher", "secrets", "orchestrator", "scheduler"),
             uses("plans", "allocator", "control", "secrets", "orchestrator", "scheduler"),
             uses("overview", "control", "orchestrator", "scheduler"),
-            uses("containers", "control", "dispatcher", "scheduler"),
-            uses("localdata", "backups", "control", "orchestrator", "scheduler"),
+            uses("containers", "control", "scheduler"),
+            uses("localdata", "control", "orchestrator", "scheduler"),
             uses("dispatcher", "secrets"),
             uses("backups", "raft"),
             // A renewed secret can begin an update.
@@ -122,6 +128,29 @@ class LayersTest {
 
     private static int position(String groupOrModule) {
         return GROUPS.indexOf(GROUP_OF.getOrDefault(groupOrModule, groupOrModule));
+    }
+
+    @Test
+    void noLineNamesAnOptionalBundleOrItsGroup() {
+        for (OptionalBundle bundle : OptionalBundle.values()) {
+            String module = OsmiaClasses.moduleOfPackage(bundle.symbolicName());
+            assertThat(GROUP_OF).containsKey(module);
+            for (Map<String, Set<String>> table : List.of(GROUP_USES, MODULE_USES)) {
+                table.forEach((user, used) -> assertThat(used).as("the line of %s", user)
+                        .doesNotContain(module, GROUP_OF.get(module)));
+            }
+        }
+    }
+
+    /** Such a component would never start on the smallest node, and nothing would say so. */
+    @Test
+    void noComponentRequiresAServiceOfAnOptionalBundle() throws IOException {
+        assumeTrue(Files.exists(Components.BUNDLES), "the distribution is packaged");
+        for (OptionalBundle bundle : OptionalBundle.values()) {
+            String jar = "osmia-" + bundle + ".jar";
+            assertThat(Components.requiredOutside(jar)).as("required services outside of %s", jar).isNotEmpty()
+                    .doesNotContainAnyElementsOf(Components.providedBy(jar));
+        }
     }
 
     @Test

@@ -28,6 +28,7 @@ public record DockerFront(BundleContext bundle) implements HttpFront {
         } catch (InvalidSyntaxException e) {
             throw new IllegalStateException(e);
         }
-        throw new HttpException(503, "the bundle of the Docker Engine API is not active on this node; try again");
+        throw new HttpException(503,
+                "the bundle docker-api is not active on this node; try again, unless the node runs without it");
     }
 }

@@ -3,7 +3,7 @@ package io.osmia.roles;
 import java.time.Duration;
 
 /**
- * Receives the durations and faults of raft operations, for metrics. Thread-safe; does not block. An OSGi service on every node.
+ * Receives the durations and faults of raft operations, for metrics. Thread-safe; does not block. An OSGi service of the bundle for metrics.
  */
 public interface LogTimings {
 

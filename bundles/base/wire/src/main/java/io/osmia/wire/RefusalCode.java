@@ -48,6 +48,8 @@ public enum RefusalCode {
     LOGS_INCOMPLETE,
     UNKNOWN_METHOD,
     ANSWER_TOO_LARGE,
+    /** A node runs without an optional bundle. Object: the name of the bundle. */
+    BUNDLE_MISSING,
     /** Any other refusal. It is never sent. */
     OTHER;
 

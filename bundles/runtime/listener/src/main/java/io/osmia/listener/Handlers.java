@@ -16,8 +16,10 @@ import io.osmia.listener.services.FeatureGate;
 import io.osmia.listener.services.KnownService;
 import io.osmia.listener.services.LinearizableReads;
 import io.osmia.listener.services.ListenerKind;
+import io.osmia.listener.services.MissingBundles;
 import io.osmia.listener.services.Services;
 import io.osmia.roles.Membership;
+import io.osmia.settings.node.NodeSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,13 +37,15 @@ import org.jspecify.annotations.Nullable;
 final class Handlers extends HandlerRegistry {
 
     private final ListenerKind reach;
+    private final NodeSettings settings;
     private final Services services;
     private final BuiltInServices builtIn;
     private final Forwarding forwarding;
     private final Map<String, ServerServiceDefinition> fronts = new ConcurrentHashMap<>();
 
-    Handlers(ListenerKind reach, Services services, BuiltInServices builtIn, Forwarding forwarding) {
+    Handlers(ListenerKind reach, NodeSettings settings, Services services, BuiltInServices builtIn, Forwarding forwarding) {
         this.reach = reach;
+        this.settings = settings;
         this.services = services;
         this.builtIn = builtIn;
         this.forwarding = forwarding;
@@ -70,7 +74,7 @@ final class Handlers extends HandlerRegistry {
         }
         MethodDescriptor<?, ?> method = absent.getMethodDescriptor();
         return switch (known.route().apply(method)) {
-            case HERE -> own.orElse(absent);
+            case HERE -> own.orElseGet(() -> withoutBundle(absent));
             case READ -> services.knowsCluster() ? own.map(this::read).orElse(absent) : withoutMajority(absent);
             case LEADER -> {
                 ServerMethodDefinition<?, ?> handler =
@@ -79,6 +83,12 @@ final class Handlers extends HandlerRegistry {
                 yield handler == absent ? absent : FeatureGate.of(handler, method, services);
             }
         };
+    }
+
+    /** Names the missing bundle in the refusal, if it is its cause. */
+    private <Q, A> ServerMethodDefinition<Q, A> withoutBundle(ServerMethodDefinition<Q, A> absent) {
+        return MissingBundles.refusal(absent.getMethodDescriptor(), settings)
+                .map(refusal -> absent.withServerCallHandler(refusing(refusal))).orElse(absent);
     }
 
     /** Names the missing managers in the refusal, if they are its cause. */

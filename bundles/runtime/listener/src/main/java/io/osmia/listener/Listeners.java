@@ -3,6 +3,7 @@ package io.osmia.listener;
 import static io.osmia.settings.node.NodeSetting.ADVERTISE_REMOTE_API;
 import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
 import static io.osmia.settings.node.NodeSetting.LISTEN_REMOTE_API;
+
 import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
@@ -112,7 +113,7 @@ final class Listeners {
                 new CallLimits(authorization::rank,
                         new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0))),
                 arrivals);
-        this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, RunningTime::nanos);
+        this.leaders = new LeaderFinder(services, settings, credentials.nodeId(), LONGEST_WAIT, RunningTime::nanos);
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.path(LISTEN_CONTROL_API));
         this.addresses = new AddressesFile(settings.stateDir());
@@ -181,6 +182,7 @@ final class Listeners {
     private Handlers handlers(ListenerKind reach) {
         return new Handlers(
                 reach,
+                settings,
                 services,
                 new BuiltInServices(reach, services, health,
                         () -> new AuditService(audit, services, credentials.nodeId())),

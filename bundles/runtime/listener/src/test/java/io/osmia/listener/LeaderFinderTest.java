@@ -1,6 +1,7 @@
 package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.osmia.listener.forwarding.LeaderFinder;
@@ -25,7 +26,7 @@ class LeaderFinderTest {
 
     /** The clock advances by two seconds each time it is read. */
     private final LeaderFinder leaders = new LeaderFinder(
-            services, "self", Duration.ofSeconds(10), () -> nanos.getAndAdd(TimeUnit.SECONDS.toNanos(2)));
+            services, _ -> null, "self", Duration.ofSeconds(10), () -> nanos.getAndAdd(TimeUnit.SECONDS.toNanos(2)));
 
     @AfterEach
     void close() {

@@ -16,11 +16,14 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
 import io.osmia.settings.StrategyWeight;
 import io.osmia.settings.VolumePolicy;
+import io.osmia.settings.node.OptionalBundle;
 import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ClusterSpec;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.SecretSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -29,6 +32,7 @@ import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.VolumeSpec;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,6 +55,7 @@ public record Feature(int level, String text) {
     public static final Feature PLUGIN_SETTINGS = new Feature(4, "a setting of a plugin");
     public static final Feature PRIVATE_RESOURCE = new Feature(4, "a private resource");
     public static final Feature BACKUPS = new Feature(4, "a setting for backups");
+    public static final Feature NO_BACKUPS = new Feature(4, "turning backups off");
     public static final Feature SECRET_OPTIONS = new Feature(4, "a secret with options for its provider");
     public static final Feature SECRET_VARIABLE = new Feature(4, "a secret in a variable");
     public static final Feature ISSUERS = new Feature(4, "a trusted issuer");
@@ -68,11 +73,28 @@ public record Feature(int level, String text) {
     /** The kind of resources that needs {@link #GIT}. */
     public static final String GIT_KIND = "git.stack";
 
+    private static final Map<Feature, OptionalBundle> BUNDLES = Map.of(
+            of(ServiceSettings.AUTOSCALE.gate()), OptionalBundle.AUTOSCALER,
+            of(ServiceSettings.BACKUP.gate()), OptionalBundle.BACKUPS,
+            of(ServiceSettings.DOCKER_SOCKET.gate()), OptionalBundle.DOCKER_API,
+            BACKUPS, OptionalBundle.BACKUPS,
+            CONTAINERS, OptionalBundle.CONTAINERS);
+
     private static final Comparator<Feature> HIGHEST_FIRST =
             Comparator.comparingInt(Feature::level).reversed().thenComparing(Feature::text);
 
     private static Feature of(Setting.Gate gate) {
         return new Feature(gate.level(), gate.feature());
+    }
+
+    /** The optional bundle that implements it (rule 8.10). */
+    public Optional<OptionalBundle> bundle() {
+        return Optional.ofNullable(BUNDLES.get(this));
+    }
+
+    /** Whether the node needs the features of managers: it is one, or its promotion or demotion is under way. */
+    public static boolean mayLead(Node node) {
+        return node.getRole() == NodeRole.MANAGER || node.getSpec().getDesiredRole() == NodeRole.MANAGER;
     }
 
     /** The start of a message to users. */
@@ -173,8 +195,9 @@ public record Feature(int level, String text) {
         if (spec.getAnnotations().containsLabels(BackupSettings.REHEARSAL)) {
             used.add(REHEARSAL);
         }
-        if (!BackupSettings.labels(spec).isEmpty()) {
-            used.add(BACKUPS);
+        Map<String, String> backups = BackupSettings.labels(spec);
+        if (!backups.isEmpty()) {
+            used.add(backups.equals(Map.of(BackupSettings.SCHEDULE, "off")) ? NO_BACKUPS : BACKUPS);
         }
         if (Ipv6Visitors.isOn(spec)) {
             used.add(IPV6);

@@ -57,6 +57,8 @@ public enum NodeSetting {
             "generic resources that tasks can reserve, such as gpu=2 or gpu=FIRST,gpu=SECOND"),
     STOP_TASKS_ON_EXIT("--stop-tasks-on-exit", "stop.tasks", Syntax.SWITCH, "",
             "end the tasks when the node stops, instead of leaving them"),
+    WITHOUT("--without", "without", Syntax.BUNDLES, "",
+            "run without these bundles: " + OptionalBundle.list(_ -> true).replace(",", ", ")),
     LOG_LEVEL("--log-level", "log.level", Syntax.LOG_LEVEL, "info",
             "lowest level that is logged (%s); short: -l"),
     PLUGINS_SIGNED("", "plugins.signed", Syntax.SWITCH, "",
@@ -97,7 +99,7 @@ public enum NodeSetting {
 
     /** Whether the node's file can set it. The others are needed before the file is read, or belong to a plugin. */
     public boolean isInFile() {
-        return this != STATE_DIR && this != LOG_LEVEL && this != ALLOW_HOST_PROCESSES;
+        return this != STATE_DIR && this != WITHOUT && this != LOG_LEVEL && this != ALLOW_HOST_PROCESSES;
     }
 
     /** The framework property that carries the value of the flag. */

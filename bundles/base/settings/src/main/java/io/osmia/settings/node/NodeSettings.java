@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The values of the settings of this node, fixed while it runs. */
@@ -24,6 +25,17 @@ public interface NodeSettings {
 
     default List<String> list(NodeSetting setting) {
         return Syntax.list(get(setting));
+    }
+
+    /** Whether the bundle is not installed, because of {@code --without} or because its jar is absent. */
+    default boolean lacks(OptionalBundle bundle) {
+        return bundle.isIn(get(NodeSetting.WITHOUT));
+    }
+
+    /** If the setting has a value and needs a missing bundle: the error message, to be appended to its flag or key. */
+    default Optional<String> missingBundle(NodeSetting setting) {
+        return OptionalBundle.neededBy(setting).filter(bundle -> !get(setting).isEmpty() && lacks(bundle))
+                .map(bundle -> bundle.refusal("", "this node"));
     }
 
     default Duration duration(NodeSetting setting) {

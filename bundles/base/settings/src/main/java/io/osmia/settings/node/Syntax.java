@@ -30,6 +30,7 @@ public enum Syntax {
     AVAILABILITY("active|pause|drain"),
     LOG_LEVEL("error|warn|info|debug"),
     EXECUTOR("docker|podman"),
+    BUNDLES("BUNDLE,..."),
     RESOURCES("KIND=N|NAME,...");
 
     private final String placeholder;
@@ -74,6 +75,10 @@ public enum Syntax {
             case AVAILABILITY, LOG_LEVEL ->
                 unless(value.matches(placeholder), broken.apply("is one of " + placeholder.replace("|", ", ")));
             case EXECUTOR -> Optional.empty(); // plugins add further kinds
+            case BUNDLES -> {
+                String all = OptionalBundle.list(_ -> true);
+                yield unless(list(all).containsAll(list(value)), broken.apply("takes some of " + all));
+            }
             case RESOURCES -> unless(parses(GenericResources::parse, value),
                     broken.apply("is one number or several names for each kind, such as gpu=2,nic=eth1,nic=eth2"));
         };

@@ -1,6 +1,5 @@
 package io.osmia.backups.internal;
 
-import io.osmia.backups.ClusterRepository;
 import io.osmia.model.AgeKey;
 import io.osmia.roles.Clock;
 import io.osmia.settings.BackupSettings;

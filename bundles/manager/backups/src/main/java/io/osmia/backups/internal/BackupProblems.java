@@ -3,8 +3,6 @@ package io.osmia.backups.internal;
 import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
 import io.osmia.roles.loops.Ticker;
-import io.osmia.settings.BackupSettings;
-import io.osmia.store.BackupOrigin;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.wire.osmia.ManagerBackups;
@@ -26,9 +24,6 @@ public final class BackupProblems {
     private static final String BACKUP_STALE = "backup-stale";
     /** Problem: the copy of the newest backup has failed. */
     private static final String BACKUP_NOT_COPIED = "backup-not-copied";
-    /** Problem: the cluster is a rehearsal, and writes no backups. */
-    private static final String REHEARSAL = "rehearsal";
-
     /** Other managers are asked only in every so many rounds, since that needs new connections. */
     private static final int ROUNDS = 12;
 
@@ -57,11 +52,6 @@ public final class BackupProblems {
         boolean copyKnown = !backups.awaitsFirstCopy();
         ManagerBackups own = backups.ownStatus();
         reports.report("backups", Stream.concat(Stream.of(own), others.stream()).flatMap(this::problem).toList());
-        reports.report(REHEARSAL, !BackupOrigin.isRehearsal(store.view()) ? List.of()
-                : List.of(Problem.warning(REHEARSAL, "cluster", "", "backups",
-                        "This cluster is a rehearsal: it writes no backup, sends no alert and orders no certificate.")
-                        .next("If it replaces the real cluster, end the rehearsal.",
-                                "osmia cluster update --label-rm " + BackupSettings.REHEARSAL)));
         if (copyKnown) {
             reports.report("backup-copies", own.getCopyError().isEmpty() ? List.of()
                     : List.of(advised(

@@ -15,6 +15,7 @@ import io.osmia.roles.Membership;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.ClusterBackupsGrpc;
 import io.osmia.wire.osmia.ClusterBackupsGrpc.ClusterBackupsBlockingStub;
 import io.osmia.wire.osmia.ClusterBackupsRequest;
@@ -137,14 +138,19 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
                         .withDeadlineAfter((member.reachable() ? timeLimit : LISTING).toSeconds(), TimeUnit.SECONDS))
                         .getManagers(0);
             } catch (StatusRuntimeException e) {
-                return ManagerBackups.newBuilder().setNodeId(member.nodeId()).setUnreachable(
-                        e.getStatus().getCode() == Status.Code.UNIMPLEMENTED ? "its version writes no backups"
-                                : "it does not answer: " + e.getMessage())
-                        .build();
+                return ManagerBackups.newBuilder().setNodeId(member.nodeId()).setUnreachable(reason(e)).build();
             } finally {
                 channel.shutdownNow();
             }
         }).toList();
+    }
+
+    private static String reason(StatusRuntimeException failure) {
+        if (RefusalCode.BUNDLE_MISSING.is(failure)) {
+            return String.valueOf(failure.getStatus().getDescription());
+        }
+        return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED ? "its version writes no backups"
+                : "it does not answer: " + failure.getMessage();
     }
 
     /** Waits, because a demotion deletes the backups next. */

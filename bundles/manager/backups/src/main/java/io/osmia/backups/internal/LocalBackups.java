@@ -1,6 +1,5 @@
 package io.osmia.backups.internal;
 
-import io.osmia.backups.ClusterRepository;
 import io.osmia.model.AgeKey;
 import io.osmia.model.BackupFile;
 import io.osmia.raft.Backup;
@@ -11,6 +10,7 @@ import io.osmia.settings.BackupSettings;
 import io.osmia.store.BackupOrigin;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
+import io.osmia.transport.ResticRepository;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ManagerBackups;
 import io.osmia.wire.osmia.StoredBackup;
@@ -112,7 +112,7 @@ final class LocalBackups {
     /** Writes and copies a backup on demand. */
     ManagerBackups.Builder now() throws IOException, InterruptedException {
         if (BackupOrigin.isRehearsal(store.view())) {
-            throw new IOException(ClusterRepository.REHEARSAL);
+            throw new IOException(ResticRepository.REHEARSAL);
         }
         write(true);
         copy(true);

@@ -1,7 +1,7 @@
 package io.osmia.localdata.internal;
 
 import static io.osmia.localdata.internal.VolumeNodes.order;
-import io.osmia.backups.ClusterRepository;
+
 import io.osmia.control.Refusal;
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;
@@ -13,6 +13,7 @@ import io.osmia.store.BackupTarget;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.transport.ResticRepository;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.VolumeBackup;
 import io.osmia.wire.osmia.VolumeOrder;
@@ -20,7 +21,6 @@ import io.osmia.wire.osmia.VolumeOrder.Action;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,15 +38,14 @@ final class BackupRepository {
         T run() throws IOException, InterruptedException;
     }
 
-    private final ClusterRepository repository;
+    private final ResticRepository repository;
     private final BackupOrigin origin;
     private final Instant founded;
     private final String image;
     private final String registryAuth;
 
-    private BackupRepository(Map<String, String> environment, StoreAccess access) {
-        View view = access.view();
-        this.repository = new ClusterRepository(access.store(), access.term(), access.clock(), environment);
+    private BackupRepository(ResticRepository repository, View view) {
+        this.repository = repository;
         this.origin = BackupOrigin.of(view);
         this.founded = Times.of(view.find(Table.CLUSTERS, By.ALL).getFirst().getMeta().getCreatedAt());
         this.image = BackupTarget.image(view);
@@ -55,10 +54,10 @@ final class BackupRepository {
                 .map(login -> login.getSpec().getData().toStringUtf8()).findFirst().orElse("");
     }
 
-    static BackupRepository of(StoreAccess access) {
+    static BackupRepository of(StoreAccess access, ResticRepository.Factory repositories) {
         try {
             return Optional.of(BackupTarget.restic(access.view())).filter(found -> !found.isEmpty())
-                    .map(found -> new BackupRepository(found, access))
+                    .map(found -> new BackupRepository(repositories.create(access.term(), found), access.view()))
                     .orElseThrow(() -> Refusal.precondition("the cluster has no repository for backups; name one with"
                             + " 'osmia cluster update --backup-restic SECRET'").exception());
         } catch (IllegalArgumentException e) {

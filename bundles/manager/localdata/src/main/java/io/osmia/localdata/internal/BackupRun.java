@@ -33,7 +33,7 @@ final class BackupRun {
         this.begun = run.begun();
         this.slot = VolumeSlot.of(begun);
         this.spec = slot.spec(orders.access().view());
-        this.repository = BackupRepository.of(orders.access());
+        this.repository = orders.repository();
     }
 
     OperationRun run() {

@@ -4,7 +4,6 @@ import io.grpc.BindableService;
 import io.grpc.Context;
 import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
-import io.osmia.backups.ClusterRepository;
 import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
@@ -25,6 +24,7 @@ import io.osmia.store.TeamScope;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.StoreLoop;
+import io.osmia.transport.ResticRepository;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.ListVolumeBackupsResponse;
@@ -190,7 +190,7 @@ public final class LocalVolumeService extends UnaryService {
             targetByHome.put(home, target);
             targets.put(slot, target);
         }
-        BackupRepository repository = BackupRepository.of(access);
+        BackupRepository repository = orders.repository();
         List<String> names = slots.stream().map(slot -> slot.name(view)).toList();
         List<VolumeBackup> backups = request.getStack().isEmpty()
                 ? List.of(repository.history().toRestore(names.getFirst(), slots.getFirst().read(view).getVolumesList(),
@@ -216,7 +216,7 @@ public final class LocalVolumeService extends UnaryService {
         View visible = access.view();
         boolean all = !access.scope().limited();
         return ListVolumeBackupsResponse.newBuilder()
-                .addAllBackups(asCluster(() -> BackupRepository.of(access).history().complete()).stream()
+                .addAllBackups(asCluster(() -> orders.repository().history().complete()).stream()
                         .filter(backup -> all || (!backup.getForeign()
                                 && !visible.find(Table.SERVICES, By.name(backup.getSlot().split("\\.", 2)[0]))
                                         .isEmpty()))
@@ -238,7 +238,7 @@ public final class LocalVolumeService extends UnaryService {
         View view = access.view();
         Map<VolumeSlot, String> homes = new LinkedHashMap<>();
         for (VolumeSlot slot : slots) {
-            slot.refuseIf(view, BackupOrigin.isRehearsal(view), "is not saved: " + ClusterRepository.REHEARSAL);
+            slot.refuseIf(view, BackupOrigin.isRehearsal(view), "is not saved: " + ResticRepository.REHEARSAL);
             homes.put(slot, slot.require(view).getNodeId());
         }
         return begin(homes, Kind.BACKUP, stack);

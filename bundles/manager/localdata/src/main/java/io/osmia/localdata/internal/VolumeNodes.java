@@ -11,6 +11,7 @@ import io.osmia.model.FeatureLevel;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
+import io.osmia.settings.node.OptionalBundle;
 import io.osmia.store.DataNodes;
 import io.osmia.store.DataRecord;
 import io.osmia.store.Feature;
@@ -21,6 +22,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.transport.NodeCall;
 import io.osmia.transport.NodeCallRegistry;
+import io.osmia.transport.ResticRepository;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.VolumeBytes;
@@ -39,10 +41,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +66,9 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     /** From this feature level on, nodes reach the volumes of both their engines, and copy single files. */
     private static final int ENGINES_LEVEL = 6;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile ResticRepository.@Nullable Factory repositories;
+
     private final StoreAccess access;
     private final NodeCallRegistry<ConnectedNode> nodes = new NodeCallRegistry<>();
     private final Map<String, Pipe> pipes = new ConcurrentHashMap<>();
@@ -73,6 +81,13 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
 
     StoreAccess access() {
         return access;
+    }
+
+    BackupRepository repository() {
+        if (repositories instanceof ResticRepository.Factory present) {
+            return BackupRepository.of(access, present);
+        }
+        throw Refusal.precondition(OptionalBundle.BACKUPS.refusal("a backup of volumes", "the leader")).exception();
     }
 
     @Override

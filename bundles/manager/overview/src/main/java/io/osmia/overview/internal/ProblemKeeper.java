@@ -9,6 +9,7 @@ import io.osmia.roles.Membership;
 import io.osmia.roles.PluginFaults;
 import io.osmia.roles.PoolUsage;
 import io.osmia.roles.loops.Ticker;
+import io.osmia.store.BackupOrigin;
 import io.osmia.store.Store;
 import io.osmia.store.StoreLimits;
 import io.osmia.store.TeamScope;
@@ -97,6 +98,9 @@ public final class ProblemKeeper {
             reported.report("certificates", certificates.find(store.view(), clock.now()));
             reported.report("flapping", flapping.find(store.view(), clock.now()));
             reported.report("addresses", AddressProblems.find(store.view(), membership.members()));
+            reported.report("bundles", BundleProblems.find(store.view()));
+            reported.report("rehearsal",
+                    BackupOrigin.isRehearsal(store.view()) ? List.of(ProblemRules.IN_REHEARSAL) : List.of());
             if (joins instanceof JoinAttempts attempts) {
                 reported.report("raft-joins", unjoined.find(store.view(), membership.members(), attempts));
             }

@@ -4,6 +4,7 @@ import io.osmia.api.notification.Problem;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.Rejections;
 import io.osmia.roles.Membership;
+import io.osmia.settings.BackupSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -34,6 +35,14 @@ public final class ProblemRules {
 
     /** Problem: all nodes are down, drained or paused. */
     private static final String NO_ACTIVE_NODE_CODE = "no-active-node";
+
+    /** Problem: the cluster is a rehearsal, and writes no backups. */
+    private static final String REHEARSAL = "rehearsal";
+
+    static final Problem IN_REHEARSAL = Problem.warning(REHEARSAL, "cluster", "", "backups",
+            "This cluster is a rehearsal: it writes no backup, sends no alert and orders no certificate.")
+            .next("If it replaces the real cluster, end the rehearsal.",
+                    "osmia cluster update --label-rm " + BackupSettings.REHEARSAL);
 
     static final Problem NO_ACTIVE_NODE = Problem
             .critical(NO_ACTIVE_NODE_CODE, "cluster", "", "nodes",

@@ -4,8 +4,10 @@ import static io.osmia.scheduler.internal.Scene.discrete;
 import static io.osmia.scheduler.internal.Scene.named;
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.FeatureLevel;
+import io.osmia.settings.node.OptionalBundle;
 import io.osmia.store.Table;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Cluster;
@@ -223,6 +225,24 @@ class FiltersTest {
                 node -> node.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL, "2"));
         scene.run();
         assertThat(List.of(scene.nodeOf(withServer), scene.nodeOf(withPort))).containsOnly("n1");
+    }
+
+    @Test // rule 8.10.4
+    void aTaskWithAServedSocketWaitsForANodeWithTheDockerApi() {
+        scene.node("n1",
+                node -> node.getDescriptionBuilder().getEngineBuilder().putLabels(OptionalBundle.LABEL, "docker-api"));
+        scene.start();
+        String viewer = scene.task("s", task -> {
+            task.getServiceAnnotationsBuilder().putLabels("osmia.docker-socket", "viewer");
+            task.getSpecBuilder().getContainerBuilder().addMountsBuilder().setSource("/var/run/docker.sock");
+        });
+        scene.run();
+        assertThat(scene.error(viewer)).contains("needs the bundle docker-api, which is missing on 1 node");
+
+        scene.changeNode("n1",
+                node -> node.getDescriptionBuilder().getEngineBuilder().putLabels(OptionalBundle.LABEL, "containers"));
+        scene.run();
+        assertThat(scene.nodeOf(viewer)).isEqualTo("n1");
     }
 
     @Test // rule 5.5.1

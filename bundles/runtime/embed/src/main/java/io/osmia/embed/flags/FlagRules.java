@@ -1,6 +1,7 @@
 package io.osmia.embed.flags;
 
 import io.osmia.settings.node.NodeSetting;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.text.Nearest;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,8 +28,13 @@ public final class FlagRules {
 
     /** Checks each value, and their combination. */
     public static void checkAll(Map<NodeSetting, String> values) throws UsageException {
+        NodeSettings flags = values::get;
         for (Map.Entry<NodeSetting, String> given : values.entrySet()) {
             check(given.getKey(), given.getValue());
+            Optional<String> refusal = flags.missingBundle(given.getKey());
+            if (refusal.isPresent()) {
+                throw new UsageException(given.getKey().flag() + refusal.get());
+            }
         }
         checkTogether(values);
     }

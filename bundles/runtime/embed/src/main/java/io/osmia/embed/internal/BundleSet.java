@@ -1,6 +1,7 @@
 package io.osmia.embed.internal;
 
 import io.osmia.settings.node.NodeSetting;
+import io.osmia.settings.node.OptionalBundle;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
@@ -44,6 +45,12 @@ record BundleSet(List<CoreJar> core, Map<String, Path> plugins) {
     static BundleSet of(NodeSetup setup) throws IOException {
         Path home = setup.installation();
         BundleSet set = home == null ? ofClassPath(setup.flags().getOrDefault(NodeSetting.EXECUTOR, "")) : of(home);
+        // The jars stay on the class path, so the class cache stays valid.
+        for (OptionalBundle bundle : OptionalBundle.values()) {
+            if (bundle.isIn(setup.flags().getOrDefault(NodeSetting.WITHOUT, ""))) {
+                set.core.removeIf(jar -> jar.name().equals(bundle.symbolicName()));
+            }
+        }
         for (Path jar : setup.jars()) {
             Path other = set.plugins.put(jar.getFileName().toString(), jar);
             if (other != null && !other.equals(jar)) {

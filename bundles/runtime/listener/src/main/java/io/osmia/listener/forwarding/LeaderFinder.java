@@ -11,10 +11,12 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.osmia.listener.services.KnownService;
 import io.osmia.listener.services.ListenerKind;
+import io.osmia.listener.services.MissingBundles;
 import io.osmia.listener.services.Services;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Membership.Member;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
 import java.time.Duration;
@@ -42,6 +44,7 @@ public final class LeaderFinder implements AutoCloseable {
     private static final int LOOKS_PER_MILLISECOND = 5;
 
     private final Services services;
+    private final NodeSettings settings;
     private final String self;
     private final long longestNanos;
     private final LongSupplier nanoTime;
@@ -58,8 +61,9 @@ public final class LeaderFinder implements AutoCloseable {
      * @param longest how long a call without a deadline waits. When the cluster has had no leader for longer than this,
      *     calls are refused at once
      */
-    public LeaderFinder(Services services, String self, Duration longest, LongSupplier nanoTime) {
+    public LeaderFinder(Services services, NodeSettings settings, String self, Duration longest, LongSupplier nanoTime) {
         this.services = services;
+        this.settings = settings;
         this.self = self;
         this.longestNanos = longest.toNanos();
         this.nanoTime = nanoTime;
@@ -184,13 +188,14 @@ public final class LeaderFinder implements AutoCloseable {
     }
 
     /**
-     * When this manager leads: a method that this version does not implement fails at once, instead of waiting for a
-     * service.
+     * When this manager leads: a method that this version does not implement, or whose bundle is missing, fails at once,
+     * instead of waiting for a service.
      */
-    private static Optional<Target> absentForGood(MethodDescriptor<?, ?> method) {
+    private Optional<Target> absentForGood(MethodDescriptor<?, ?> method) {
         return KnownService.named(String.valueOf(method.getServiceName()))
                 .map(known -> known.absent().apply(method))
                 .filter(status -> status.getCode() == Status.Code.UNIMPLEMENTED)
+                .or(() -> MissingBundles.refusal(method, settings))
                 .flatMap(LeaderFinder::nobody);
     }
 

@@ -28,8 +28,6 @@ import io.osmia.wire.swarmkit.CreateResourceRequest;
 import io.osmia.wire.swarmkit.CreateSecretRequest;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateVolumeRequest;
-import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateClusterRequest;
@@ -42,7 +40,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Refuses a request that begins to use a {@link Feature} while a manager lacks it (rule 8.9.2). Followers check too, before they
+ * Refuses a request that begins to use a {@link Feature} while a manager lacks it (rules 8.9.2 and 8.10.3). Followers check too, before they
  * forward the request, because the leader may be the manager that knows neither the feature nor this check.
  */
 public final class FeatureGate {
@@ -66,7 +64,9 @@ public final class FeatureGate {
     }
 
     private static Optional<Status> refusal(Object request, View view) {
-        return added(request, view).flatMap(feature -> refusal(feature, view).stream()).findFirst();
+        return added(request, view)
+                .flatMap(feature -> refusal(feature, view).or(() -> MissingBundles.refusal(feature, view)).stream())
+                .findFirst();
     }
 
     /**
@@ -119,7 +119,7 @@ public final class FeatureGate {
 
     private static Optional<Status> refusal(Feature feature, View view) {
         List<String> older = view.find(Table.NODES, By.ALL).stream()
-                .filter(node -> mayLead(node) && FeatureLevel.isBelow(node, feature.level()))
+                .filter(node -> Feature.mayLead(node) && FeatureLevel.isBelow(node, feature.level()))
                 .map(node -> node.getDescription().getHostname() + " (" + node.getId() + ")")
                 .sorted()
                 .toList();
@@ -127,11 +127,6 @@ public final class FeatureGate {
                 ? Optional.empty()
                 : Optional.of(Status.FAILED_PRECONDITION.withDescription(feature.requirement()
                         + " on all managers; first upgrade or demote " + String.join(", ", older)));
-    }
-
-    /** Whether the node is a manager, or its promotion or demotion is under way. */
-    private static boolean mayLead(Node node) {
-        return node.getRole() == NodeRole.MANAGER || node.getSpec().getDesiredRole() == NodeRole.MANAGER;
     }
 
     /** Passes the request on unless it is refused. */

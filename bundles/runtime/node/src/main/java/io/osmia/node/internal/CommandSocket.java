@@ -1,8 +1,10 @@
 package io.osmia.node.internal;
 
 import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
+
 import io.osmia.roles.ThinClients;
 import io.osmia.settings.node.NodeSettings;
+import io.osmia.settings.node.OptionalBundle;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -52,7 +54,7 @@ public final class CommandSocket {
         this.store = store;
         this.path = UnixSockets.forCommands(settings.path(LISTEN_CONTROL_API).toAbsolutePath());
         // Elsewhere, other users could connect between the creation of the socket and the change of its mode.
-        if (path.startsWith(settings.stateDir().toAbsolutePath())) {
+        if (path.startsWith(settings.stateDir().toAbsolutePath()) && !settings.lacks(OptionalBundle.CONSOLE)) {
             listen();
         }
     }

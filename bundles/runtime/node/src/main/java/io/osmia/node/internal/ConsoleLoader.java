@@ -1,6 +1,8 @@
 package io.osmia.node.internal;
 
 import static io.osmia.settings.node.NodeSetting.LISTEN_SSH;
+import static io.osmia.settings.node.OptionalBundle.CONSOLE;
+
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -11,6 +13,7 @@ import io.osmia.roles.ThinClients;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.transport.Endpoints;
 import io.osmia.wire.ClientRole;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.ShellInput;
 import io.osmia.wire.osmia.ShellOutput;
 import io.osmia.wire.osmia.ShellsGrpc;
@@ -34,14 +37,14 @@ import org.osgi.service.component.annotations.Reference;
     BuiltInCommands.class}, property = "osmia.listener=local", immediate = true)
 public final class ConsoleLoader extends ShellsGrpc.ShellsImplBase implements BuiltInCommands {
 
-    private static final String CONSOLE = "io.osmia.console";
-
     private final BundleContext bundles;
+    private final NodeSettings settings;
 
     /** @param endpoints makes the component start on managers only */
     @Activate
     public ConsoleLoader(BundleContext bundles, @Reference NodeSettings settings, @Reference Endpoints endpoints) {
         this.bundles = bundles;
+        this.settings = settings;
         if (!settings.get(LISTEN_SSH).isEmpty()) {
             try {
                 startConsole(bundles);
@@ -54,7 +57,7 @@ public final class ConsoleLoader extends ShellsGrpc.ShellsImplBase implements Bu
     /** The start is transient, so that the next start of the node is without the console again. */
     static void startConsole(BundleContext bundles) throws BundleException {
         Arrays.stream(bundles.getBundles())
-                .filter(bundle -> CONSOLE.equals(bundle.getSymbolicName()))
+                .filter(bundle -> CONSOLE.symbolicName().equals(bundle.getSymbolicName()))
                 .findFirst()
                 .orElseThrow(() -> new BundleException("the bundle " + CONSOLE + " is not installed"))
                 .start(Bundle.START_TRANSIENT);
@@ -72,6 +75,10 @@ public final class ConsoleLoader extends ShellsGrpc.ShellsImplBase implements Bu
     }
 
     private <S, R> R inConsole(Class<S> service, Function<S, R> call) {
+        if (settings.lacks(CONSOLE)) {
+            throw RefusalCode.BUNDLE_MISSING.about(CONSOLE.toString()).on(Status.FAILED_PRECONDITION)
+                    .withDescription(CONSOLE.refusal("this command", settings.hostname())).asRuntimeException();
+        }
         try {
             startConsole(bundles);
         } catch (BundleException e) {

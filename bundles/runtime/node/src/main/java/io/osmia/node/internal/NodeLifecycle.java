@@ -1,11 +1,11 @@
 package io.osmia.node.internal;
 
 import static io.osmia.settings.node.NodeSetting.STOP_TASKS_ON_EXIT;
+
 import io.osmia.agent.Workloads;
 import io.osmia.ca.NodeCertificates;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
-import io.osmia.roles.LogTimings;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.StopReason;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class NodeLifecycle {
             @Reference Settings settings,
             @Reference Clock clock,
             @Reference Ids ids,
-            @Reference LogTimings timings) {
+            @Reference OptionalTimings timings) {
         this.context = context;
         this.settings = settings;
         this.clock = clock;

@@ -11,9 +11,11 @@ import static io.osmia.settings.node.NodeSetting.LISTEN_SSH;
 import static io.osmia.settings.node.NodeSetting.SSH_AUTHORIZED_KEYS;
 import static io.osmia.settings.node.NodeSetting.STATE_DIR;
 import static io.osmia.settings.node.NodeSetting.UNLOCK_KEY;
+
 import io.osmia.raft.StateException;
 import io.osmia.settings.node.NodeSetting;
 import io.osmia.settings.node.NodeSettings;
+import io.osmia.settings.node.OptionalBundle;
 import io.osmia.text.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -60,6 +63,9 @@ public final class Settings implements NodeSettings {
         for (NodeSetting setting : NodeSetting.values()) {
             Optional.ofNullable(context.getProperty(setting.property())).ifPresent(value -> flags.put(setting, value));
         }
+        // Installed bundles count before they start, so the order of a start and bundles on demand make no difference.
+        List<String> installed = Stream.of(context.getBundles()).map(Bundle::getSymbolicName).toList();
+        flags.put(NodeSetting.WITHOUT, OptionalBundle.list(bundle -> !installed.contains(bundle.symbolicName())));
         @Nullable String state = flags.get(STATE_DIR);
         @Nullable String home = context.getProperty("osmia.home");
         if (state == null || home == null) {
@@ -113,7 +119,9 @@ public final class Settings implements NodeSettings {
 
     /** The error names the flag, or the file and line, that the value comes from. */
     private void requireValid(NodeSetting setting) {
-        Optional.ofNullable(given(setting)).flatMap(value -> setting.syntax().fault("", value)).ifPresent(rule -> {
+        Optional<String> invalid =
+                Optional.ofNullable(given(setting)).flatMap(value -> setting.syntax().fault("", value));
+        invalid.or(() -> missingBundle(setting)).ifPresent(rule -> {
             throw conf.setting(PID, setting.key()).filter(_ -> !flags.containsKey(setting))
                     .map(line -> new StateException(line.file(), setting.key() + rule + " (line " + line.line() + ")"))
                     .orElseGet(() -> new StateException(setting.flag().isEmpty() ? setting.key() : setting.flag(),

@@ -2,6 +2,7 @@ package io.osmia.agent.internal;
 
 import static io.osmia.settings.node.NodeSetting.EXECUTOR;
 import static io.osmia.settings.node.NodeSetting.GENERIC_NODE_RESOURCES;
+
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
 import io.osmia.agent.internal.attachments.AttachmentExecutor;
@@ -33,6 +34,7 @@ import io.osmia.roles.Remotes;
 import io.osmia.roles.SessionNews;
 import io.osmia.roles.StartFailure;
 import io.osmia.roles.WorkerRole;
+import io.osmia.settings.node.NodeSetting;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.transport.Endpoints;
 import io.osmia.wire.swarmkit.Resources;
@@ -110,6 +112,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
                 new SplittableRandom());
         NodeInstance instance = NodeInstance.of(settings.stateDir());
         describer.identify(instance);
+        describer.runsWithout(settings.get(NodeSetting.WITHOUT));
         if (instance.mayBeCopy()) {
             agent.worker().deferStarts();
         }

@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.docker.api.Errors;
 import io.osmia.docker.api.Request;
 import io.osmia.http.HttpException;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.ContainersGrpc;
 import io.osmia.wire.osmia.GetContainerRequest;
@@ -13,6 +14,7 @@ import io.osmia.wire.osmia.RefreshContainerRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Asks the leader for containers, as the caller of a request. A leader that is too old for them has none. */
@@ -46,6 +48,9 @@ final class ClusterContainers {
             return leader.getContainer(
                     GetContainerRequest.newBuilder().setReference(reference).setUnfinished(unfinished).build());
         } catch (StatusRuntimeException e) {
+            if (RefusalCode.BUNDLE_MISSING.is(e)) { // 'docker inspect' tries services only after a 404
+                throw new HttpException(404, "No such container: " + reference + "; " + e.getStatus().getDescription());
+            }
             throw isTooOld(e) ? new HttpException(404, "No such container: " + reference) : Errors.plain(e);
         }
     }
@@ -73,22 +78,26 @@ final class ClusterContainers {
 
     /** The newest first. */
     List<Container> list(boolean all) throws HttpException {
+        return list(all, ClusterContainers::isTooOld);
+    }
+
+    private List<Container> list(boolean all, Predicate<StatusRuntimeException> meansNone) throws HttpException {
         List<Container> containers = new ArrayList<>();
         try {
             leader.listContainers(ListContainersRequest.newBuilder().setAll(all).build())
                     .forEachRemaining(part -> containers.addAll(part.getContainersList()));
         } catch (StatusRuntimeException e) {
-            if (!isTooOld(e)) {
+            if (!meansNone.test(e)) {
                 throw Errors.plain(e);
             }
         }
         return containers;
     }
 
-    /** For routes of other objects, which also serve teams. These see no containers. */
+    /** For routes of other objects, which also serve teams, and a leader without the bundle. Both see no containers. */
     List<Container> listIfAllowed(boolean all) throws HttpException {
         try {
-            return list(all);
+            return list(all, failure -> isTooOld(failure) || RefusalCode.BUNDLE_MISSING.is(failure));
         } catch (HttpException e) {
             if (e.status() == 403) {
                 return List.of();

@@ -10,6 +10,7 @@ import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.ClusterBackupsRequest;
 import io.osmia.wire.osmia.ClusterBackupsResponse;
 import io.osmia.wire.osmia.ManagerBackups;
@@ -87,7 +88,8 @@ record ScheduledBackups(NodeConnection session) {
             own = session.clusterBackups().listBackups(ClusterBackupsRequest.newBuilder().setLocal(true).build())
                     .getManagers(0);
         } catch (StatusRuntimeException e) {
-            return Optional.empty();
+            return RefusalCode.BUNDLE_MISSING.is(e) ? Optional.of("none; this manager runs without the bundle backups")
+                    : Optional.empty();
         }
         String last = own.getBackupsCount() == 0 ? "none yet"
                 : "last " + Age.of(own.getBackupsList().getLast().getTime(), session.now());

@@ -34,7 +34,8 @@ final class DockerEndpoint {
         Path socket = control.resolveSibling("docker.sock");
         if (!Files.exists(socket)) {
             throw Failure.refused("there is no " + socket + ", or you may not open it; start the node,"
-                    + " or name it with --socket STATE_DIR/osmia.sock");
+                    + " or name it with --socket STATE_DIR/osmia.sock"
+                    + (Files.exists(control) ? "; a node without the bundle docker-api has no such socket" : ""));
         }
         return socket;
     }

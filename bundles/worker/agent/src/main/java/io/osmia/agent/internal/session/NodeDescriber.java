@@ -14,6 +14,7 @@ import io.osmia.model.PredefinedNetworks;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.NodeInstance;
 import io.osmia.settings.HostAccessLabels;
+import io.osmia.settings.node.OptionalBundle;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.DockerFolders;
 import io.osmia.wire.NetworkLabels;
@@ -51,6 +52,7 @@ public final class NodeDescriber {
     private final ExecutorRegistry executors;
     private volatile boolean restarts;
     private volatile String instance = "";
+    private volatile String missingBundles = "";
 
     /** @param resources the resources that tasks may use, without the processors */
     public NodeDescriber(
@@ -78,6 +80,11 @@ public final class NodeDescriber {
     /** Lets the leader tell this node from its clones (rule 6.4.7). */
     public void identify(NodeInstance own) {
         instance = own.id();
+    }
+
+    /** Rule 8.10.1. */
+    public void runsWithout(String bundles) {
+        missingBundles = bundles;
     }
 
     void announceRestart() {
@@ -156,6 +163,9 @@ public final class NodeDescriber {
         }
         if (!instance.isEmpty()) {
             labels.put(NodeMachine.INSTANCE, instance);
+        }
+        if (!missingBundles.isEmpty()) {
+            labels.put(OptionalBundle.LABEL, missingBundles);
         }
         labels.computeIfAbsent(COMMIT, System::getProperty);
         labels.put(FeatureLevel.LABEL, Integer.toString(FeatureLevel.CURRENT));

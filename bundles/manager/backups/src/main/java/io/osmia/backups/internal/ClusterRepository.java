@@ -1,6 +1,7 @@
-package io.osmia.backups;
+package io.osmia.backups.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
 import io.osmia.model.Sha256;
@@ -9,6 +10,7 @@ import io.osmia.store.BackupOrigin;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.transport.ResticProcess;
+import io.osmia.transport.ResticRepository;
 import io.osmia.transport.ResticSnapshot;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
@@ -24,15 +26,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The leader's access to the cluster's repository of restic.
- *
- * @param variables the repository and its credentials
- */
-public record ClusterRepository(Store store, long term, Clock clock, Map<String, String> variables) {
-
-    /** The reason for each refused backup in a rehearsal. */
-    public static final String REHEARSAL = "this cluster is a rehearsal, and writes no backups";
+/** Runs restic on the leader, and records the use of the repository in the store. */
+record ClusterRepository(Store store, long term, Clock clock, Map<String, String> variables)
+        implements ResticRepository {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRepository.class);
     private static final Duration SHORT_RUN = Duration.ofMinutes(2);
@@ -41,7 +37,8 @@ public record ClusterRepository(Store store, long term, Clock clock, Map<String,
     /** Less than a day, so that each daily backup finds it over. */
     private static final Duration BETWEEN_PRUNES = Duration.ofHours(20);
 
-    /** Has to precede each backup. A repository is created once at most: a second 'init' can overwrite its configuration. */
+    /** A repository is created once at most: a second 'init' can overwrite its configuration. */
+    @Override
     public void openForWriting() throws IOException, InterruptedException {
         if (BackupOrigin.isRehearsal(store.view())) {
             throw new IOException(REHEARSAL);
@@ -55,23 +52,24 @@ public record ClusterRepository(Store store, long term, Clock clock, Map<String,
         }
     }
 
-    /** The snapshots of all clusters, the oldest first. */
+    @Override
     public List<ResticSnapshot> snapshots() throws IOException, InterruptedException {
         return ResticSnapshot.list(restic(SHORT_RUN), clock.now());
     }
 
-    /** The bytes that a restore of the snapshot writes. */
+    @Override
     public long size(String snapshot) throws IOException, InterruptedException {
         String json =
                 restic(LONG_RUN).executeCached("stats", "--quiet", "--no-lock", "--json", snapshot).require("stats");
         return GoJson.number(JsonParser.parseString(json), "total_size");
     }
 
+    @Override
     public String run(String... arguments) throws IOException, InterruptedException {
         return restic(LONG_RUN).run(arguments);
     }
 
-    /** Deletes snapshots, and once a day the unused data. Both lock backups out, and fail at once if one runs. */
+    @Override
     public void forget(List<String> snapshots) throws IOException, InterruptedException {
         if (snapshots.isEmpty()) {
             return;

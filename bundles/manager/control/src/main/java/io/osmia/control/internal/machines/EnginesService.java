@@ -1,4 +1,4 @@
-package io.osmia.containers.internal;
+package io.osmia.control.internal.machines;
 
 import static io.osmia.wire.RefusalCode.NODE_FAILED;
 import io.grpc.BindableService;
