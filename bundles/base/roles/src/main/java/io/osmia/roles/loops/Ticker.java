@@ -18,10 +18,15 @@ public final class Ticker implements AutoCloseable {
         boolean isTemporary();
     }
 
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
+
+    /** Limits the shortening of one pause, since some loops measure time by counting their runs. */
+    private static final long LONGEST_SHIFT = SECOND / 5;
+
     private final Thread thread;
     private volatile boolean closed;
 
-    /** @param pause before each run */
+    /** @param pause before each run; see {@link #aligned} */
     public Ticker(String name, Duration pause, Work work) {
         this(Thread.ofVirtual(), name, pause, work);
     }
@@ -29,6 +34,21 @@ public final class Ticker implements AutoCloseable {
     /** @param threads platform threads suit work that computes for long */
     public Ticker(Thread.Builder threads, String name, Duration pause, Work work) {
         thread = threads.name(name).start(() -> run(name, pause, work));
+    }
+
+    /**
+     * Shortens a pause of whole seconds a little, so that after a few runs all loops of the process wake at the same moment. Waking a
+     * carrier thread costs an idle node more than most of their work does.
+     */
+    public static Duration aligned(Duration pause) {
+        return aligned(pause, System.nanoTime());
+    }
+
+    static Duration aligned(Duration pause, long nanoTime) {
+        if (pause.isZero() || pause.getNano() != 0) {
+            return pause;
+        }
+        return pause.minusNanos(Math.min(Math.floorMod(nanoTime, SECOND), LONGEST_SHIFT));
     }
 
     /** Whether that much time lies between two readings of the wall clock. A clock that is set back prolongs no wait. */
@@ -40,7 +60,7 @@ public final class Ticker implements AutoCloseable {
         LoopFailures failures = new LoopFailures(name);
         try {
             while (!closed) {
-                Thread.sleep(pause);
+                Thread.sleep(aligned(pause));
                 attempt(name, work, failures);
             }
         } catch (InterruptedException stopped) {

@@ -1,6 +1,7 @@
 package io.osmia.roles.loops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class TickerTest {
+
+    @Test
+    void loopsComeToWakeTogetherAndNoneWaitsLonger() {
+        for (long start = -1_000_000_000; start < 1_000_000_000; start += 33_333_333) {
+            long now = start;
+            for (int run = 0; run < 6; run++) {
+                now += 5_000_000; // the work
+                Duration pause = Ticker.aligned(Duration.ofSeconds(3), now);
+                assertThat(pause).isBetween(Duration.ofMillis(2_800), Duration.ofSeconds(3));
+                now += pause.toNanos();
+            }
+            assertThat(now % 1_000_000_000).isZero();
+        }
+    }
+
+    @Test
+    void aShortPauseKeepsItsLength() {
+        assertThat(Ticker.aligned(Duration.ofMillis(150), 100_000_000)).hasMillis(150);
+    }
 
     @Test
     void workThatKeepsFailingGoesOnAndIsNamedUntilItSucceeds() throws InterruptedException {

@@ -1,6 +1,7 @@
 package io.osmia.proxy.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.util.concurrent.Runnables;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
@@ -9,6 +10,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.proxy.internal.engine.LocalEngine;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.transport.HttpCall;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
@@ -140,9 +142,8 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
             for (String taskId : new PauseContainers(node).tasks(nodeId)) { // its container may be gone by now
                 work.release(taskId, Runnables.doNothing());
             }
-            while (engine.current().permissions().equals(node.permissions())
-                    && engine.current().engine().equals(node.engine())) {
-                if (steps.poll(ENGINE_CHECK.toMillis(), TimeUnit.MILLISECONDS) instanceof Step step) {
+            while (isCurrent(node)) {
+                if (steps.poll(Ticker.aligned(ENGINE_CHECK).toNanos(), TimeUnit.NANOSECONDS) instanceof Step step) {
                     step.run(node);
                 }
             }
@@ -154,12 +155,17 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
         }
     }
 
+    private boolean isCurrent(NodeEngine.Current node) throws IOException, StatusException {
+        NodeEngine.Current now = engine.current();
+        return now.permissions().equals(node.permissions()) && now.engine().equals(node.engine());
+    }
+
     private NodeEngine.Current awaitEngine() throws InterruptedException {
         while (true) {
             try {
                 return engine.current();
             } catch (IOException | StatusException e) {
-                Thread.sleep(ENGINE_CHECK);
+                Thread.sleep(Ticker.aligned(ENGINE_CHECK));
             }
         }
     }

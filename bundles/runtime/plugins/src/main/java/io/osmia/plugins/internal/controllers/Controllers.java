@@ -10,6 +10,7 @@ import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.roles.loops.Defects;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
@@ -98,7 +99,7 @@ public final class Controllers {
                     Defects.recurs("the controllers of plugins cannot be started", Duration.ofSeconds(1));
                     LOG.warn("controllers: cannot be started, trying again", e);
                 }
-                if (changes.tryAcquire(1, TimeUnit.SECONDS)) {
+                if (changes.tryAcquire(Ticker.aligned(Duration.ofSeconds(1)).toNanos(), TimeUnit.NANOSECONDS)) {
                     changes.drainPermits();
                 }
             }

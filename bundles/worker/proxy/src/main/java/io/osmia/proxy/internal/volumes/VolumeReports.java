@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.proxy.internal.NodeEngine;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.osmia.LocalData;
@@ -96,7 +97,7 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
             } catch (IOException | StatusException | RuntimeException e) {
                 LOG.trace("the volumes of the engine are not known: {}", e.toString());
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            LockSupport.parkNanos(Ticker.aligned(POLL).toNanos());
         }
     }
 
