@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.hosting;
 
+import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
@@ -17,7 +18,7 @@ public final class ExecutorThread {
     private static final long STACK = 512 << 10;
 
     /** Long enough for the steps of a start to share a thread. */
-    private static final long IDLE_MILLIS = 200;
+    private static final Duration IDLE = Duration.ofMillis(200);
 
     private final ThreadPoolExecutor thread;
 
@@ -26,7 +27,13 @@ public final class ExecutorThread {
     }
 
     public ExecutorThread(ThreadFactory threads) {
-        thread = new ThreadPoolExecutor(1, 1, IDLE_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), threads);
+        this(threads, IDLE);
+    }
+
+    /** @param idle the time without a call after which the thread ends */
+    ExecutorThread(ThreadFactory threads, Duration idle) {
+        thread = new ThreadPoolExecutor(1, 1, idle.toMillis(), TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(),
+                threads);
         thread.allowCoreThreadTimeOut(true);
     }
 

@@ -43,6 +43,10 @@ public final class InstalledExecutor {
     private final Set<ExecutorCall<?>> lost = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean used = new AtomicBoolean();
     private final CountDownLatch tried = new CountDownLatch(1);
+
+    /** Even an idle node asks for the description each second, so this thread waits longer than that for its next call. */
+    private final ExecutorThread describer =
+            new ExecutorThread(ExecutorThread.factory("describe-executor"), Duration.ofMillis(1_500));
     // the following are guarded by this
     private @Nullable ExecutorDescription described;
     private long describedAt;
@@ -97,7 +101,7 @@ public final class InstalledExecutor {
             describing = true;
         }
         try {
-            @Nullable ExecutorDescription now = ask("describe", PROMPT, executor::describe);
+            @Nullable ExecutorDescription now = ask("describe", PROMPT, describer::run, executor::describe);
             complain(now == null ? "it describes itself as null" : "");
             described(now);
         } catch (NoThreadException e) {
