@@ -50,9 +50,9 @@ final class RaftSettings {
         RaftProperties p = common(raftDir);
         RaftConfigKeys.Rpc.setType(p, new NoTransport());
         firstElectionAtOnce(p);
-        // A sole member waits for no leader, but closing Ratis takes as long as this timeout.
+        // A sole member waits for no leader, but its thread checks the majority once in each longest timeout.
         RaftServerConfigKeys.Rpc.setTimeoutMin(p, millis(50));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(p, millis(100));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(p, millis(TIMEOUT_MAX));
         return p;
     }
 
