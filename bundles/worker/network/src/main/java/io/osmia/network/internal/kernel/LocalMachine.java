@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -83,6 +84,15 @@ public final class LocalMachine implements Machine {
             return socket.hasChain(table, chain);
         } catch (IOException e) {
             return false; // the namespace is gone
+        }
+    }
+
+    @Override
+    public OptionalInt rulesGeneration() throws InterruptedException {
+        try (NetfilterSocket socket = new NetfilterSocket(Namespaces.MACHINE)) {
+            return socket.generation();
+        } catch (IOException e) {
+            return OptionalInt.empty();
         }
     }
 

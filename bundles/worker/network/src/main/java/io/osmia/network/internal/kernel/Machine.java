@@ -2,6 +2,7 @@ package io.osmia.network.internal.kernel;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** Runs the programs that change the network of this machine. */
@@ -59,6 +60,11 @@ public interface Machine {
     /** Whether a table of family {@code ip} has this chain. */
     default boolean hasChain(String table, String chain) throws InterruptedException {
         return succeeds("nft", "list", "chain", "ip", table, chain);
+    }
+
+    /** A number that the kernel raises with each change of the nftables rules; empty if it is unknown. */
+    default OptionalInt rulesGeneration() throws InterruptedException {
+        return OptionalInt.empty();
     }
 
     /** Runs commands of {@code ip} or {@code bridge}, one in each line, until the first failure. */

@@ -6,6 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.OptionalInt;
 
 /** A netlink socket to the packet filter of a namespace. The kernel answers within the system call, so no call waits. For one thread. */
 final class NetfilterSocket implements AutoCloseable {
@@ -19,6 +20,8 @@ final class NetfilterSocket implements AutoCloseable {
     private static final int NETLINK_NETFILTER = 12;
     private static final short REQUEST = 1;
     private static final short GET_CHAIN = 0xa04;
+    private static final short GET_GENERATION = 0xa10;
+    private static final short GENERATION_ID = 1;
     private static final short CHAIN_TABLE = 1;
     private static final short CHAIN_NAME = 3;
 
@@ -38,6 +41,15 @@ final class NetfilterSocket implements AutoCloseable {
     boolean hasChain(String table, String chain) throws IOException {
         send(GET_CHAIN, REQUEST, attribute(CHAIN_TABLE, table), attribute(CHAIN_NAME, chain));
         return receive().getShort(Integer.BYTES) != ERROR;
+    }
+
+    OptionalInt generation() throws IOException {
+        send(GET_GENERATION, REQUEST);
+        ByteBuffer answer = receive();
+        if (answer.getShort(Integer.BYTES) == ERROR || answer.getShort(HEADER + Short.BYTES) != GENERATION_ID) {
+            return OptionalInt.empty();
+        }
+        return OptionalInt.of(answer.order(ByteOrder.BIG_ENDIAN).getInt(HEADER + Integer.BYTES));
     }
 
     private static byte[] attribute(short type, String text) {

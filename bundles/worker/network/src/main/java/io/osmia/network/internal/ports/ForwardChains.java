@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,6 +35,9 @@ public final class ForwardChains {
 
     private final Machine machine;
     private final Path legacyTables;
+
+    /** The generation of the nftables rules in which the two rules were last seen in place. */
+    private OptionalInt verified = OptionalInt.empty();
 
     /** @param legacyTables as {@link #LEGACY_TABLES} */
     ForwardChains(Machine machine, Path legacyTables) {
@@ -66,12 +70,24 @@ public final class ForwardChains {
         return programs;
     }
 
+    /** Starts no program while the kernel reports no change. The legacy backend reports none, so it is read each time. */
     void keep() throws IOException, InterruptedException {
-        for (String program : programs()) {
+        OptionalInt generation = machine.rulesGeneration();
+        if (generation.isEmpty() || !generation.equals(verified) || legacyInUse(legacyTables)) {
+            verified = repair() ? generation : OptionalInt.empty();
+        }
+    }
+
+    /** Returns whether the rules were in place already. */
+    private boolean repair() throws IOException, InterruptedException {
+        List<String> programs = programs();
+        boolean intact = !programs.isEmpty();
+        for (String program : programs) {
             String chain = chain(program);
             List<String> rules = rules(chain);
             int end = (int) rules.stream().takeWhile(FINAL.asMatchPredicate().negate()).count();
             List<String> effective = rules.subList(0, end);
+            intact &= inPlace(effective);
             if (!chain.isEmpty() && !inPlace(effective)) {
                 if (rules.stream().skip(end).anyMatch(rule -> rule.contains(COMMENT))) {
                     delete(program, rules);
@@ -85,6 +101,7 @@ public final class ForwardChains {
                 delete(program, effective);
             }
         }
+        return intact;
     }
 
     /**

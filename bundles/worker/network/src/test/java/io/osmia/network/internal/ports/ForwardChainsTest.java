@@ -1,11 +1,14 @@
 package io.osmia.network.internal.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.network.internal.kernel.Machine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +36,51 @@ class ForwardChainsTest {
             return "";
         }, dir.resolve("tables")).keep();
         return changes;
+    }
+
+    /** Counts the listings of its chain. */
+    private static final class CountingMachine implements Machine {
+        String chain = "-A " + IN + "\n-A " + OUT;
+        int generation;
+        int listings;
+
+        @Override
+        public String run(String input, List<String> command) {
+            listings += command.contains("-S") ? 1 : 0;
+            return command.contains("--version") ? "nf_tables" : chain;
+        }
+
+        @Override
+        public OptionalInt rulesGeneration() {
+            return OptionalInt.of(generation);
+        }
+    }
+
+    @Test
+    void theChainIsReadAgainOnlyIfItMayHaveChanged() throws Exception {
+        CountingMachine machine = new CountingMachine();
+        ForwardChains chains = new ForwardChains(machine, dir.resolve("tables"));
+        chains.keep();
+        chains.keep();
+        assertThat(machine.listings).isEqualTo(1);
+
+        machine.generation++;
+        chains.keep();
+        assertThat(machine.listings).isEqualTo(2);
+
+        Files.writeString(dir.resolve("tables"), "filter\n");
+        chains.keep();
+        assertThat(machine.listings).isEqualTo(4);
+    }
+
+    @Test
+    void aFailedListingIsRepeated() throws Exception {
+        CountingMachine machine = new CountingMachine();
+        machine.chain = "";
+        ForwardChains chains = new ForwardChains(machine, dir.resolve("tables"));
+        chains.keep();
+        chains.keep();
+        assertThat(machine.listings).isEqualTo(2);
     }
 
     private static String inserted(String rule, int position) {
