@@ -168,6 +168,10 @@ final class PodmanApi implements AutoCloseable {
 
     /** Returns the headers of {@code _ping}. This endpoint has no API version, so any HTTP server may answer. */
     Map<String, List<String>> ping(Duration bound) throws UnavailableException, InterruptedException {
+        if (!closed && !Files.exists(socket)) {
+            // Most nodes have no Podman, and a failed call costs far more than this check.
+            throw new UnavailableException(noSocket());
+        }
         HttpUrl url = new HttpUrl.Builder().scheme("http").host("podman").addPathSegment("_ping").build();
         try (Response response = execute(new Request.Builder().url(url).build(), bound)) {
             return response.headers().toMultimap();
@@ -242,7 +246,7 @@ final class PodmanApi implements AutoCloseable {
     private String reason(IOException e, Duration bound) {
         String message = whole(e);
         if (!Files.exists(socket)) {
-            return "no socket " + socket + ": is Podman installed and podman.socket started?";
+            return noSocket();
         }
         if (message.contains("Permission denied")) {
             return "not permitted to open " + socket + ": run the node as the user whom the socket belongs to";
@@ -254,6 +258,10 @@ final class PodmanApi implements AutoCloseable {
             return "Podman at " + socket + " does not answer within " + bound.toSeconds() + " s";
         }
         return "Podman at " + socket + " went away during a call: " + message;
+    }
+
+    private String noSocket() {
+        return "no socket " + socket + ": is Podman installed and podman.socket started?";
     }
 
     boolean isClosed() {
