@@ -15,6 +15,7 @@ import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ManagerBackups;
 import io.osmia.wire.osmia.StoredBackup;
 import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +49,8 @@ final class LocalBackups {
         static final Attempt NONE = new Attempt(Instant.EPOCH, Map.of(), "");
     }
 
+    private record Parsed(ClusterSpec spec, BackupSettings settings) {}
+
     private final Path stateDir;
     private final BackupFolder folder;
     private final Store store;
@@ -54,6 +58,7 @@ final class LocalBackups {
     private final Clock clock;
     private final Instant started;
     private final Object copying = new Object();
+    private volatile @Nullable Parsed parsed;
     private volatile Attempt written = Attempt.NONE;
     private volatile Attempt copied = Attempt.NONE;
     private volatile Instant copyingSince = Instant.MAX;
@@ -81,8 +86,15 @@ final class LocalBackups {
         return new BackupKeys(stateDir.resolve(BackupFile.KEY), cluster());
     }
 
+    /** Parses the schedule only after a change, since each round asks for it several times. */
     private BackupSettings settings() {
-        return BackupSettings.of(cluster().getSpec());
+        ClusterSpec spec = cluster().getSpec();
+        Parsed last = parsed;
+        if (last == null || !last.spec().equals(spec)) {
+            last = new Parsed(spec, BackupSettings.of(spec));
+            parsed = last;
+        }
+        return last.settings();
     }
 
     private Map<String, String> labels() {
@@ -90,18 +102,18 @@ final class LocalBackups {
     }
 
     /** The last backup, if it is for the present keys. One from the future is that of a wrong clock. */
-    private Optional<StoredBackup> newest() {
-        return folder.list().reversed().stream().filter(backup -> !Times.of(backup.getTime()).isAfter(clock.now()))
+    private Optional<StoredBackup> newest(List<StoredBackup> stored) {
+        return stored.reversed().stream().filter(backup -> !Times.of(backup.getTime()).isAfter(clock.now()))
                 .findFirst()
                 .filter(backup -> backup.getPath().endsWith(folder.suffix(keys().fingerprint())));
     }
 
-    private Optional<Instant> due() {
+    private Optional<Instant> due(List<StoredBackup> stored) {
         Instant now = clock.now();
-        Duration wait = labels().isEmpty() && folder.list().isEmpty() ? AFTER_START : Duration.ZERO;
+        Duration wait = labels().isEmpty() && stored.isEmpty() ? AFTER_START : Duration.ZERO;
         Instant first = now.isBefore(started) ? now : started.plus(wait); // the clock may have been set back
         return Optional.ofNullable(settings().times()).filter(_ -> !BackupOrigin.isRehearsal(store.view()))
-                .map(times -> newest().map(backup -> times.next(Times.of(backup.getTime()))).orElse(first));
+                .map(times -> newest(stored).map(backup -> times.next(Times.of(backup.getTime()))).orElse(first));
     }
 
     private boolean mayFollow(Attempt last) {
@@ -129,7 +141,7 @@ final class LocalBackups {
         try {
             BackupKeys keys = keys();
             keys.lock(folder);
-            if (demanded || due().filter(due -> !due.isAfter(clock.now())).isPresent()) {
+            if (demanded || due(folder.list()).filter(due -> !due.isAfter(clock.now())).isPresent()) {
                 String name = folder.name(clock.now(), keys.fingerprint());
                 DurableFiles.createDirectories(folder.path());
                 keys.write(folder, name, out -> Backup.write(folder.clusterId(), store.view(), out));
@@ -147,7 +159,7 @@ final class LocalBackups {
             BackupCopies copies = copies().orElse(null);
             if (copies == null) {
                 copied = Attempt.NONE;
-            } else if ((demanded || mayFollow(copied)) && newest().orElse(null) instanceof StoredBackup backup) {
+            } else if ((demanded || mayFollow(copied)) && newest(folder.list()).orElse(null) instanceof StoredBackup backup) {
                 copyAndTrim(copies, backup.getPath());
             }
         }
@@ -189,7 +201,7 @@ final class LocalBackups {
 
     /** Whether this leader has yet to learn if its copies succeed. */
     boolean awaitsFirstCopy() {
-        return settings().copies() && copied.equals(Attempt.NONE) && copyError().isEmpty() && newest().isPresent();
+        return settings().copies() && copied.equals(Attempt.NONE) && copyError().isEmpty() && newest(folder.list()).isPresent();
     }
 
     /** Waits for no backup, and touches no target. */
@@ -200,7 +212,7 @@ final class LocalBackups {
         // While the last attempt is recent and has not failed, an overdue backup is just being written.
         Instant longAgo = clock.now().minus(STALE_AFTER);
         boolean stuck = !written.error().isEmpty() || (written.time().isBefore(longAgo) && started.isBefore(longAgo));
-        due().ifPresent(due -> status.setDue(Times.of(due)).setStale(stuck && due.isBefore(longAgo)));
+        due(status.getBackupsList()).ifPresent(due -> status.setDue(Times.of(due)).setStale(stuck && due.isBefore(longAgo)));
         return status;
     }
 

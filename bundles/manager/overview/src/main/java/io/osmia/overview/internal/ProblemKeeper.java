@@ -15,7 +15,9 @@ import io.osmia.store.StoreLimits;
 import io.osmia.store.TeamScope;
 import io.osmia.wire.osmia.Concern;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -74,6 +76,9 @@ public final class ProblemKeeper {
     private final CertificateProblems certificates = new CertificateProblems();
     private @Nullable CompletableFuture<PoolUsage.Pools> measurement;
     private long ticks;
+
+    /** By the id of a bundle. Felix copies all headers for each question. */
+    private final Map<Long, Boolean> isPlugin = new HashMap<>();
 
     @Activate
     public ProblemKeeper(BundleContext context, @Reference Leadership leadership, @Reference Store store,
@@ -142,7 +147,7 @@ public final class ProblemKeeper {
     }
 
     private Stream<Problem> setAside(Bundle bundle) {
-        if (bundle.getHeaders("").get("Osmia-Plugin") == null) {
+        if (!isPlugin.computeIfAbsent(bundle.getBundleId(), _ -> bundle.getHeaders("").get("Osmia-Plugin") != null)) {
             return Stream.empty();
         }
         return faults.stream().flatMap(host -> host.trouble(bundle.getBundleId()).stream())

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,8 @@ record ConfStamp(List<File> files) {
         for (Path folder : folders) {
             try (Stream<Path> entries = Files.list(folder)) {
                 for (Path file : entries.filter(ConfFiles::isOne).sorted().toList()) {
-                    files.add(new File(file, Files.size(file), Files.getLastModifiedTime(file)));
+                    BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+                    files.add(new File(file, attributes.size(), attributes.lastModifiedTime()));
                 }
             } catch (IOException | UncheckedIOException e) {
                 continue; // the file was removed or is being replaced; the next check sees the result

@@ -37,9 +37,10 @@ public record JarFolders(Path shipped, Path own) {
         if (!Files.isDirectory(folder)) {
             return;
         }
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.jar")) {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder)) {
             for (Path jar : jars) {
-                if (!jar.getFileName().toString().startsWith(".")) {
+                String name = jar.getFileName().toString();
+                if (name.endsWith(".jar") && !name.startsWith(".")) {
                     stamp(jar, files);
                 }
             }
