@@ -23,6 +23,9 @@ public final class NamedVolumes {
     /** Docker and Podman keep the files of a volume in a folder of this name. */
     public static final String FOLDER = "_data";
 
+    /** A regular expression for the names that engines give to anonymous volumes. */
+    public static final String ANONYMOUS = "[0-9a-f]{64}";
+
     /** Paths that describe or control a machine. */
     private static final Pattern SYSTEM_PATH = Pattern
             .compile(
@@ -35,6 +38,10 @@ public final class NamedVolumes {
     /** Whether a volume with this driver keeps its files on the node. With a device, the local driver mounts other storage. */
     public static boolean isLocal(String driver, Set<String> options) {
         return (driver.isEmpty() || driver.equals("local")) && !options.contains("device");
+    }
+
+    public static boolean isAnonymous(String name) {
+        return name.matches(ANONYMOUS);
     }
 
     /** The name of a folder is its absolute path. */

@@ -12,6 +12,8 @@ import io.osmia.wire.swarmkit.Platform;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The platforms of an image that no registry describes, since it was built or copied. */
 public final class LocalPlatforms {
@@ -26,19 +28,25 @@ public final class LocalPlatforms {
     }
 
     /**
-     * In a cluster of several architectures, gives a task whose image has no digest the platforms of the nodes' copies.
+     * In a cluster of several architectures, gives each task whose image has no digest the platforms of the nodes' copies.
      *
      * @param unpublished whether a registry was asked in vain
      */
-    public static void restrict(TaskSpec.Builder task, OsmiaClient client, boolean unpublished) {
-        String image = task.getContainer().getImage();
-        if (image.contains("@") || ExecutorNeed.of(task.build()).hostProcess()) {
+    public static void restrict(List<TaskSpec.Builder> tasks, OsmiaClient client, boolean unpublished) {
+        Map<String, List<TaskSpec.Builder>> byImage = tasks.stream()
+                .filter(task -> !task.getContainer().getImage().contains("@") && !ExecutorNeed.of(task.build()).hostProcess())
+                .collect(Collectors.groupingBy(task -> task.getContainer().getImage()));
+        if (byImage.isEmpty()) {
             return;
         }
         try {
             NodeEngines engines = NodeEngines.of(client);
             if (engines.nodes().stream().map(node -> node.getDescription().getPlatform()).distinct().count() > 1) {
-                restrict(task, engines.ask(EngineCall.request("", "GET", "/images/" + image + "/json")), unpublished);
+                for (Map.Entry<String, List<TaskSpec.Builder>> image : byImage.entrySet()) {
+                    List<EngineReply> inspections =
+                            engines.ask(EngineCall.request("", "GET", "/images/" + image.getKey() + "/json"));
+                    image.getValue().forEach(task -> restrict(task, inspections, unpublished));
+                }
             }
         } catch (IOException | StatusRuntimeException unknown) {
             // A deployer may not ask engines. A node that lacks the image then rejects its task.

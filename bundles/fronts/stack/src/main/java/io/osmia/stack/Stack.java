@@ -1,6 +1,7 @@
 package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.engine.NodeEngines;
 import io.osmia.model.ImageReference;
 import io.osmia.stack.internal.compose.CommandWords;
 import io.osmia.stack.internal.compose.ComposeFiles;
@@ -10,6 +11,7 @@ import io.osmia.stack.internal.mounts.ClusterFacts;
 import io.osmia.stack.internal.project.NodeFacts;
 import io.osmia.stack.internal.project.Project;
 import io.osmia.stack.internal.project.ProjectDeployment;
+import io.osmia.stack.internal.project.ProjectFolder;
 import io.osmia.stack.internal.project.ProjectRecord;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs;
@@ -163,8 +165,9 @@ public final class Stack {
         if (!input.compose()) {
             return new StackDiff(leader, chosen.in(specs), chosen.left(), options, findings).changes();
         }
-        ProjectDeployment deployment = deployment(options, ClusterFacts.of(leader, namespace),
-                NodeFacts.of(leader, namespace), ProjectRecord.read(leader, namespace), findings);
+        NodeEngines engines = NodeEngines.of(leader);
+        ProjectDeployment deployment = deployment(options, ClusterFacts.of(leader, engines, namespace),
+                NodeFacts.of(leader, engines, namespace), ProjectRecord.read(leader, namespace), findings);
         StackChanges changes = new StackDiff(leader, chosen.in(placed(deployment)), chosen.left(), options, findings)
                 .changes(deployment::complete, deployment::recorded);
         return new StackChanges(changes.changes(), deployment.report(), deployment.imageSupply(leader));
@@ -176,11 +179,9 @@ public final class Stack {
      * @throws StackException if the stack belongs to another project of the same name
      */
     public static void requireOwner(String name, StackInput input, OsmiaClient client, Consumer<String> warnings) {
-        Namespace namespace = new Namespace(name);
-        new Project(namespace, withFiles(input, new Findings(_ -> {})),
-                new DeployOptions(false, DeployOptions.Resolve.DEFAULT, _ -> Optional.empty()),
-                ClusterFacts.of(client, namespace), NodeFacts.of(client, namespace),
-                ProjectRecord.read(client, namespace), new Findings(warnings)).requireOwner();
+        ProjectFolder folder = new ProjectFolder(withFiles(input, new Findings(_ -> {})),
+                ClusterFacts.pathsOf(NodeEngines.of(client)), id -> ClusterFacts.nodeNamesOf(client).getOrDefault(id, id));
+        folder.requireOwner(ProjectRecord.read(client, new Namespace(name)), new Findings(warnings));
     }
 
     ProjectDeployment deployment(DeployOptions options, ClusterFacts cluster, NodeFacts nodes, ProjectRecord record,

@@ -94,22 +94,16 @@ public final class StackRollback {
                 changes.add(update(present, spec));
             }
         });
-        Map<String, Integer> order = depths(wanted);
+        Map<String, Integer> order = new HashMap<>();
+        for (List<String> wave : StartOrder.waves(List.copyOf(wanted.values()))) {
+            int earlier = order.size();
+            wave.forEach(name -> order.put(name, earlier));
+        }
         // Otherwise a restored job could complete first, and release the update that its failure has held back.
         changes.stream().filter(this::endsHeldUpdate).forEach(change -> order.put(change.name(), -1));
         changes.sort(Comparator.comparing((StackChange change) -> !releasesPorts(change))
                 .thenComparing(change -> order.getOrDefault(change.name(), Integer.MIN_VALUE)));
         return StackDiff.checked(client, changes, new Findings(warnings));
-    }
-
-    /** The length of each service's longest chain of dependencies. */
-    private static Map<String, Integer> depths(Map<String, ServiceSpec> specs) {
-        Map<String, Integer> depths = new HashMap<>();
-        for (int round = 0; round < specs.size(); round++) {
-            specs.forEach((name, spec) -> depths.put(name, ServiceSettings.DEPENDS_ON.of(spec).stream()
-                    .mapToInt(dependency -> depths.getOrDefault(dependency, 0) + 1).max().orElse(0)));
-        }
-        return depths;
     }
 
     /** Whether a service with dependencies returns to the container that all its tasks still run. */

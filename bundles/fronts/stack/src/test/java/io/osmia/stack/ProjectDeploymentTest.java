@@ -2,6 +2,7 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.gson.JsonParser;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodePath;
@@ -298,6 +299,19 @@ class ProjectDeploymentTest {
         assertThat(Stream.of("s_web", "s_other")
                 .map(name -> String.join(",", spec(name).getTask().getPlacement().getConstraintsList())))
                 .containsExactly(own, other);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', ''", "'user: other', node.id==n1"})
+    void aServiceOfAnEarlierReleaseIsPinnedOnlyWithAChange(String change, String constraints) {
+        String lines = "labels: [traefik.enable=true]\n";
+        ServiceSpec.Builder released = deploy(lines).toBuilder();
+        released.getTaskBuilder().getPlacementBuilder().clearConstraints();
+        services.put("s_web", Service.newBuilder().setSpec(released).build());
+        record = new ProjectRecord(STACK, Secret.getDefaultInstance());
+
+        assertThat(String.join(",", deploy(lines + change).getTask().getPlacement().getConstraintsList()))
+                .isEqualTo(constraints);
     }
 
     @Test

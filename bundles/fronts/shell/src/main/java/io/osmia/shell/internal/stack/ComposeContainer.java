@@ -3,6 +3,7 @@ package io.osmia.shell.internal.stack;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.engine.GoJson;
 import java.io.IOException;
 import java.time.Duration;
@@ -99,7 +100,7 @@ record ComposeContainer(JsonElement inspection) {
 
     Map<String, String> anonymousVolumes() {
         Map<String, String> volumes = volumes();
-        volumes.values().removeIf(name -> !name.matches("[0-9a-f]{64}"));
+        volumes.values().removeIf(name -> !NamedVolumes.isAnonymous(name));
         return volumes;
     }
 

@@ -12,6 +12,7 @@ import io.osmia.stack.Stack;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.Stacks;
+import io.osmia.stack.StartOrder;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;

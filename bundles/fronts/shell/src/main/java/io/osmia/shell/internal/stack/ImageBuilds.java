@@ -30,13 +30,15 @@ import java.util.UUID;
  */
 record ImageBuilds(NodeConnection session, PrintStream progress) {
 
-    private static final int TAG_LENGTH = 12;
-
     Map<ImageBuild, BuiltImage> build(List<ImageBuild> builds) {
         Map<ImageBuild, BuiltImage> images = new LinkedHashMap<>();
+        List<String> command = List.of();
         for (ImageBuild build : builds) {
             try {
-                images.put(build, build(build));
+                if (command.isEmpty()) {
+                    command = buildCommand();
+                }
+                images.put(build, build(command, build));
             } catch (IOException e) {
                 throw failure(build,
                         "the build has failed: " + e.getMessage() + "; correct that, or deploy with --no-build");
@@ -45,14 +47,16 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         return images;
     }
 
-    private BuiltImage build(ImageBuild build) throws IOException {
+    /** A builder of buildx may keep the result in its cache alone. The legacy builder does not know the flag against that. */
+    private List<String> buildCommand() throws IOException {
+        return run("build", "--help").contains("--load") ? List.of("build", "--load") : List.of("build");
+    }
+
+    private BuiltImage build(List<String> command, ImageBuild build) throws IOException {
         // Two deployments on one machine must not get each other's image.
         String temporary = build.repository() + ":" + UUID.randomUUID();
-        List<String> words = new ArrayList<>(List.of("build", "--tag", temporary));
-        // A builder of buildx may keep the result in its cache alone. The legacy builder does not know the flag.
-        if (run("build", "--help").contains("--load")) {
-            words.add("--load");
-        }
+        List<String> words = new ArrayList<>(command);
+        words.addAll(List.of("--tag", temporary));
         words.addAll(build.arguments());
         Process process = command(words.toArray(String[]::new)).redirectErrorStream(true).start();
         try (OutputStream input = process.getOutputStream()) {
@@ -69,11 +73,10 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         if (process.onExit().join().exitValue() != 0) {
             throw new IOException(last);
         }
-        JsonElement inspection = inspect(temporary);
-        String image = build.repository() + ":" + ImageCopy.contentDigest(inspection).substring(0, TAG_LENGTH);
-        run("tag", temporary, image);
+        BuiltImage image = BuiltImage.of(build, inspect(temporary));
+        run("tag", temporary, image.name());
         run("rmi", temporary);
-        return new BuiltImage(image, inspection);
+        return image;
     }
 
     void copyToNodes(ImageBuild build, BuiltImage built) {

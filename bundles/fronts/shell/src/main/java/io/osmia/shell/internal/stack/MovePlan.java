@@ -129,7 +129,7 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
         if (NamedVolumes.isFolder(source)) {
             return NamedVolumes.normalized(mount.getSource()).equals(NamedVolumes.normalized(source));
         }
-        if (source.matches("[0-9a-f]{64}")) {
+        if (NamedVolumes.isAnonymous(source)) {
             return mount.getSource().contains(source); // a template chooses it by the slot
         }
         // A volume with the option o=bind becomes a bind mount of its folder.

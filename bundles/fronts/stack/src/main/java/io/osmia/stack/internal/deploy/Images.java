@@ -49,9 +49,9 @@ public final class Images {
                         (ResolveImageRequest request) -> resolve(client, request))).toList();
         wanted.forEach((request, tasks) -> tasks
                 .forEach(task -> pin(task, request.getImage(), answers.get(requests.indexOf(request)))));
-        services.forEach(service -> LocalPlatforms.restrict(service.getTaskBuilder(), client,
+        LocalPlatforms.restrict(services.stream().map(ServiceSpec.Builder::getTaskBuilder).toList(), client,
                 options.resolve() == DeployOptions.Resolve.ALWAYS
-                        || options.resolve() == DeployOptions.Resolve.DEFAULT));
+                        || options.resolve() == DeployOptions.Resolve.DEFAULT);
     }
 
     /** Takes over what the stored spec knows of the same image. Returns the question for the registry, if there is one. */

@@ -40,18 +40,24 @@ import java.util.stream.Collectors;
 public record ClusterFacts(Map<String, Service> services, Map<String, String> places, Map<String, String> nodeNames,
         Function<String, NodePath> paths, Supplier<List<LocalData>> copies) {
 
-    public static ClusterFacts of(OsmiaClient client, Namespace namespace) {
+    public static ClusterFacts of(OsmiaClient client, NodeEngines engines, Namespace namespace) {
         Map<String, String> places = client.control().listConfigs(ListConfigsRequest.newBuilder()
                 .setFilters(ListConfigsRequest.Filters.newBuilder().putAllLabels(namespace.filter())
                         .putLabels(Namespace.FOLDER_LABEL, ""))
                 .build()).getConfigsList().stream().map(Config::getSpec)
                 .collect(Collectors.toMap(spec -> spec.getAnnotations().getName(),
                         spec -> spec.getData().toStringUtf8()));
-        NodeEngines engines = NodeEngines.of(client);
+        return new ClusterFacts(new StoredStack(client, namespace).services(), places, nodeNamesOf(client),
+                pathsOf(engines), Suppliers.memoize(() -> copies(client)));
+    }
+
+    public static Map<String, String> nodeNamesOf(OsmiaClient client) {
+        return client.nodes().list().stream().collect(Collectors.toMap(Node::getId, NodeName::of));
+    }
+
+    public static Function<String, NodePath> pathsOf(NodeEngines engines) {
         Map<String, NodePath> asked = new HashMap<>();
-        return new ClusterFacts(new StoredStack(client, namespace).services(), places,
-                client.nodes().list().stream().collect(Collectors.toMap(Node::getId, NodeName::of)),
-                path -> asked.computeIfAbsent(path, _ -> ask(engines, path)), Suppliers.memoize(() -> copies(client)));
+        return path -> asked.computeIfAbsent(path, _ -> ask(engines, path));
     }
 
     private static List<LocalData> copies(OsmiaClient client) {

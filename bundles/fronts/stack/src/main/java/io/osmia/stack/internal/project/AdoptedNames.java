@@ -1,5 +1,6 @@
 package io.osmia.stack.internal.project;
 
+import io.osmia.settings.NamedVolumes;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -8,14 +9,9 @@ import java.util.regex.Pattern;
 /** The source of a mount that gives slots the anonymous volumes of earlier containers. Engines cannot rename a volume. */
 final class AdoptedNames {
 
-    private static final String ANONYMOUS = "[0-9a-f]{64}";
-    private static final Pattern OF_SLOT = Pattern.compile("\\.Task\\.Slot \"([0-9]{1,9})\"}}(" + ANONYMOUS + ")\\{");
+    private static final Pattern OF_SLOT = Pattern.compile("\\.Task\\.Slot \"([0-9]{1,9})\"}}(" + NamedVolumes.ANONYMOUS + ")\\{");
 
     private AdoptedNames() {}
-
-    static boolean isAnonymous(String volume) {
-        return volume.matches(ANONYMOUS);
-    }
 
     /** @param usual the source for all other slots */
     static String source(SortedMap<Integer, String> bySlot, String usual) {
@@ -30,7 +26,7 @@ final class AdoptedNames {
     /** The names by slot; none for any other source. */
     static SortedMap<Integer, String> parse(String source) {
         SortedMap<Integer, String> bySlot = new TreeMap<>();
-        if (isAnonymous(source)) {
+        if (NamedVolumes.isAnonymous(source)) {
             bySlot.put(1, source);
         }
         OF_SLOT.matcher(source).results().forEach(one -> bySlot.put(Integer.valueOf(one.group(1)), one.group(2)));

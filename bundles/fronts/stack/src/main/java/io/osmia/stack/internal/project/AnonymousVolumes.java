@@ -4,7 +4,6 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.RunningService;
 import io.osmia.stack.Stacks;
-import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.mounts.ProjectMounts;
 import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.translate.VolumeKeys;
@@ -14,7 +13,6 @@ import io.osmia.wire.osmia.ImageSettings;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,7 +87,7 @@ final class AnonymousVolumes {
                 Value usual = VolumeKeys.anonymous(project.namespace(), service, writtenKey,
                         service.with(mount.getTarget()));
                 if (mount.getSource().contains(usual.get("name").text())
-                        || AdoptedNames.isAnonymous(mount.getSource())) {
+                        || NamedVolumes.isAnonymous(mount.getSource())) {
                     targets.add(normalized(mount.getTarget()));
                 }
             }
@@ -149,7 +147,7 @@ final class AnonymousVolumes {
         return project.nodes().found("/containers/" + id + "/json").stream()
                 .flatMap(reply -> GoJson.list(reply.json(), "Mounts").stream())
                 .filter(mount -> normalized(GoJson.text(mount, "Destination")).equals(target))
-                .map(mount -> GoJson.text(mount, "Name")).filter(AdoptedNames::isAnonymous).findFirst();
+                .map(mount -> GoJson.text(mount, "Name")).filter(NamedVolumes::isAnonymous).findFirst();
     }
 
     /** The volume of the other service wins over that of the own image, and loses to a mount of the file. */
@@ -187,29 +185,27 @@ final class AnonymousVolumes {
         return first && !nodes.isEmpty() ? result.byDefault(ProjectMounts.FIRST_NODE, nodes.getFirst()) : result;
     }
 
-    /** Takes the volumes of the image out again if they would be the only reason to replace the tasks of an earlier release. */
-    void postpone(ServiceSpec.Builder wanted, ServiceSpec deployed) {
+    /** The volumes of the image that running tasks lack. A job and a change of ports get new tasks anyway. */
+    Optional<Addition> addition(ServiceSpec wanted, ServiceSpec deployed) {
         String name = wanted.getAnnotations().getName();
         List<String> added = ofImages.getOrDefault(name, List.of()).stream().map(AnonymousVolumes::target)
                 .filter(target -> mountAt(deployed, target).isEmpty()).toList();
         if (added.isEmpty() || project.nodes().tasksOf(name).isEmpty() || deployed.hasReplicatedJob()
-                || deployed.hasGlobalJob()) {
-            return;
-        }
-        TaskSpec.Builder without = wanted.getTask().toBuilder();
-        without.getContainerBuilder().removeLabels(ServiceSettings.ADOPTED_VOLUMES.key()).clearMounts().addAllMounts(
-                mounts(wanted.build()).stream().filter(mount -> !added.contains(mount.getTarget())).toList());
-        if (!StackDiff.keepsTasks(without.build(), deployed.getTask())
+                || deployed.hasGlobalJob()
                 || !NormalForm.differences(wanted.getEndpoint(), deployed.getEndpoint()).isEmpty()) {
-            return;
+            return Optional.empty();
         }
-        wanted.setTask(without);
+        ServiceSpec.Builder without = wanted.toBuilder();
+        without.getTaskBuilder().getContainerBuilder().removeLabels(ServiceSettings.ADOPTED_VOLUMES.key()).clearMounts()
+                .addAllMounts(mounts(wanted).stream().filter(mount -> !added.contains(mount.getTarget())).toList());
         Stream.of(ServiceSettings.VOLUMES, ServiceSettings.FIRST_NODE).filter(label -> !label.isSet(deployed))
                 .filter(label -> !ownLabels.getOrDefault(name, Set.of()).contains(label.key()))
-                .forEach(label -> wanted.getAnnotationsBuilder().removeLabels(label.key()));
-        report.remove(name);
-        project.findings().warn("service " + name + " loses the files in " + String.join(", ", added)
-                + " with its task; list that under 'volumes' and deploy as an operator, which keeps them and restarts it once");
+                .forEach(label -> without.getAnnotationsBuilder().removeLabels(label.key()));
+        return Optional.of(new Addition(without.build(), () -> {
+            report.remove(name);
+            project.findings().warn("service " + name + " loses the files in " + String.join(", ", added)
+                    + " with its task; list that under 'volumes' and deploy as an operator, which keeps them and restarts it once");
+        }));
     }
 
     private static List<Mount> mounts(ServiceSpec spec) {

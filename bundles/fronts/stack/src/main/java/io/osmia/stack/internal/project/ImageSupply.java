@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Copies the images that no registry has from node to node, and removes the builds and copies that the stack has left behind. */
-final class ImageSupply implements Runnable {
+public final class ImageSupply implements Runnable {
 
     private static final int TAG_LENGTH = 12;
 
@@ -38,7 +38,7 @@ final class ImageSupply implements Runnable {
         this.images = images;
     }
 
-    static String contentTag(String repository, JsonElement inspection) {
+    public static String contentTag(String repository, JsonElement inspection) {
         return repository + ":" + ImageCopy.contentDigest(inspection).substring(0, TAG_LENGTH);
     }
 

@@ -36,8 +36,7 @@ import java.util.function.Supplier;
 public record NodeFacts(List<Node> nodes, List<Task> tasks, Function<String, List<EngineReply>> engines,
         Function<ResolveImageRequest, ResolveImageResponse> registry) {
 
-    public static NodeFacts of(OsmiaClient client, Namespace namespace) {
-        NodeEngines engines = NodeEngines.of(client);
+    public static NodeFacts of(OsmiaClient client, NodeEngines engines, Namespace namespace) {
         List<Task> tasks = new Stacks(client).tasks(namespace.name()).stream()
                 .filter(task -> !task.getNodeId().isEmpty() && task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE)
                 .toList();

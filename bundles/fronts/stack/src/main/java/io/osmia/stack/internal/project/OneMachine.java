@@ -3,7 +3,6 @@ package io.osmia.stack.internal.project;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -100,15 +99,16 @@ final class OneMachine {
         return project.nodesOf(service).isEmpty() && first.isSet() ? List.of(first.text()) : project.nodesOf(service);
     }
 
-    /** An unchanged service of an earlier release stays up to date, and gets its constraint with its next change. */
-    void postpone(ServiceSpec.Builder wanted, ServiceSpec deployed) {
+    /** The constraint, for a service of a release that pinned none. Such a release recorded no origin either. */
+    Optional<Addition> addition(ServiceSpec wanted, ServiceSpec deployed) {
         String name = wanted.getAnnotations().getName();
-        if (pinned.containsKey(name) && project.record().origin().isEmpty() && deployed.hasTask()
-                && deployed.getTask().getPlacement().getConstraintsCount() == 0
-                && StackDiff.keepsTasks(wanted.getTask(), deployed.getTask())) {
-            wanted.getTaskBuilder().getPlacementBuilder().clearConstraints();
-            pinned.remove(name);
+        if (!pinned.containsKey(name) || project.record().origin().isPresent() || !deployed.hasTask()
+                || deployed.getTask().getPlacement().getConstraintsCount() > 0) {
+            return Optional.empty();
         }
+        ServiceSpec.Builder without = wanted.toBuilder();
+        without.getTaskBuilder().getPlacementBuilder().clearConstraints();
+        return Optional.of(new Addition(without.build(), () -> pinned.remove(name)));
     }
 
     Collection<String> report() {

@@ -2,9 +2,11 @@ package io.osmia.stack.internal.project;
 
 import io.osmia.client.engine.NodePath;
 import io.osmia.model.Sha256;
+import io.osmia.stack.DeployOptions;
 import io.osmia.stack.StackException;
 import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.compose.InputFiles;
+import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.wire.engine.PathState;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
@@ -41,21 +43,21 @@ record Origin(String nodeId, String variables, String folder) {
      *
      * @throws StackException if the stack belongs to another project
      */
-    static Origin checked(Project project) {
-        Origin own = new Origin(project.nodeOfFolder().orElse(NO_NODE), checksum(project.input()),
-                project.folder().toString());
-        Origin recorded = project.record().origin().orElse(own);
-        if (project.options().takeOver() || recorded.equals(own) || !recorded.isAnotherFolder(project)) {
+    static Origin checked(ProjectFolder project, ProjectRecord record, DeployOptions options, Findings findings) {
+        Origin own = new Origin(project.node().orElse(NO_NODE), checksum(project.input()),
+                project.path().toString());
+        Origin recorded = record.origin().orElse(own);
+        if (options.takeOver() || recorded.equals(own) || !recorded.isAnotherFolder(project)) {
             return own;
         }
-        String owner = "stack " + project.namespace().name() + " belongs to the project in " + recorded.folder
-                + (recorded.nodeId.equals(NO_NODE) ? "" : " on " + project.nodeName(recorded.nodeId));
-        if (!recorded.variables.equals(own.variables) || !project.options().running().isEmpty()) {
+        String owner = "stack " + record.namespace().name() + " belongs to the project in " + recorded.folder
+                + (recorded.nodeId.equals(NO_NODE) ? "" : " on " + project.nodeName().apply(recorded.nodeId));
+        if (!recorded.variables.equals(own.variables) || !options.running().isEmpty()) {
             throw new StackException(owner + ", and this one has "
-                    + (project.options().running().isEmpty() ? "another .env" : "containers of its own")
+                    + (options.running().isEmpty() ? "another .env" : "containers of its own")
                     + "; give it another name with -p, or deploy it on that stack's data with --take-over");
         }
-        project.findings().warn(owner + "; if this is not a checkout of it, give it another name with -p");
+        findings.warn(owner + "; if this is not a checkout of it, give it another name with -p");
         return recorded;
     }
 
@@ -68,13 +70,13 @@ record Origin(String nodeId, String variables, String folder) {
     }
 
     /** A folder that is gone was moved, or was the checkout of a pipeline. */
-    private boolean isAnotherFolder(Project project) {
-        PathState own = PathState.of(project.folder());
+    private boolean isAnotherFolder(ProjectFolder project) {
+        PathState own = PathState.of(project.path());
         Predicate<PathState> other = state -> state.hasContent() && !state.equals(own);
         if (nodeId.equals(NO_NODE)) {
             return other.test(PathState.of(Path.of(folder)));
         }
-        NodePath found = project.cluster().paths().apply(folder);
+        NodePath found = project.paths().apply(folder);
         return Stream.concat(found.where(other).stream(), found.silent().stream())
                 .anyMatch(node -> node.getId().equals(nodeId));
     }

@@ -8,12 +8,9 @@ import io.osmia.stack.internal.mounts.ClusterFacts;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
-import io.osmia.wire.engine.PathState;
-import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +20,6 @@ import java.util.stream.Stream;
 /** The inputs of one deployment in Compose mode. Methods take a service of the translated document. */
 public record Project(Namespace namespace, StackInput input, DeployOptions options, ClusterFacts cluster,
         NodeFacts nodes, ProjectRecord record, Findings findings) {
-
-    /** Refuses a folder whose stack belongs to another project. */
-    public void requireOwner() {
-        Origin.checked(this);
-    }
 
     String name(Value service) {
         return namespace.scoped(service.key());
@@ -60,17 +52,8 @@ public record Project(Namespace namespace, StackInput input, DeployOptions optio
         return input.source().equals(FileSource.LOCAL);
     }
 
-    Path folder() {
-        return input.source().workingFolder().resolve(input.folder()).normalize();
-    }
-
-    /** The node on whose machine this command runs. */
-    Optional<String> nodeOfFolder() {
-        if (!hasFolder()) {
-            return Optional.empty();
-        }
-        return cluster.paths().apply(folder().toString()).where(PathState.of(folder())::equals).stream()
-                .map(Node::getId).findFirst();
+    ProjectFolder folder() {
+        return new ProjectFolder(input, cluster.paths(), this::nodeName);
     }
 
     /** The nodes on which Compose may have run the project, the likeliest first. */
@@ -78,7 +61,9 @@ public record Project(Namespace namespace, StackInput input, DeployOptions optio
         List<String> machines = new ArrayList<>();
         options.running().values().forEach(service -> machines.add(service.nodeId()));
         machines.addAll(nodes.nodesWithVolume(name -> name.startsWith(namespace.scoped(""))));
-        nodeOfFolder().ifPresent(machines::add);
+        if (hasFolder()) {
+            folder().node().ifPresent(machines::add);
+        }
         return machines;
     }
 

@@ -56,7 +56,7 @@ public final class ProjectDeployment {
         this.project = project;
         this.volumes = new AnonymousVolumes(project);
         this.machine = new OneMachine(project);
-        this.origin = project.hasFolder() ? Origin.checked(project) : null;
+        this.origin = project.hasFolder() ? Origin.checked(project.folder(), project.record(), project.options(), project.findings()) : null;
         document.get("services").map()
                 .forEach((key, service) -> written.put(project.namespace().serviceKey(key), service));
     }
@@ -176,8 +176,9 @@ public final class ProjectDeployment {
                 Objects.requireNonNull(choices.get(key)).credentials()
                         .ifPresent(task.getContainerBuilder()::setPullOptions);
             }
-            volumes.postpone(service, stored.apply(name));
-            machine.postpone(service, stored.apply(name));
+            ServiceSpec deployed = stored.apply(name);
+            volumes.addition(service.build(), deployed).ifPresent(part -> part.postponeIfUnchanged(service, deployed));
+            machine.addition(service.build(), deployed).ifPresent(part -> part.postponeIfUnchanged(service, deployed));
         }
     }
 

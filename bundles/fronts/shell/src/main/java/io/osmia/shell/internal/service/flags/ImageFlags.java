@@ -15,6 +15,7 @@ import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -65,7 +66,7 @@ public final class ImageFlags {
             pin(task, image, session);
         }
         if (imageGiven) {
-            LocalPlatforms.restrict(task, session.client(), !noResolve);
+            LocalPlatforms.restrict(List.of(task), session.client(), !noResolve);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.osmia.shell.internal.stack;
+package io.osmia.stack;
 
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Sorts services by their dependencies. */
-final class StartOrder {
+public final class StartOrder {
 
     private StartOrder() {}
 
     /** The names in groups, each of which depends only on earlier ones. */
-    static List<List<String>> waves(List<ServiceSpec> specs) {
+    public static List<List<String>> waves(List<ServiceSpec> specs) {
         Map<String, List<String>> left = dependencies(specs);
         List<List<String>> waves = new ArrayList<>();
         while (!left.isEmpty()) {
@@ -30,7 +30,7 @@ final class StartOrder {
     }
 
     /** The names, and those of all services that they need. */
-    static Set<String> withDependencies(List<String> names, List<ServiceSpec> specs) {
+    public static Set<String> withDependencies(List<String> names, List<ServiceSpec> specs) {
         Map<String, List<String>> dependencies = dependencies(specs);
         Set<String> all = new HashSet<>(names);
         for (List<String> wave : waves(specs).reversed()) {
