@@ -144,7 +144,10 @@ final class DockerController implements TaskController, NamespaceAtStart {
     @Override
     public boolean connectsAtStart() throws ExecutorException, InterruptedException {
         try {
-            return look().hooked();
+            // This never changes for a container, and the report of STARTING has just inspected it.
+            Optional<Container> known = host.tracker().known(name)
+                    .filter(container -> container.isOf(id) && host.tracker().fresh(name));
+            return (known.isPresent() ? known.get() : look()).hooked();
         } catch (EngineException e) {
             throw e.ofTask(id, "inspect container " + name);
         }

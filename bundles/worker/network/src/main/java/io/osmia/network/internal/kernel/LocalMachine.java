@@ -4,6 +4,9 @@ import io.osmia.roles.loops.RunningTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -108,6 +111,16 @@ public final class LocalMachine implements Machine {
             @Override
             public boolean hasChain(String table, String chain) throws InterruptedException {
                 return LocalMachine.hasChain(namespace, table, chain);
+            }
+
+            /** Starts no program, since each start of a task waits for this. */
+            @Override
+            public void set(String... parameters) throws IOException, InterruptedException {
+                for (String parameter : parameters) {
+                    String[] nameAndValue = parameter.split("=", 2);
+                    Namespaces.open(namespace, () -> Files.writeString(Path.of("/proc/sys/net", nameAndValue[0]),
+                            nameAndValue[1], StandardOpenOption.WRITE));
+                }
             }
         };
     }

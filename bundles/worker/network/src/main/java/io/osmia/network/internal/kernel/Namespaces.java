@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** Opens sockets in other network namespaces. A socket stays in the namespace in which it was opened, on any thread. */
+/** Opens sockets and kernel parameters in other network namespaces. A socket stays in the namespace in which it was opened, on any thread. */
 public final class Namespaces {
 
     /** Stands for the machine's own namespace, which has no name. */
@@ -47,7 +47,7 @@ public final class Namespaces {
         try {
             return opening.get();
         } catch (ExecutionException e) {
-            throw new IOException("no socket in namespace '" + namespace + "': " + e.getCause(), e);
+            throw new IOException("in namespace '" + namespace + "': " + e.getCause(), e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.osmia.network.internal.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,25 @@ class LocalMachineTest {
             machine.run("ip", "netns", "del", namespace);
         }
         assertThat(inside.hasChain("osm_vip", "c_pre")).isFalse();
+    }
+
+    @Test
+    void parametersAreSetInTheirNamespaceAlone() throws Exception {
+        Machine machine = new LocalMachine();
+        String namespace = "parameters" + ProcessHandle.current().pid();
+        assumeTrue(machine.succeeds("ip", "netns", "add", namespace), "needs root");
+        Machine inside = machine.in(namespace);
+        try {
+            // Only the namespace has this interface, so a mistake cannot change the machine.
+            inside.run("ip", "link", "set", "lo", "name", "osmtest");
+            inside.set("ipv4/conf/osmtest/tag=17", "ipv4/conf/osmtest/route_localnet=1");
+
+            assertThat(inside.run("sh", "-c", "cd /proc/sys/net/ipv4/conf/osmtest; cat tag route_localnet"))
+                    .isEqualTo("17\n1\n");
+            assertThatThrownBy(() -> inside.set("ipv4/absent=1")).hasMessageContainingAll(namespace, "ipv4/absent");
+        } finally {
+            machine.run("ip", "netns", "del", namespace);
+        }
     }
 
     @Test
