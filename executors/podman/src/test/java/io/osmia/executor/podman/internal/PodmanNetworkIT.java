@@ -1,6 +1,7 @@
 package io.osmia.executor.podman.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.api.executor.Dns;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.TaskController;
@@ -40,7 +41,7 @@ class PodmanNetworkIT {
             ExecutorTask task = Tasks.of(Tasks.shell("""
                     ip -o -4 addr | awk '{print $2, $4}'; cat /etc/resolv.conf
                     (: >/etc/resolv.conf) 2>/dev/null || echo read-only
-                    hostname; grep 10.1.2.3 /etc/hosts; cat /proc/sys/net/core/somaxconn""")
+                    hostname; grep -e localhost -e 10.1.2.3 /etc/hosts; cat /proc/sys/net/core/somaxconn""")
                     .hostname("inside").hosts(List.of("10.1.2.3 a")).sysctls(Map.of("net.core.somaxconn", "77"))
                     .dns(new Dns(List.of("1.1.1.1"), List.of(), List.of())))
                     .with(new TaskNetwork(namespace.path().toString(), resolvConf.toString()));
@@ -54,7 +55,7 @@ class PodmanNetworkIT {
                     new String(line.data(), StandardCharsets.UTF_8)));
             assertThat(lines).containsExactly(
                     "lo 127.0.0.1/8", "eth0 10.77.0.2/24", "nameserver 10.77.0.1", "options ndots:0", "read-only",
-                    "inside", "10.1.2.3\ta",
+                    "inside", "127.0.0.1\tlocalhost", "::1\tlocalhost ip6-localhost ip6-loopback", "10.1.2.3\ta",
                     "77");
             controller.remove();
             executor.detach();
