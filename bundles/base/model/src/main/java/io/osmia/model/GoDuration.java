@@ -6,6 +6,8 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Durations as Go writes them: {@code 1h30m}, {@code 500ms}, {@code 1.5s}. */
 public final class GoDuration {
@@ -13,6 +15,9 @@ public final class GoDuration {
     private static final long SECOND = 1_000_000_000L;
     private static final Map<String, Long> NANOS = Map.of(
             "ns", 1L, "us", 1_000L, "µs", 1_000L, "ms", 1_000_000L, "s", SECOND, "m", 60 * SECOND, "h", 3600 * SECOND);
+
+    /** Six digits of hours still fit into a long. */
+    private static final Pattern PLAIN = Pattern.compile("([0-9]{1,6})([a-z]+)");
 
     private GoDuration() {}
 
@@ -22,8 +27,17 @@ public final class GoDuration {
             throw new IllegalArgumentException("invalid duration '" + text + "': it is negative");
         }
         String rest = text.startsWith("+") ? text.substring(1) : text;
-        long total = exact(rest.equals("0") ? BigDecimal.ZERO : sum(rest, text), text);
+        long total = rest.equals("0") ? 0 : nanos(rest, text);
         return Duration.newBuilder().setSeconds(total / SECOND).setNanos((int) (total % SECOND)).build();
+    }
+
+    /** The usual form avoids BigDecimal, whose initialization takes a twentieth of a command. */
+    private static long nanos(String rest, String text) {
+        Matcher plain = PLAIN.matcher(rest);
+        if (plain.matches() && NANOS.get(plain.group(2)) instanceof Long unit) {
+            return Long.parseLong(plain.group(1)) * unit;
+        }
+        return exact(sum(rest, text), text);
     }
 
     private static BigDecimal sum(String rest, String text) {

@@ -2,6 +2,7 @@ package io.osmia.client.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import com.google.protobuf.Duration;
 import io.osmia.model.GoDuration;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class DurationsAndAmountsTest {
     @ParameterizedTest
     @CsvSource({
         "5s, 5, 0", "1m30s, 90, 0", "1.5h, 5400, 0", "500ms, 0, 500000000", "0, 0, 0", "+2s, 2, 0",
-        "1us, 0, 1000", "1h1m1s, 3661, 0", ".5s, 0, 500000000"
+        "1us, 0, 1000", "1h1m1s, 3661, 0", ".5s, 0, 500000000", "999999h, 3599996400, 0"
     })
     void durationsAreReadAsGoWritesThem(String text, long seconds, int nanos) {
         assertThat(GoDuration.parse(text))
@@ -22,7 +23,7 @@ class DurationsAndAmountsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "s", "5x", "1.2.3s", "5 s", "-", "-5s", "99999999999h"})
+    @ValueSource(strings = {"", "5", "s", "5x", "1.2.3s", "5 s", "-", "-5s", "9999999h", "99999999999h"})
     void whatIsNoDurationIsRefused(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> GoDuration.parse(text)).withMessageContaining("duration");
     }

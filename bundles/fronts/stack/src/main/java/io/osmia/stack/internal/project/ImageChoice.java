@@ -25,6 +25,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the version of one service's image as Compose does: a tag means what it has meant so far, until somebody pulls it. */
@@ -32,7 +33,7 @@ final class ImageChoice {
 
     private final Project project;
     private final Value service;
-    private final List<String> machines;
+    private final Supplier<List<String>> machines;
     private final String written;
     private final ImageReference image;
     private final Resolve policy;
@@ -40,7 +41,7 @@ final class ImageChoice {
     private ResolveImageResponse refusal = ResolveImageResponse.getDefaultInstance();
 
     /** @param machines see {@link Project#machines} */
-    ImageChoice(Project project, Value service, List<String> machines) {
+    ImageChoice(Project project, Value service, Supplier<List<String>> machines) {
         this.project = project;
         this.service = service;
         this.machines = machines;
@@ -186,7 +187,7 @@ final class ImageChoice {
     private Optional<EngineReply> tagged(boolean anyNode) {
         List<EngineReply> holders = project.nodes().image(written);
         List<String> preferred = new ArrayList<>(project.nodesOf(service));
-        preferred.addAll(anyNode ? machines : List.of());
+        preferred.addAll(anyNode ? machines.get() : List.of());
         for (String node : preferred) {
             for (EngineReply holder : holders) {
                 if (holder.node().getId().equals(node)) {

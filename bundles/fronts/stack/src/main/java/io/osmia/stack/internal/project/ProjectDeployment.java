@@ -1,5 +1,6 @@
 package io.osmia.stack.internal.project;
 
+import com.google.common.base.Suppliers;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.settings.ServiceSettings;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +89,7 @@ public final class ProjectDeployment {
     }
 
     private void chooseImages(Value services, Predicate<Value> deployed) {
-        List<String> machines = project.machines();
+        Supplier<List<String>> machines = Suppliers.memoize(project::machines);
         services.map().forEach((key, service) -> choices.put(key, new ImageChoice(project, service, machines)));
         int parallel = Math.max(3, PARALLEL_CALLS / (project.nodes().nodes().size() + 1));
         Iterator<ChosenImage> chosen = choices.values().stream()

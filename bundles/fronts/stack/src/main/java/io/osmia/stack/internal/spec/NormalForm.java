@@ -29,6 +29,9 @@ public final class NormalForm {
 
     /** The paths of the fields in which the normal forms differ. */
     public static List<String> differences(Message one, Message other) {
+        if (one.equals(other)) {
+            return List.of(); // setting up reflection would take a seventh of an unchanged deployment
+        }
         return FieldDifference.between(of(one), of(other), FieldDifference::inPresence).map(FieldDifference::path)
                 .toList();
     }
