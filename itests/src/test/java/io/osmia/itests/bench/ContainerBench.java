@@ -130,7 +130,8 @@ public final class ContainerBench {
         awaitRunning(one, 1);
         Map<String, Double> before = daemons.seconds();
         Map<String, Double> threads = daemons.threadSeconds();
-        time(TASKS + " tasks start in a network", () -> create(many, TASKS, NETWORK));
+        String start = TASKS + " tasks start in a network";
+        Figures.print(start + ", round " + (round + 1), time(start, () -> create(many, TASKS, NETWORK)), "s");
         awaitRunning(many, TASKS);
         if (round == ROUNDS) {
             printGrowth("processor time of a start", before, daemons.seconds(), 1e3 / TASKS, "ms");
@@ -144,10 +145,12 @@ public final class ContainerBench {
         HostCluster.await("the engines are empty", () -> containers() == 0);
     }
 
-    private void time(String what, Figures.Work work) throws Exception {
+    private double time(String what, Figures.Work work) throws Exception {
         long begin = System.nanoTime();
         work.run();
-        rows.computeIfAbsent(what, _ -> new ArrayList<>()).add(Figures.millisSince(begin) / 1e3);
+        double seconds = Figures.millisSince(begin) / 1e3;
+        rows.computeIfAbsent(what, _ -> new ArrayList<>()).add(seconds);
+        return seconds;
     }
 
     private String spec(String name, int replicas, String network, int version) {
