@@ -3,11 +3,9 @@ package io.osmia.simulation;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.dispatcher.internal.Dispatching;
-import io.osmia.localdata.internal.DataUpkeep;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
 import io.osmia.model.ExecutorClaims;
-import io.osmia.store.DataNodes;
 import io.osmia.transport.Caller;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.DataClaim;
@@ -66,7 +64,7 @@ final class Agent {
     private final Set<String> leaving = new TreeSet<>();
     /** As the engine for new tasks sees it. */
     Disk disk = new Disk();
-    private boolean volumesDue;
+    private final VolumeReports volumeReports;
 
     private boolean running;
     private boolean cutOff;
@@ -102,6 +100,7 @@ final class Agent {
     Agent(SimulatedCluster cluster, String id) {
         this.cluster = cluster;
         this.id = id;
+        this.volumeReports = new VolumeReports(cluster, this);
         this.description = NodeDescription.newBuilder().setHostname(id).setEngine(ENGINE).build();
     }
 
@@ -144,29 +143,8 @@ final class Agent {
                 && !Collections.disjoint(Disk.written(task), Disk.written(other.task())));
     }
 
-    /** Exchanges records and the list of volumes with the leader within the next seconds, or in the next session. */
     void reportVolumes() {
-        if (volumesDue || !cluster.hasLocalVolumes()) {
-            return;
-        }
-        volumesDue = true;
-        cluster.after(cluster.chance().millis(0, 5_000), () -> {
-            volumesDue = false;
-            if (isReachable() && cluster.leader() != null) {
-                disk.checks.told(DataUpkeep.toTell(cluster.view(), id).stream().filter(disk::holds).toList(), disk);
-                cluster.store().update(cluster.term(), tx -> {
-                    new DataUpkeep(tx).report(id, disk.list());
-                    return true;
-                });
-                if (DataNodes.engine(cluster.view(), id).equals(disk.engine)) {
-                    cluster.rules().data.oracle.reported(cluster, this);
-                } else {
-                    disk.reported.clear(); // it has overtaken the session that names the engine, which brings another report
-                }
-            } else if (running) {
-                reportVolumes();
-            }
-        });
+        volumeReports.request();
     }
 
     /** The ids of the tasks that the agent tracks, including ended tasks. */

@@ -1,8 +1,11 @@
 package io.osmia.simulation;
 
+import io.osmia.control.Refusal;
+import io.osmia.control.calls.StoreAccess;
 import io.osmia.localdata.internal.DataGroup;
 import io.osmia.localdata.internal.SlotEdits;
 import io.osmia.localdata.internal.SlotRelease;
+import io.osmia.localdata.internal.StaleCopies;
 import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.Rejections;
 import io.osmia.settings.VolumeWriters;
@@ -15,6 +18,7 @@ import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOperation.Step;
+import io.osmia.wire.osmia.VolumeOrder;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -59,6 +63,7 @@ final class DataCommands {
         switch (words.getFirst()) {
             case "release" -> release(slot, node);
             case "return" -> goBack(slot);
+            case "discard" -> discard(slot);
             case "backup" -> begin(slot, Kind.BACKUP, slot.read(cluster.view()).getNodeId());
             default -> begin(slot, Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)), node);
         }
@@ -98,6 +103,42 @@ final class DataCommands {
                     .filter(names -> !Collections.disjoint(names, present.getVolumesList())).forEach(volumes::addAll);
             volumes.forEach(volume -> oracle.chose(cluster, name(present), volume, disk(former.id())));
         }
+    }
+
+    /** The oracle does not hear of it, since it accepts the loss of no write. */
+    private void discard(VolumeSlot slot) {
+        long term = cluster.term();
+        StoreAccess access = new StoreAccess(cluster.store(), term, cluster.clock(), cluster.ids());
+        new StaleCopies(access, (node, order) -> {
+            transmit(node, term);
+            String output = carryOut(cluster.agent(node), order.build());
+            transmit(node, term);
+            return output;
+        }, slot).discard();
+    }
+
+    /** The cluster goes on while an order or its answer is under way. */
+    private void transmit(String node, long term) {
+        cluster.run(cluster.latency());
+        if (cluster.leader() == null || cluster.term() != term || !isReachable(node)
+                || DataNodes.isDown(cluster.view(), node) || cluster.messageIsLost()) {
+            throw Refusal.precondition("node " + node + " does not answer").exception();
+        }
+    }
+
+    private String carryOut(Agent machine, VolumeOrder order) {
+        Disk disk = machine.disk.in(order.getEngine());
+        String volume = order.getVolume();
+        if (order.getUnused() && machine.workloads().stream()
+                .anyMatch(task -> machine.diskOf(task).equals(disk) && Disk.names(task).contains(volume))) {
+            throw Refusal.precondition("a container uses volume " + volume).exception();
+        }
+        if (order.getAction() == VolumeOrder.Action.REMOVE) {
+            cluster.history().add("  %s removes %s from %s", machine.id(), volume, disk.engine);
+            disk.discard(volume);
+            machine.reportVolumes();
+        }
+        return disk.has(volume) ? "folder" : "";
     }
 
     private void begin(VolumeSlot slot, Kind kind, String target) {

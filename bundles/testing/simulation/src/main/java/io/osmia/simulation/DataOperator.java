@@ -1,12 +1,15 @@
 package io.osmia.simulation;
 
 import io.osmia.localdata.internal.DataUpkeep;
+import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
 import io.osmia.store.DataSlots;
 import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
@@ -21,7 +24,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A user who moves, saves, restores, releases and loses local data, and deploys their services again, in any state and order. */
+/** A user who moves, saves, restores, releases, discards and loses local data, and deploys their services again, in any state and order. */
 final class DataOperator {
 
     private static final Pattern ADVICE =
@@ -106,6 +109,21 @@ final class DataOperator {
 
     void attempt(String command) {
         users.attempt(() -> commands.run(command));
+    }
+
+    /** Of any slot that 'volume local' shows with stale copies. */
+    void discard() {
+        View view = cluster.view();
+        List<String> slots = new ArrayList<>();
+        for (SlotVolumes slot : DataSlots.all(view)) {
+            if (VolumeSlot.of(slot).read(view).getFormerNodeIdsCount() > 0) {
+                slots.add(DataSlots.name(view, slot.getServiceId(), slot.getSlot()));
+            }
+        }
+        if (!slots.isEmpty()) {
+            attempt("discard " + chance.of(slots));
+            cluster.rules().data.oracle.requireProblems(cluster);
+        }
     }
 
     /** A single container mounts a volume that its node has. */

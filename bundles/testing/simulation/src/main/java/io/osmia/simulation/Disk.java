@@ -97,6 +97,11 @@ final class Disk implements DataChecks.Disk {
 
     void delete(String name) {
         place(name).deleted.addAll(files(name));
+        discard(name);
+    }
+
+    /** A deletion by the cluster. Its files do not count as {@link #deleted}, whose loss a later command accepts. */
+    void discard(String name) {
         place(name).files = null;
         unmark(name);
     }

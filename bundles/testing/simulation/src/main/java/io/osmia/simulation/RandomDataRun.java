@@ -9,10 +9,17 @@ final class RandomDataRun extends SeededRun {
 
     private final DataOperator operator = new DataOperator(cluster, users);
     private final List<String> disposable = new ArrayList<>();
+    private final boolean discards;
     private int version;
 
     RandomDataRun(long seed) {
+        this(seed, true);
+    }
+
+    /** @param discards false repeats the history that the seed had before users discarded stale copies */
+    RandomDataRun(long seed, boolean discards) {
         super(seed);
+        this.discards = discards;
     }
 
     @Override
@@ -40,6 +47,9 @@ final class RandomDataRun extends SeededRun {
 
     @Override
     void step() {
+        if (discards && chance.in(6)) {
+            operator.discard();
+        }
         String service = operator.id(oneOf("db", "db", "cache"));
         switch (chance.below(26)) {
             case 0, 1 ->

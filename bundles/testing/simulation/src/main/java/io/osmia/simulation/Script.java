@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.RecordKind.JOB_RUNS;
+
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskRole;
@@ -69,7 +70,7 @@ public final class Script {
      * rebalance web max-moves=2        without a name, all services
      * update web image=broken ...      change; also: rollback web, promote web, remove web
      * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
-     * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1
+     * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1, discard db.1
      * write|delete VOLUME NODE         by hand; show data: the files; also: show data problems
      * leader dies                      another one takes over some seconds later
      * clock +2h                        the time of day is set, here forward
@@ -134,7 +135,7 @@ public final class Script {
             case "update" -> users.update(name, spec -> Settings.set(spec, more));
             case "load" -> cluster.load().set(name, Long.parseLong(more.getFirst()));
             case "statistics" -> cluster.load().silence(name, more.equals(List.of("fails")));
-            case "move", "restore", "release", "return" ->
+            case "move", "restore", "release", "return", "discard" ->
                 new DataCommands(cluster, users).run(String.join(" ", words));
             case "write" -> {
                 cluster.agent(more.getFirst()).disk.volume(name).add("by hand");

@@ -19,7 +19,7 @@ class RandomDataRunTest {
         32000695, // a reader finds the files of a restore that broke off
         33000909, // the data begin to count during a rebalance
     })
-    void whatOnceFailedDoesNotFailAgain(long seed) {
-        new RandomDataRun(seed).check();
+    void whatOnceFailedWithoutDiscardsDoesNotFailAgain(long seed) {
+        new RandomDataRun(seed, false).check();
     }
 }

@@ -88,7 +88,7 @@ public final class LocalVolumeService extends UnaryService {
         serve(LocalVolumesGrpc.getReleaseVolumesMethod(),
                 request -> release(slot(request), request.getNodeId()));
         serve(LocalVolumesGrpc.getReturnToVolumesMethod(), request -> goBack(slot(request)));
-        serve(LocalVolumesGrpc.getDiscardVolumesMethod(), request -> new StaleCopies(orders, slot(request)).discard());
+        serve(LocalVolumesGrpc.getDiscardVolumesMethod(), request -> discard(slot(request)));
         serve(LocalVolumesGrpc.getBackUpVolumesMethod(), this::backUp);
         serve(LocalVolumesGrpc.getRestoreVolumesMethod(), this::restore);
         serve(LocalVolumesGrpc.getListVolumeBackupsMethod(), _ -> listBackups());
@@ -283,6 +283,10 @@ public final class LocalVolumeService extends UnaryService {
         }
         new Targets(access.view(), slot, objections).requireFit(nodeId);
         return access.write(tx -> new SlotRelease(tx, slot).release(nodeId));
+    }
+
+    private SlotVolumes discard(VolumeSlot slot) {
+        return new StaleCopies(access, (node, order) -> orders.run(node, order, () -> {}), slot).discard();
     }
 
     @Deactivate

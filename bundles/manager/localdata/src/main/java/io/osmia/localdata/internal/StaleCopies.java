@@ -1,5 +1,6 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.DataNodes;
@@ -18,10 +19,16 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Deletes the stale copies of one slot, and the files that its moves and restores have replaced. */
-record StaleCopies(VolumeNodes orders, VolumeSlot slot) {
+public record StaleCopies(StoreAccess access, Orders orders, VolumeSlot slot) {
 
-    SlotVolumes discard() {
-        View view = orders.access().view();
+    public interface Orders {
+
+        /** Waits for the node's output. A failure is thrown as a refusal. */
+        String run(String nodeId, VolumeOrder.Builder order);
+    }
+
+    public SlotVolumes discard() {
+        View view = access.view();
         SlotVolumes record = slot.require(view);
         slot.refuseIf(view,
                 slot.tasks(view, TaskFacts::isRunning).isEmpty() || record.getOperation().getStep() != Step.ENDED
@@ -39,12 +46,12 @@ record StaleCopies(VolumeNodes orders, VolumeSlot slot) {
                 delete(copy);
             }
         }
-        return slot.read(orders.access().view());
+        return slot.read(access.view());
     }
 
     /** A folder may be shared storage, so its user has to delete it; the record goes once that is done. */
     private void delete(LocalData copy) {
-        View view = orders.access().view();
+        View view = access.view();
         if (new DataRecord(view, copy.getName()).present(copy).getState() != State.STALE
                 || !DataSlots.operations(view, List.of(copy.getNodeId()), List.of(copy.getName())).isEmpty()) {
             return;
@@ -59,11 +66,11 @@ record StaleCopies(VolumeNodes orders, VolumeSlot slot) {
     }
 
     private String run(LocalData copy, VolumeOrder.Builder order) {
-        return orders.run(copy.getNodeId(), order.setEngine(copy.getEngine()), () -> {});
+        return orders.run(copy.getNodeId(), order.setEngine(copy.getEngine()));
     }
 
     private void change(LocalData copy, Consumer<DataRecord> change) {
-        orders.access().write(tx -> {
+        access.write(tx -> {
             DataRecord.change(tx, copy.getName(), change);
             return true;
         });

@@ -1,0 +1,46 @@
+package io.osmia.simulation;
+
+import io.osmia.localdata.internal.DataUpkeep;
+import io.osmia.store.DataNodes;
+
+/** The exchange of one node with the leader: it gets the records of its copies, and sends the list of its volumes. */
+final class VolumeReports {
+
+    private final SimulatedCluster cluster;
+    private final Agent machine;
+    private boolean due;
+
+    VolumeReports(SimulatedCluster cluster, Agent machine) {
+        this.cluster = cluster;
+        this.machine = machine;
+    }
+
+    /** The exchange takes place within the next seconds, or in the next session. */
+    void request() {
+        if (due || !cluster.hasLocalVolumes()) {
+            return;
+        }
+        due = true;
+        cluster.after(cluster.chance().millis(0, 5_000), () -> {
+            due = false;
+            if (machine.isReachable() && cluster.leader() != null) {
+                exchange(machine.id(), machine.disk);
+            } else if (machine.running()) {
+                request();
+            }
+        });
+    }
+
+    private void exchange(String nodeId, Disk disk) {
+        disk.checks.told(DataUpkeep.toTell(cluster.view(), nodeId).stream().filter(disk::holds).toList(), disk);
+        cluster.store().update(cluster.term(), tx -> {
+            new DataUpkeep(tx).report(nodeId, disk.list());
+            return true;
+        });
+        if (DataNodes.engine(cluster.view(), nodeId).equals(disk.engine)) {
+            cluster.rules().data.oracle.reported(cluster, machine);
+        } else {
+            disk.reported.clear(); // it has overtaken the session that names the engine, which brings another report
+        }
+    }
+}
