@@ -73,7 +73,12 @@ public final class DataRecord {
 
     /** The copy on which the user starts. */
     public Optional<LocalData> usedBy(String user) {
-        return copies.values().stream().filter(copy -> copy.getUsersList().contains(user)).findFirst();
+        for (LocalData copy : copies.values()) {
+            if (copy.getUsersList().contains(user)) {
+                return Optional.of(copy);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The other copies that may have writes of the user's data; the last used one first. */

@@ -7,13 +7,15 @@ import io.osmia.settings.VolumeWriters;
 import io.osmia.store.DataPlacement.Wait;
 import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** All that the scheduler and the orchestrator ask about local data (rule 4.9). An instance serves one round of placements. */
 public final class DataScheduling {
@@ -33,6 +35,9 @@ public final class DataScheduling {
 
     /** @param task with the findings that {@link #holds} and {@link #record} need */
     public record Answer(Task task, DataPlacement placement) {}
+
+    private static final Set<String> KINDS = Set.of(DataRecord.COPIES.kind(), DataSlots.RECORDS.kind(),
+            ReportedVolumes.REPORTS.kind(), DataMigration.SLOTS.kind(), DataMigration.COPIES.kind());
 
     private final View view;
     private final DataPartners partners;
@@ -80,15 +85,16 @@ public final class DataScheduling {
 
     /** Whether a change of the resource can change an answer of this class. */
     public static boolean dependsOn(Resource resource) {
-        return Stream
-                .of(DataRecord.COPIES, DataSlots.RECORDS, ReportedVolumes.REPORTS, DataMigration.SLOTS,
-                        DataMigration.COPIES)
-                .anyMatch(records -> records.kind().equals(resource.getKind()));
+        return KINDS.contains(resource.getKind());
     }
 
     /** The ids of the tasks that the orchestrator has to replace (rule 4.9.5). */
     public static List<String> evicted(View view) {
-        return DataSlots.evicting(view).stream().flatMap(slot -> slot.getEvictedTaskIdsList().stream()).toList();
+        List<String> ids = new ArrayList<>();
+        for (SlotVolumes slot : DataSlots.evicting(view)) {
+            ids.addAll(slot.getEvictedTaskIdsList());
+        }
+        return ids;
     }
 
     public static boolean isEvicted(View view, Task task) {

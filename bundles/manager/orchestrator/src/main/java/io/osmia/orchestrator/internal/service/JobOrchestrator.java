@@ -95,6 +95,9 @@ public final class JobOrchestrator extends ServiceOrchestrator {
         endedRuns.clear();
         finishing.takeExpired(view, now).forEach(this::mark);
         Result result = super.decide(view, now);
+        if (endedRuns.isEmpty()) {
+            return result;
+        }
         return new Result(Stream.concat(result.edits().stream(), endedRuns.stream()).toList(), result.more());
     }
 

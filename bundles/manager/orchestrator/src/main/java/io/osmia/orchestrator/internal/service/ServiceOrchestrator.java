@@ -287,6 +287,9 @@ public abstract class ServiceOrchestrator implements Reconciler {
     }
 
     private static List<Edit> each(SortedSet<String> ids, Function<String, List<Edit>> handle) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
         List<String> now = List.copyOf(ids);
         ids.clear();
         return now.stream().flatMap(id -> handle.apply(id).stream()).toList();

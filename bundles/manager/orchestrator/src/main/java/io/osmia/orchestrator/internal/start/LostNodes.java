@@ -17,6 +17,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -126,7 +127,13 @@ public final class LostNodes {
 
     /** Removes and returns the tasks whose time has ended. */
     public List<Task> takeExpired(View view, Instant now) {
-        return deadlines.takeAllDue(now).stream().flatMap(id -> Stream.ofNullable(view.get(Table.TASKS, id))).toList();
+        List<Task> expired = new ArrayList<>();
+        for (String id : deadlines.takeAllDue(now)) {
+            if (view.get(Table.TASKS, id) instanceof Task task) {
+                expired.add(task);
+            }
+        }
+        return expired;
     }
 
     public @Nullable Instant deadline() {
