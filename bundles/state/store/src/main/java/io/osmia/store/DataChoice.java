@@ -52,7 +52,9 @@ final class DataChoice {
                 missed.addAll(copies);
             }
         }
-        homes.sort(Comparator.comparing(home -> !use.hasUsed(view, home.getName())));
+        // A copy that the slot only misses must not take it away from those that it uses.
+        homes.sort(Comparator.comparing((LocalData home) -> !use.hasUsed(view, home.getName()))
+                .thenComparing(home -> !home.getUsersList().contains(use.user())));
         this.waits = new DataWaits(view, use, homes);
     }
 

@@ -13,6 +13,14 @@ class RandomDataRunTest {
 
     @ParameterizedTest
     @ValueSource(longs = {
+        35001110, // a slot uses a copy of one volume, and only misses a copy of the other
+    })
+    void whatOnceFailedDoesNotFailAgain(long seed) {
+        new RandomDataRun(seed).check();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {
         259, // a disposable task creates the deleted folder of another service anew
         30000083, // the node of a task goes down while its slot waits for the choice of a copy
         31000792, // the data begin to count during a start-first update
