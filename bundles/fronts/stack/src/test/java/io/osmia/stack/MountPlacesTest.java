@@ -2,8 +2,11 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.osmia.client.engine.NodePath;
+import io.osmia.client.plugin.FileTree;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.stack.internal.compose.TreeFiles;
 import io.osmia.stack.internal.mounts.ClusterFacts;
 import io.osmia.stack.internal.project.NodeFacts;
 import io.osmia.stack.internal.project.ProjectDeployment;
@@ -33,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,9 +89,13 @@ class MountPlacesTest {
 
     /** Returns the lines about the mounts, or the problems. */
     private String deploy(String file) {
+        return deploy(() -> folder.read(folder.write("a.yml", file)));
+    }
+
+    private String deploy(Supplier<Stack> reading) {
         List<String> lines = new ArrayList<>();
         try {
-            Stack stack = folder.read(folder.write("a.yml", file));
+            Stack stack = reading.get();
             ProjectDeployment deployment = deployment(stack);
             StackSpecs specs = stack.placed(deployment);
             lines.addAll(deployment.report());
@@ -177,7 +186,39 @@ class MountPlacesTest {
         enter("copy");
         folder.write("conf/a.conf", "changed");
         mount("./conf:/www");
-        assertThat(warnings).singleElement().asString().contains("./conf here are not deployed", "/shop/conf on n1");
+        assertThat(warnings).singleElement().asString().contains("./conf here are not deployed", "/shop/conf on n1",
+                "add ':ro' and run 'osmia config rm osmia.s_folder-conf'");
+        places.remove("osmia.s_folder-conf");
+        assertThat(mount("./conf:/www:ro")).contains("is uploaded: 1 file");
+    }
+
+    @Test
+    void theFilesOfARepositoryReplaceAFolderOnlyAfterTheAdvisedSteps() {
+        mount("./conf:/www");
+
+        assertThat(deploy(() -> ofRepository("./conf:/www"))).contains("tasks would not see the files of ./conf",
+                "; with ':ro' and after 'osmia config rm osmia.s_folder-conf'");
+        assertThat(deploy(() -> ofRepository("./conf:/www:ro"))).contains("; after 'osmia config rm osmia.s_folder-conf'");
+        places.remove("osmia.s_folder-conf");
+        assertThat(deploy(() -> ofRepository("./conf:/www:ro"))).contains("is uploaded: 1 file");
+    }
+
+    private Stack ofRepository(String mount) {
+        Map<String, String> contents = Map.of("a.yml", StackFolder.service("volumes: [" + mount + "]"), "conf/a.conf", "new");
+        TreeFiles tree = new TreeFiles(new FileTree() {
+            @Override
+            public Map<String, FileTree.Kind> files() {
+                return contents.keySet().stream().collect(Collectors.toMap(path -> path, _ -> FileTree.Kind.FILE));
+            }
+
+            @Override
+            public byte[] read(String path) {
+                return contents.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8);
+            }
+        });
+        return Stack.read("s",
+                new StackInput(List.of(Path.of("a.yml")), List.of(), Map.of(), InputStream.nullInputStream(), tree, true),
+                warnings::add);
     }
 
     @Test
