@@ -35,18 +35,20 @@ public final class DataChecks {
             boolean missing = copy.isMissing(record)
                     || (record.getState() == LocalData.State.LOST && !copy.mark().getId().equals(record.getId()));
             String data = NamedVolumes.text(List.of(record.getName()));
-            String slot = !NamedVolumes.anyWritten(task.getSpec(), true) ? "WRITER"
+            boolean reader = !NamedVolumes.anyWritten(task.getSpec(), true);
+            String otherwise = reader ? "; without a writer, set the label osmia.volumes=disposable" : "";
+            String slot = reader ? "WRITER"
                     : task.hasJobIteration() ? task.getServiceAnnotations().getName() + ".0" : TaskFacts.name(task, "");
             if (copy.isOutdated(record)) {
                 return Optional
                         .of(("%s on its node is a stale copy; 'osmia volume restore --overwrite %2$s' fetches a backup, and"
                                 + " 'osmia volume release %2$s NODE' starts it on the files of that node")
-                                .formatted(data, slot));
+                                .formatted(data, slot) + otherwise);
             }
             if ((missing || DataCopy.showsLoss(copy.mark(), record)) && claim.getStay()) {
                 return Optional
                         .of(("its node has lost the files of %s; 'osmia volume restore %2$s' fetches a backup, and"
-                                + " 'osmia volume release %2$s' lets it start without them").formatted(data, slot));
+                                + " 'osmia volume release %2$s' lets it start without them").formatted(data, slot) + otherwise);
             }
             if (missing) {
                 lost.add(key(record));

@@ -115,10 +115,9 @@ public final class DataScheduling {
         if (claim.getExclusive()) {
             return !DataUse.of(view, task).isExclusive();
         }
-        return claim.getCopiesList().stream()
-                .anyMatch(copy -> new DataRecord(view, copy.getName()).present(copy).getGeneration() != copy
-                        .getGeneration())
-                && DataUse.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE;
+        boolean superseded = claim.getCopiesList().stream().anyMatch(
+                copy -> new DataRecord(view, copy.getName()).present(copy).getGeneration() != copy.getGeneration());
+        return (superseded || claim.getStay()) && DataUse.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE;
     }
 
     public static VolumeWriters writers(View view, ServiceSpec spec) {

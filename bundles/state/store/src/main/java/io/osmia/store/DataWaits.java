@@ -24,8 +24,6 @@ import java.util.stream.Stream;
  */
 record DataWaits(View view, DataUse use, List<LocalData> homes) {
 
-    private static final String WITHOUT_WRITER = "; the label osmia.volumes=disposable lets it start as it is";
-
     /** Rule 4.9.5. While the successor starts, the slot gets no second task. */
     Optional<Wait> forOperation(List<String> nodeIds) {
         SlotVolumes own = use.slot(view);
@@ -49,12 +47,14 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
             if (!home.getUnfinishedRestore().isEmpty()) {
                 String node =
                         DataNodes.isDown(view, home.getNodeId()) ? "NODE" : DataNodes.argument(view, home.getNodeId());
+                // A restore only covers the volumes that a replicated service still writes.
+                String repeat = movable(home).isEmpty() ? ""
+                        : "repeat it with 'osmia volume restore --overwrite " + home.getUnfinishedRestore()
+                                + "' and the same --from, or ";
+                String accept = writer(home).map(slot -> "'osmia volume release " + slot + " " + node + "'")
+                        .orElse("the label osmia.volumes=disposable");
                 return Optional.of(everywhere("a restore has broken off, so its " + text(home)
-                        + " may not match the other volumes; repeat it with 'osmia volume restore --overwrite "
-                        + home.getUnfinishedRestore() + "' and the same --from" + writer(home)
-                                .map(slot -> ", or accept the present files with 'osmia volume release " + slot + " "
-                                        + node + "'")
-                                .orElse(WITHOUT_WRITER)));
+                        + " may not match the other volumes; " + repeat + "accept the present files with " + accept));
             }
         }
         return Optional.empty();
@@ -137,10 +137,26 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
                 homes.stream().filter(home -> !home.getNodeId().equals(first.getNodeId())).findFirst().orElseThrow();
         return everywhere("its " + text(apart) + " is on " + DataNodes.name(view, apart.getNodeId())
                 + ", and its other data are on " + DataNodes.name(view, first.getNodeId()) + "; "
-                + movable(first)
-                        .map(slot -> "'osmia volume move " + slot + " " + DataNodes.argument(view, apart.getNodeId())
-                                + "' brings them together")
-                        .orElse("the label osmia.volumes=disposable lets it start without them"));
+                + joiningMove(first, apart.getNodeId()).or(() -> joiningMove(apart, first.getNodeId()))
+                        .orElse(use.isUser()
+                                ? "'osmia volume release " + use.user() + " NODE' starts it on the files of one node"
+                                : "the label osmia.volumes=disposable lets it start without them"));
+    }
+
+    /** Empty if the move would be refused, because others use a volume of the same name on the target. */
+    private Optional<String> joiningMove(LocalData source, String target) {
+        for (LocalData home : homes) {
+            if (!home.getNodeId().equals(target) && isOccupied(target, home.getName())) {
+                return Optional.empty();
+            }
+        }
+        return movable(source).map(
+                slot -> "'osmia volume move " + slot + " " + DataNodes.argument(view, target) + "' brings them together");
+    }
+
+    private boolean isOccupied(String nodeId, String name) {
+        return DataRecord.hasSlots(new DataRecord(view, name).onOrNew(nodeId))
+                || DataUse.tasks(view, nodeId, List.of(name)).anyMatch(TaskFacts::isAlive);
     }
 
     Wait forNode(String nodeId, String obstacle) {
@@ -160,11 +176,17 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
                 : new DataUsers(view, copy).present().stream().filter(DataUse::isUser).map(DataUse::user).findFirst();
     }
 
-    /** As {@link #writer}, for a move, which takes no job. */
+    /** As {@link #writer}, for a move or a restore. They take no job, and no volume that only a waiting update adds. */
     private Optional<String> movable(LocalData copy) {
-        return Stream.concat(Stream.of(use), new DataUsers(view, copy).present().stream())
-                .filter(user -> user.hasHome() && user.written().contains(copy.getName())).map(DataUse::user)
-                .findFirst();
+        List<DataUse> users = new ArrayList<>(new DataUsers(view, copy).present());
+        users.addFirst(use);
+        for (DataUse user : users) {
+            SlotVolumes slot = DataSlots.describe(view, user.task().getServiceId(), user.number());
+            if (user.hasHome() && slot.getVolumesList().contains(copy.getName())) {
+                return Optional.of(user.user());
+            }
+        }
+        return Optional.empty();
     }
 
     private static Wait everywhere(String reason) {

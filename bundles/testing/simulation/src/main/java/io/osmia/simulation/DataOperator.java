@@ -7,6 +7,7 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
 import io.osmia.store.DataSlots;
+import io.osmia.store.DataUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.SlotVolumes;
@@ -227,6 +228,13 @@ final class DataOperator {
         return cluster.rules().data.oracle.problems(cluster).stream().map(Object::toString).toList();
     }
 
+    private boolean uploadsHaveWriter() {
+        View view = cluster.view();
+        return view.find(Table.SERVICES, By.ALL).stream()
+                .flatMap(service -> DataUse.of(view, service, 1).written().stream())
+                .anyMatch(name -> name.endsWith("uploads"));
+    }
+
     /** A workload that dies during an update pauses it until the user acts. */
     private boolean isPaused(String service) {
         return cluster.view().get(Table.SERVICES, service) instanceof Service found
@@ -247,7 +255,8 @@ final class DataOperator {
             RESTART_ADVICE.matcher(message).results().forEach(match -> restart(match.group(1)));
             ENGINE_ADVICE.matcher(message).results().filter(_ -> chance.in(4))
                     .forEach(match -> cluster.agent(match.group(1)).useEngine(match.group(2)));
-            if (late && lines.isEmpty() && message.contains("osmia.volumes=disposable")) {
+            if (late && lines.isEmpty() && message.contains("osmia.volumes=disposable")
+                    && !(message.contains("without a writer") && uploadsHaveWriter())) {
                 users.set(id(message.split(" ", 2)[0]), "volume-policy=disposable");
             }
         }

@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+
 import io.osmia.api.notification.Problem;
 import io.osmia.containers.internal.tasks.ContainerSync;
 import io.osmia.localdata.internal.DataProblems;
@@ -184,6 +185,30 @@ class LocalDataTest {
     @ParameterizedTest
     @ValueSource(strings = {"restore shop", "release db.1; release files.1 b"})
     void noTaskStartsOnAHalfRestoredStack(String advised) {
+        breakARestoreOff();
+
+        assertThat(reasons()).hasSize(2).allMatch(reason -> reason.contains("'osmia volume restore --overwrite shop'"));
+        assertThat(users.attempt(() -> run("backup shop")).orElseThrow()).contains("only partly restored");
+
+        List.of(advised.split("; ")).forEach(this::run);
+        assertThat(cluster.workloads("a")).extracting(Task::getServiceId).containsExactly("db");
+        assertThat(cluster.workloads("b")).extracting(Task::getServiceId).containsExactly("files");
+    }
+
+    @Test
+    void noRestoreIsAdvisedForAVolumeThatHasNoWriterAnyMore() {
+        users.create("reader", "local-volume=data:ro");
+        breakARestoreOff();
+        users.removeService("db");
+        run("restore shop");
+
+        assertThat(reasons()).singleElement().asString().contains("osmia.volumes=disposable").doesNotContain("--overwrite");
+        users.set("reader", "volume-policy=disposable");
+        settle();
+        assertThat(reasons()).isEmpty();
+    }
+
+    private void breakARestoreOff() {
         users.set("db", "stack=shop");
         users.create("files", "stack=shop", "local-volume=uploads", "constraint=node.id==b");
         settle();
@@ -196,12 +221,6 @@ class LocalDataTest {
         settle();
         cluster.agent("b").start();
         settle();
-        assertThat(reasons()).hasSize(2).allMatch(reason -> reason.contains("'osmia volume restore --overwrite shop'"));
-        assertThat(users.attempt(() -> run("backup shop")).orElseThrow()).contains("only partly restored");
-
-        List.of(advised.split("; ")).forEach(this::run);
-        assertThat(cluster.workloads("a")).extracting(Task::getServiceId).containsExactly("db");
-        assertThat(cluster.workloads("b")).extracting(Task::getServiceId).containsExactly("files");
     }
 
     @Test
