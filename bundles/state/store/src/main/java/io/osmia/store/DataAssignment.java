@@ -117,7 +117,7 @@ public final class DataAssignment {
 
     /** The new user has inherited all that the names of removed services stood for. */
     private void join(DataRecord record, List<LocalData> found) {
-        record.join(use.user(), found);
+        record.join(use, found);
         if (!found.isEmpty()) {
             record.forget(new DataUsers(tx, record.usedBy(use.user()).orElseThrow()).gone());
         }

@@ -139,7 +139,8 @@ public final class DataRecord {
      *
      * @param found the copy on which it starts, unless it has one; then those with other histories
      */
-    void join(String user, List<LocalData> found) {
+    void join(DataUse use, List<LocalData> found) {
+        String user = use.user();
         for (LocalData given : found) {
             LocalData copy = present(given);
             for (String predecessor : copy.getUsersCount() > 0 ? copy.getUsersList() : copy.getMissedByList()) {
@@ -150,6 +151,9 @@ public final class DataRecord {
             } else {
                 miss(present(copy), List.of(user));
                 start(copy.getUsersList(), usedBy(user).orElseThrow());
+                // All who share the data get the question, or its answer would separate them.
+                List<String> sharing = new DataUsers(view, usedBy(user).orElseThrow()).sharingWith(use);
+                missedBy(user).forEach(missed -> miss(missed, sharing));
             }
         }
     }

@@ -61,7 +61,7 @@ public final class DataScheduling {
         DataClaim.Builder findings = DataClaim.newBuilder().setGeneration(DataAssignment.digest(use, records));
         List<LocalData> found = new DataSearch(view, use, nodes, partners).find(records);
         found.forEach(copy -> partners.reserve(use, copy));
-        records.forEach(record -> record.join(use.user(), DataAssignment.named(found, record.name())));
+        records.forEach(record -> record.join(use, DataAssignment.named(found, record.name())));
         return new Answer(DataClaims.with(task, findings.addAllCopies(found).build()),
                 new DataChoice(view, use, records, nodes, partners).decide());
     }

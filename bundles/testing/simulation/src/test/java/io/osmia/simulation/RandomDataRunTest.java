@@ -14,6 +14,7 @@ class RandomDataRunTest {
     @ParameterizedTest
     @ValueSource(longs = {
         35001110, // a slot uses a copy of one volume, and only misses a copy of the other
+        37000613, // one of two writers that are deployed again finds a further copy
     })
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomDataRun(seed).check();
