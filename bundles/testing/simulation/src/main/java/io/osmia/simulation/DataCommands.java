@@ -42,6 +42,8 @@ final class DataCommands {
     /** The files of the last backup, by slot and volume. */
     private final Map<List<String>, Set<String>> backups = new HashMap<>();
 
+    private String lastError = "";
+
     DataCommands(SimulatedCluster cluster, Users users) {
         this.cluster = cluster;
         this.users = users;
@@ -67,6 +69,11 @@ final class DataCommands {
             case "backup" -> begin(slot, Kind.BACKUP, slot.read(cluster.view()).getNodeId());
             default -> begin(slot, Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)), node);
         }
+    }
+
+    /** Why the last operation has broken off. */
+    String lastError() {
+        return lastError;
     }
 
     Optional<Agent> machine(String id) {
@@ -185,6 +192,7 @@ final class DataCommands {
     }
 
     private void end(List<SlotVolumes> run, String error) {
+        lastError = error;
         run.forEach(begun -> write(tx -> edits(tx, begun).end(begun, error)));
     }
 

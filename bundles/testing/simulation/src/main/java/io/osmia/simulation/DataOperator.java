@@ -21,7 +21,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,6 +35,7 @@ final class DataOperator {
             Pattern.compile(
                     "osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+|restore --overwrite shop)");
     private static final Pattern ENGINE_ADVICE = Pattern.compile("on node (\\w+), which now uses .* --executor (\\w+)");
+    private static final Pattern SCALE_ADVICE = Pattern.compile("shares a volume with (\\w+)\\.1 .* scale it away");
     private static final Pattern RESTART_ADVICE = Pattern.compile("osmia service restart (\\w+)");
 
     private final SimulatedCluster cluster;
@@ -208,6 +212,31 @@ final class DataOperator {
         if (!cluster.hasLocalVolumes()) {
             return;
         }
+        followAllAdvice();
+        scaleObstaclesAway();
+        Rules.require(problems().isEmpty(), "the advised commands end each problem", problems().toString());
+        Rules.require(DataSlots.busy(cluster.view()).isEmpty(), "each move ends", "");
+    }
+
+    /** No operation stops a disposable task. If the advised one has failed for that in each round, the user does what its error says. */
+    private void scaleObstaclesAway() {
+        SortedSet<String> away = new TreeSet<>();
+        while (!DataSlots.busy(cluster.view()).isEmpty()) {
+            Matcher advice = SCALE_ADVICE.matcher(commands.lastError());
+            if (!advice.find()) {
+                break;
+            }
+            String service = id(advice.group(1));
+            if (DataUse.policy(cluster.view(), service) != VolumePolicy.DISPOSABLE || !away.add(service)) {
+                break;
+            }
+            users.set(service, "replicas=0");
+            followAllAdvice();
+        }
+        away.forEach(service -> users.set(service, "replicas=1"));
+    }
+
+    private void followAllAdvice() {
         for (int quiet = 0, rounds = 0; quiet < 2 && rounds < 40; rounds++) {
             ids.values().stream().filter(this::isPaused)
                     .forEach(service -> users.set(service, "image=steady-last", "on-failure=continue"));
@@ -220,8 +249,6 @@ final class DataOperator {
             followAdvice(messages, rounds >= 10);
             quiet = messages.isEmpty() ? quiet + 1 : 0;
         }
-        Rules.require(problems().isEmpty(), "the advised commands end each problem", problems().toString());
-        Rules.require(DataSlots.busy(cluster.view()).isEmpty(), "each move ends", "");
     }
 
     private List<String> problems() {
