@@ -7,7 +7,6 @@ import static io.osmia.itests.architecture.OsmiaClasses.moduleOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
-
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.osmia.settings.node.OptionalBundle;

@@ -1,7 +1,6 @@
 package io.osmia.itests.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.network.HostCluster;

@@ -1,7 +1,6 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.executor.PauseImage;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
@@ -38,7 +37,8 @@ class Arm64IT {
             arm.launch();
 
             Path note = dir.resolve("note");
-            osmia.runs("service create --name web --constraint node.platform.arch==aarch64 --stop-signal USR1 osmia/host sh -c",
+            osmia.runs(
+                    "service create --name web --constraint node.platform.arch==aarch64 --stop-signal USR1 osmia/host sh -c",
                     "trap 'echo signalled >$0; exit' USR1; echo running >$0; sleep 1000 & wait", note.toString());
             await(arm, () -> assertThat(note).hasContent("running"));
             osmia.runs("service rm web");

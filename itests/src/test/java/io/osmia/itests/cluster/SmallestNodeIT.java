@@ -2,7 +2,6 @@ package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.client.engine.EngineCall;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.AskingAgain;
@@ -92,7 +91,8 @@ class SmallestNodeIT {
             refusesByName(node);
             assertThat(node.installedCli("service", "ls").out()).contains("web");
             assertThat(node.installedCli("shell", "service ls").err()).contains("the bundle console");
-            refuses(node, "route enable --no-proxy --email a@example.org --directory https://" + node.remoteAddress(), "console");
+            refuses(node, "route enable --no-proxy --email a@example.org --directory https://" + node.remoteAddress(),
+                    "console");
             assertThat(node.logText()).doesNotContain("NoClassDefFound", "ClassNotFound", "ERROR");
         }
     }

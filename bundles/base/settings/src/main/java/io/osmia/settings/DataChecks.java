@@ -48,7 +48,8 @@ public final class DataChecks {
             if ((missing || DataCopy.showsLoss(copy.mark(), record)) && claim.getStay()) {
                 return Optional
                         .of(("its node has lost the files of %s; 'osmia volume restore %2$s' fetches a backup, and"
-                                + " 'osmia volume release %2$s' lets it start without them").formatted(data, slot) + otherwise);
+                                + " 'osmia volume release %2$s' lets it start without them").formatted(data, slot)
+                                + otherwise);
             }
             if (missing) {
                 lost.add(key(record));

@@ -33,7 +33,8 @@ public final class OneOffJobs {
         task.getContainerBuilder().setHealthcheck(HealthConfig.newBuilder().addTest("NONE"));
         for (Mount.Builder mount : task.getContainerBuilder().getMountsBuilderList()) {
             // The volume of a slot stands for an anonymous one, which Compose does not share either.
-            if (mount.getType() == Mount.Type.VOLUME && (mount.getSource().contains(".Task.Slot") || NamedVolumes.isAnonymous(mount.getSource()))) {
+            if (mount.getType() == Mount.Type.VOLUME
+                    && (mount.getSource().contains(".Task.Slot") || NamedVolumes.isAnonymous(mount.getSource()))) {
                 mount.clearSource();
             }
         }

@@ -2,7 +2,6 @@ package io.osmia.client.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-
 import com.google.protobuf.Duration;
 import io.osmia.model.GoDuration;
 import org.junit.jupiter.api.Test;

@@ -34,7 +34,8 @@ public final class LocalPlatforms {
      */
     public static void restrict(List<TaskSpec.Builder> tasks, OsmiaClient client, boolean unpublished) {
         Map<String, List<TaskSpec.Builder>> byImage = tasks.stream()
-                .filter(task -> !task.getContainer().getImage().contains("@") && !ExecutorNeed.of(task.build()).hostProcess())
+                .filter(task -> !task.getContainer().getImage().contains("@")
+                        && !ExecutorNeed.of(task.build()).hostProcess())
                 .collect(Collectors.groupingBy(task -> task.getContainer().getImage()));
         if (byImage.isEmpty()) {
             return;

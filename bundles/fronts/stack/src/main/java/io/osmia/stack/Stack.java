@@ -180,7 +180,8 @@ public final class Stack {
      */
     public static void requireOwner(String name, StackInput input, OsmiaClient client, Consumer<String> warnings) {
         ProjectFolder folder = new ProjectFolder(withFiles(input, new Findings(_ -> {})),
-                ClusterFacts.pathsOf(NodeEngines.of(client)), id -> ClusterFacts.nodeNamesOf(client).getOrDefault(id, id));
+                ClusterFacts.pathsOf(NodeEngines.of(client)),
+                id -> ClusterFacts.nodeNamesOf(client).getOrDefault(id, id));
         folder.requireOwner(ProjectRecord.read(client, new Namespace(name)), new Findings(warnings));
     }
 

@@ -2,7 +2,6 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.client.engine.NodePath;
 import io.osmia.client.plugin.FileTree;
 import io.osmia.settings.ServiceSettings;
@@ -198,13 +197,15 @@ class MountPlacesTest {
 
         assertThat(deploy(() -> ofRepository("./conf:/www"))).contains("tasks would not see the files of ./conf",
                 "; with ':ro' and after 'osmia config rm osmia.s_folder-conf'");
-        assertThat(deploy(() -> ofRepository("./conf:/www:ro"))).contains("; after 'osmia config rm osmia.s_folder-conf'");
+        assertThat(deploy(() -> ofRepository("./conf:/www:ro")))
+                .contains("; after 'osmia config rm osmia.s_folder-conf'");
         places.remove("osmia.s_folder-conf");
         assertThat(deploy(() -> ofRepository("./conf:/www:ro"))).contains("is uploaded: 1 file");
     }
 
     private Stack ofRepository(String mount) {
-        Map<String, String> contents = Map.of("a.yml", StackFolder.service("volumes: [" + mount + "]"), "conf/a.conf", "new");
+        Map<String, String> contents =
+                Map.of("a.yml", StackFolder.service("volumes: [" + mount + "]"), "conf/a.conf", "new");
         TreeFiles tree = new TreeFiles(new FileTree() {
             @Override
             public Map<String, FileTree.Kind> files() {
@@ -217,7 +218,8 @@ class MountPlacesTest {
             }
         });
         return Stack.read("s",
-                new StackInput(List.of(Path.of("a.yml")), List.of(), Map.of(), InputStream.nullInputStream(), tree, true),
+                new StackInput(List.of(Path.of("a.yml")), List.of(), Map.of(), InputStream.nullInputStream(), tree,
+                        true),
                 warnings::add);
     }
 

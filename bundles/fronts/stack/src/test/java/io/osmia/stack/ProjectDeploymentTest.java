@@ -2,7 +2,6 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.gson.JsonParser;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodePath;

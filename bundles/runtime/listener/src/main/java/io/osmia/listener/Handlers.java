@@ -43,7 +43,8 @@ final class Handlers extends HandlerRegistry {
     private final Forwarding forwarding;
     private final Map<String, ServerServiceDefinition> fronts = new ConcurrentHashMap<>();
 
-    Handlers(ListenerKind reach, NodeSettings settings, Services services, BuiltInServices builtIn, Forwarding forwarding) {
+    Handlers(ListenerKind reach, NodeSettings settings, Services services, BuiltInServices builtIn,
+            Forwarding forwarding) {
         this.reach = reach;
         this.settings = settings;
         this.services = services;

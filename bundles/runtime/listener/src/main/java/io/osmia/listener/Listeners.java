@@ -3,7 +3,6 @@ package io.osmia.listener;
 import static io.osmia.settings.node.NodeSetting.ADVERTISE_REMOTE_API;
 import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
 import static io.osmia.settings.node.NodeSetting.LISTEN_REMOTE_API;
-
 import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;

@@ -1,7 +1,6 @@
 package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.osmia.listener.forwarding.LeaderFinder;

@@ -151,7 +151,8 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
             }
         }
         return movable(source).map(
-                slot -> "'osmia volume move " + slot + " " + DataNodes.argument(view, target) + "' brings them together");
+                slot -> "'osmia volume move " + slot + " " + DataNodes.argument(view, target)
+                        + "' brings them together");
     }
 
     private boolean isOccupied(String nodeId, String name) {

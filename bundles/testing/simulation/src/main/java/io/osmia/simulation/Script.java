@@ -1,7 +1,6 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.RecordKind.JOB_RUNS;
-
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskRole;

@@ -2,7 +2,6 @@ package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-
 import io.osmia.api.notification.Problem;
 import io.osmia.containers.internal.tasks.ContainerSync;
 import io.osmia.localdata.internal.DataProblems;
@@ -202,7 +201,8 @@ class LocalDataTest {
         users.removeService("db");
         run("restore shop");
 
-        assertThat(reasons()).singleElement().asString().contains("osmia.volumes=disposable").doesNotContain("--overwrite");
+        assertThat(reasons()).singleElement().asString().contains("osmia.volumes=disposable")
+                .doesNotContain("--overwrite");
         users.set("reader", "volume-policy=disposable");
         settle();
         assertThat(reasons()).isEmpty();

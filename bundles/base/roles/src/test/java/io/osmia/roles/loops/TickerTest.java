@@ -1,7 +1,6 @@
 package io.osmia.roles.loops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.osmia.backups.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
 import io.osmia.model.Sha256;

@@ -159,7 +159,8 @@ final class LocalBackups {
             BackupCopies copies = copies().orElse(null);
             if (copies == null) {
                 copied = Attempt.NONE;
-            } else if ((demanded || mayFollow(copied)) && newest(folder.list()).orElse(null) instanceof StoredBackup backup) {
+            } else if ((demanded || mayFollow(copied))
+                    && newest(folder.list()).orElse(null) instanceof StoredBackup backup) {
                 copyAndTrim(copies, backup.getPath());
             }
         }
@@ -201,7 +202,8 @@ final class LocalBackups {
 
     /** Whether this leader has yet to learn if its copies succeed. */
     boolean awaitsFirstCopy() {
-        return settings().copies() && copied.equals(Attempt.NONE) && copyError().isEmpty() && newest(folder.list()).isPresent();
+        return settings().copies() && copied.equals(Attempt.NONE) && copyError().isEmpty()
+                && newest(folder.list()).isPresent();
     }
 
     /** Waits for no backup, and touches no target. */
@@ -212,7 +214,8 @@ final class LocalBackups {
         // While the last attempt is recent and has not failed, an overdue backup is just being written.
         Instant longAgo = clock.now().minus(STALE_AFTER);
         boolean stuck = !written.error().isEmpty() || (written.time().isBefore(longAgo) && started.isBefore(longAgo));
-        due(status.getBackupsList()).ifPresent(due -> status.setDue(Times.of(due)).setStale(stuck && due.isBefore(longAgo)));
+        due(status.getBackupsList())
+                .ifPresent(due -> status.setDue(Times.of(due)).setStale(stuck && due.isBefore(longAgo)));
         return status;
     }
 

@@ -1,7 +1,6 @@
 package io.osmia.localdata.internal;
 
 import static io.osmia.localdata.internal.VolumeNodes.order;
-
 import io.osmia.control.Refusal;
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;

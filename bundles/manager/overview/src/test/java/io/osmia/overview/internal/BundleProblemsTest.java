@@ -1,7 +1,6 @@
 package io.osmia.overview.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.notification.Problem;
 import io.osmia.model.ContainerTasks;
 import io.osmia.settings.BackupSettings;

@@ -4,7 +4,6 @@ import static io.osmia.scheduler.internal.Scene.discrete;
 import static io.osmia.scheduler.internal.Scene.named;
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.FeatureLevel;
 import io.osmia.settings.node.OptionalBundle;

@@ -61,7 +61,8 @@ public final class LeaderFinder implements AutoCloseable {
      * @param longest how long a call without a deadline waits. When the cluster has had no leader for longer than this,
      *     calls are refused at once
      */
-    public LeaderFinder(Services services, NodeSettings settings, String self, Duration longest, LongSupplier nanoTime) {
+    public LeaderFinder(Services services, NodeSettings settings, String self, Duration longest,
+            LongSupplier nanoTime) {
         this.services = services;
         this.settings = settings;
         this.self = self;

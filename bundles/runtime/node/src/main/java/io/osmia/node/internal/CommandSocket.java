@@ -1,7 +1,6 @@
 package io.osmia.node.internal;
 
 import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
-
 import io.osmia.roles.ThinClients;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.settings.node.OptionalBundle;

@@ -2,7 +2,6 @@ package io.osmia.node.internal;
 
 import static io.osmia.settings.node.NodeSetting.LISTEN_SSH;
 import static io.osmia.settings.node.OptionalBundle.CONSOLE;
-
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.Status;

@@ -1,7 +1,6 @@
 package io.osmia.node.internal;
 
 import static io.osmia.settings.node.NodeSetting.STOP_TASKS_ON_EXIT;
-
 import io.osmia.agent.Workloads;
 import io.osmia.ca.NodeCertificates;
 import io.osmia.roles.Clock;

@@ -11,7 +11,6 @@ import static io.osmia.settings.node.NodeSetting.LISTEN_SSH;
 import static io.osmia.settings.node.NodeSetting.SSH_AUTHORIZED_KEYS;
 import static io.osmia.settings.node.NodeSetting.STATE_DIR;
 import static io.osmia.settings.node.NodeSetting.UNLOCK_KEY;
-
 import io.osmia.raft.StateException;
 import io.osmia.settings.node.NodeSetting;
 import io.osmia.settings.node.NodeSettings;

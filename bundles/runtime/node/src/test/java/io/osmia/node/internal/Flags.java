@@ -1,7 +1,6 @@
 package io.osmia.node.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.settings.node.OptionalBundle;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

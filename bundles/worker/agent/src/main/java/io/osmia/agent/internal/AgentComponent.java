@@ -2,7 +2,6 @@ package io.osmia.agent.internal;
 
 import static io.osmia.settings.node.NodeSetting.EXECUTOR;
 import static io.osmia.settings.node.NodeSetting.GENERIC_NODE_RESOURCES;
-
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
 import io.osmia.agent.internal.attachments.AttachmentExecutor;

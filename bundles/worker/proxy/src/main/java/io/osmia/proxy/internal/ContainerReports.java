@@ -1,7 +1,6 @@
 package io.osmia.proxy.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.util.concurrent.Runnables;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;

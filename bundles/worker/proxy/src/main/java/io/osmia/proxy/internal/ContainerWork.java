@@ -131,6 +131,7 @@ final class ContainerWork {
     }
 
     /** Removes the interfaces and the pause container that a task does not need any more, on a thread of its own. */
+    @SuppressWarnings("UndefinedEquals") // the futures are compared by identity
     void release(String taskId, Runnable then) {
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         releases.add(released);

@@ -1,7 +1,6 @@
 package io.osmia.executor.podman.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.executor.Dns;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.TaskController;

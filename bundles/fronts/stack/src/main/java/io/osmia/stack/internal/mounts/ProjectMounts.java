@@ -107,7 +107,8 @@ public final class ProjectMounts {
                 && !tree.list(Path.of(path.source())).stream().allMatch(PathState::isPlaceholder)) {
             throw path.at()
                     .problem("tasks would not see the files of " + path
-                            + ", since they mount a path of their node; " + (path.isReadOnly() ? "" : "with ':ro' and ") + "after"
+                            + ", since they mount a path of their node; " + (path.isReadOnly() ? "" : "with ':ro' and ")
+                            + "after"
                             + " 'osmia config rm " + stored.name(path, place) + "' these files take its place");
         }
         warnOfUnusedCopy(path, place);

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 /** The source of a mount that gives slots the anonymous volumes of earlier containers. Engines cannot rename a volume. */
 final class AdoptedNames {
 
-    private static final Pattern OF_SLOT = Pattern.compile("\\.Task\\.Slot \"([0-9]{1,9})\"}}(" + NamedVolumes.ANONYMOUS + ")\\{");
+    private static final Pattern OF_SLOT =
+            Pattern.compile("\\.Task\\.Slot \"([0-9]{1,9})\"}}(" + NamedVolumes.ANONYMOUS + ")\\{");
 
     private AdoptedNames() {}
 

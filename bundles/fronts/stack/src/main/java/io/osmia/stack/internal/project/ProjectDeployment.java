@@ -58,7 +58,9 @@ public final class ProjectDeployment {
         this.project = project;
         this.volumes = new AnonymousVolumes(project);
         this.machine = new OneMachine(project);
-        this.origin = project.hasFolder() ? Origin.checked(project.folder(), project.record(), project.options(), project.findings()) : null;
+        this.origin = project.hasFolder()
+                ? Origin.checked(project.folder(), project.record(), project.options(), project.findings())
+                : null;
         document.get("services").map()
                 .forEach((key, service) -> written.put(project.namespace().serviceKey(key), service));
     }

@@ -31,6 +31,7 @@ final class NetfilterSocket implements AutoCloseable {
     private final Arena arena;
     private final MemorySegment buffer;
 
+    @SuppressWarnings("MustBeClosedChecker") // the arena is closed with the socket
     NetfilterSocket(String namespace) throws IOException, InterruptedException {
         socket = Namespaces.open(
                 namespace, () -> Libc.SOCKET.call(AF_NETLINK, Libc.SOCK_RAW | Libc.CLOSE_ON_EXEC, NETLINK_NETFILTER));

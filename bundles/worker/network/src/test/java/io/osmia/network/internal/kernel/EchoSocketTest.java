@@ -1,7 +1,6 @@
 package io.osmia.network.internal.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.network.internal.kernel.EchoSocket.Packet;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.osmia.network.internal.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.network.internal.kernel.Machine;
 import java.nio.file.Files;
 import java.nio.file.Path;
