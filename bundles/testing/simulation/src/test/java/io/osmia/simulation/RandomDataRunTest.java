@@ -15,6 +15,7 @@ class RandomDataRunTest {
     @ValueSource(longs = {
         35001110, // a slot uses a copy of one volume, and only misses a copy of the other
         37000613, // one of two writers that are deployed again finds a further copy
+        38009728, // a return to the copy of one volume would leave another that is shared
         39003933, // a disposable task has to be scaled away for the advised restore
     })
     void whatOnceFailedDoesNotFailAgain(long seed) {

@@ -86,8 +86,9 @@ public record DataProblems(View view) {
         Problem problem = critical(TASK_WITHOUT_DATA, use,
                 (runs ? " runs on " : " would start on ") + home + " without its data, which are in " + others + ".");
         String choice = "Choose the copy to keep with 'osmia volume release " + use.user() + " NODE'";
-        boolean oneWayBack = missed.stream().allMatch(copy -> copy.getState() != State.LOST
-                && DataGroup.isAt(view, copy, missed.getFirst().getNodeId()));
+        String back = missed.getFirst().getNodeId();
+        boolean oneWayBack = SlotRelease.leftBehind(view, use, back).isEmpty()
+                && missed.stream().allMatch(copy -> copy.getState() != State.LOST && DataGroup.isAt(view, copy, back));
         return Optional.of(oneWayBack
                 ? problem.next(choice + ", or bring the task back when that node can take it.",
                         "osmia volume return " + use.user())

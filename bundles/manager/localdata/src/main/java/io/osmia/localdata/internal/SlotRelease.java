@@ -95,6 +95,9 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         slot.refuseIf(tx,
                 missed.stream().anyMatch(copy -> copy.getState() == State.LOST || !DataNodes.isInEngine(tx, copy)),
                 "would not find its files on " + DataNodes.name(tx, nodeId) + "; restore or release it");
+        List<String> left = leftBehind(tx, slot.use(tx), nodeId);
+        slot.refuseIf(tx, !left.isEmpty(), "would leave the files that it shares with " + String.join(", ", left)
+                + "; choose its node with 'osmia volume release " + slot.name(tx) + " NODE'");
         List<VolumeSlot> partners =
                 slot.use(tx).spreads() ? List.of() : DataGroup.around(tx, slot, record.getNodeId()).slots();
         choose(slot.use(tx), nodeId, LocalData::getEvidence);
@@ -105,6 +108,24 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
             }
         }
         return slot.read(tx);
+    }
+
+    /** The slots that share a copy with this one, and have none on the node to return to. */
+    static List<String> leftBehind(View view, DataUse use, String nodeId) {
+        List<String> left = new ArrayList<>();
+        for (LocalData home : use.homes(view)) {
+            if (home.getNodeId().equals(nodeId)) {
+                continue;
+            }
+            List<String> returning = new DataRecord(view, home.getName()).onOrNew(nodeId).getMissedByList();
+            DataUsers users = new DataUsers(view, home);
+            for (String user : users.sharingWith(use)) {
+                if (!user.equals(use.user()) && !returning.contains(user) && users.find(user).isPresent()) {
+                    left.add(user);
+                }
+            }
+        }
+        return left.stream().distinct().toList();
     }
 
     private SlotVolumes releaseToAnyNode(DataUse use) {
