@@ -272,8 +272,12 @@ final class DataOperator {
     private void followAdvice(List<String> messages, boolean late) {
         SortedMap<String, List<String>> advised = new TreeMap<>();
         for (String message : messages) {
+                        // A reader's node does not know the writers. They usually wait too, and their own advice comes first.
+            String named = late && message.contains("WRITER") && uploadsHaveWriter()
+                    ? message.replace("WRITER", chance.of(List.of("app.1", "cron.1")))
+                    : message;
             List<String> lines =
-                    ADVICE.matcher(message).results().map(match -> match.group(1).replace(" --overwrite", "")).toList();
+                    ADVICE.matcher(named).results().map(match -> match.group(1).replace(" --overwrite", "")).toList();
             for (String command : lines) {
                 advised.computeIfAbsent(command.split(" ", 3)[1].replaceFirst("cron.1|job.0|shop", "app.1"),
                         _ -> new ArrayList<>())
@@ -282,8 +286,7 @@ final class DataOperator {
             RESTART_ADVICE.matcher(message).results().forEach(match -> restart(match.group(1)));
             ENGINE_ADVICE.matcher(message).results().filter(_ -> chance.in(4))
                     .forEach(match -> cluster.agent(match.group(1)).useEngine(match.group(2)));
-            if (late && lines.isEmpty() && message.contains("osmia.volumes=disposable")
-                    && !(message.contains("without a writer") && uploadsHaveWriter())) {
+            if (late && lines.isEmpty() && message.contains("osmia.volumes=disposable")) {
                 users.set(id(message.split(" ", 2)[0]), "volume-policy=disposable");
             }
         }

@@ -17,6 +17,7 @@ class RandomDataRunTest {
         37000613, // one of two writers that are deployed again finds a further copy
         38009728, // a return to the copy of one volume would leave another that is shared
         39003933, // a disposable task has to be scaled away for the advised restore
+        41001863, // a reader still waits for a lost folder after its writers have begun anew
     })
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomDataRun(seed).check();
