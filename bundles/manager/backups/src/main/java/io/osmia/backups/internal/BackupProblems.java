@@ -24,6 +24,7 @@ public final class BackupProblems {
     private static final String BACKUP_STALE = "backup-stale";
     /** Problem: the copy of the newest backup has failed. */
     private static final String BACKUP_NOT_COPIED = "backup-not-copied";
+
     /** Other managers are asked only in every so many rounds, since that needs new connections. */
     private static final int ROUNDS = 12;
 

@@ -23,6 +23,7 @@ import io.osmia.store.View;
 import io.osmia.transport.NodeCall;
 import io.osmia.transport.NodeCallRegistry;
 import io.osmia.transport.ResticRepository;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.VolumeBytes;
@@ -87,7 +88,9 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         if (repositories instanceof ResticRepository.Factory present) {
             return BackupRepository.of(access, present);
         }
-        throw Refusal.precondition(OptionalBundle.BACKUPS.refusal("a backup of volumes", "the leader")).exception();
+        OptionalBundle backups = OptionalBundle.BACKUPS;
+        throw new Refusal(Status.Code.FAILED_PRECONDITION, backups.refusal("a backup of volumes", "the leader"),
+                RefusalCode.BUNDLE_MISSING.about(backups.toString())).exception();
     }
 
     @Override
