@@ -59,11 +59,20 @@ public final class DataScheduling {
         DataUse use = DataUse.of(view, task);
         List<DataRecord> records = use.names().stream().map(name -> new DataRecord(view, name)).toList();
         DataClaim.Builder findings = DataClaim.newBuilder().setGeneration(DataAssignment.digest(use, records));
+        records.stream().filter(record -> followsWriters(use, record))
+                .forEach(record -> record.forget(List.of(use.user())));
         List<LocalData> found = new DataSearch(view, use, nodes, partners).find(records);
         found.forEach(copy -> partners.reserve(use, copy));
         records.forEach(record -> record.join(use, DataAssignment.named(found, record.name())));
         return new Answer(DataClaims.with(task, findings.addAllCopies(found).build()),
                 new DataChoice(view, use, records, nodes, partners).decide());
+    }
+
+    /** The record still names a slot that once wrote the data. While it only reads them, it looks for their writers as any reader does. */
+    private boolean followsWriters(DataUse use, DataRecord record) {
+        return !use.written().contains(record.name()) && record.copies().stream()
+                .flatMap(copy -> new DataUsers(view, copy).present().stream())
+                .anyMatch(writer -> !writer.task().getServiceId().equals(use.task().getServiceId()));
     }
 
     /** Notes a placement of this round, which the services that share the task's data follow. */

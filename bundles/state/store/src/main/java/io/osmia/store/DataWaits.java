@@ -138,9 +138,10 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         return everywhere("its " + text(apart) + " is on " + DataNodes.name(view, apart.getNodeId())
                 + ", and its other data are on " + DataNodes.name(view, first.getNodeId()) + "; "
                 + joiningMove(first, apart.getNodeId()).or(() -> joiningMove(apart, first.getNodeId()))
-                        .orElse(use.isUser()
-                                ? "'osmia volume release " + use.user() + " NODE' starts it on the files of one node"
-                                : "the label osmia.volumes=disposable lets it start without them"));
+                        .orElse("")
+                + (use.isUser()
+                        ? "'osmia volume release " + use.user() + " NODE' starts it on the files of one node"
+                        : "the label osmia.volumes=disposable lets it start without them"));
     }
 
     /** Empty if the move would be refused, because others use a volume of the same name on the target. */
@@ -152,7 +153,7 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         }
         return movable(source).map(
                 slot -> "'osmia volume move " + slot + " " + DataNodes.argument(view, target)
-                        + "' brings them together");
+                        + "' brings them together; ");
     }
 
     private boolean isOccupied(String nodeId, String name) {
