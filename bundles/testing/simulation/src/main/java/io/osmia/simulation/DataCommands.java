@@ -8,6 +8,7 @@ import io.osmia.localdata.internal.SlotRelease;
 import io.osmia.localdata.internal.StaleCopies;
 import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.DataNodes;
@@ -84,14 +85,19 @@ final class DataCommands {
         String before = slot.read(cluster.view()).getNodeId();
         SlotVolumes answer = write(
                 tx -> node.isEmpty() ? new SlotRelease(tx, slot).release() : new SlotRelease(tx, slot).release(node));
-        for (String volume : answer.getVolumesList()) {
+        // The answer describes the running task. The user also means the volumes for which its successor waits.
+        SortedSet<String> volumes = new TreeSet<>(answer.getVolumesList());
+        cluster.view().find(Table.TASKS, By.slot(slot.serviceId(), slot.number())).stream()
+                .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task))
+                .forEach(task -> volumes.addAll(Disk.written(task)));
+        for (String volume : volumes) {
             boolean usedElsewhere = cluster.view().find(Table.TASKS, By.ALL).stream()
                     .anyMatch(task -> Rejections.isOnNode(task) && !task.getNodeId().equals(before)
                             && Disk.names(task).contains(volume));
-            if (!answer.getNodeId().equals(before) || usedElsewhere || answer.getVolumesCount() > 1) {
+            if (!answer.getNodeId().equals(before) || usedElsewhere || volumes.size() > 1) {
                 oracle.part(volume);
             }
-            machine(answer.getNodeId()).ifPresentOrElse(
+            machine(node.isEmpty() ? answer.getNodeId() : node).ifPresentOrElse(
                     chosen -> oracle.chose(cluster, name(answer), volume, disk(chosen.id())),
                     () -> oracle.released(cluster, name(answer), volume));
         }

@@ -173,7 +173,8 @@ final class DataOperator {
         List<Task> tasks = cluster.view().find(Table.TASKS, By.node(machine.id())).stream()
                 .filter(task -> WriteOracle.isWanted(cluster, task) && Disk.written(task).contains(volume)).toList();
         boolean established =
-                tasks.stream().anyMatch(task -> keeps(machine, task)) && tasks.stream().allMatch(TaskFacts::isRunning)
+                tasks.stream().anyMatch(task -> keeps(machine, task, volume))
+                        && tasks.stream().allMatch(TaskFacts::isRunning)
                         && machine.disk.reported.contains(volume);
         cluster.history().add("%s starts anew without its volume %s", machine.id(), volume);
         machine.killMachine();
@@ -183,10 +184,11 @@ final class DataOperator {
         machine.reportVolumes();
     }
 
-    /** Whether the task writes data that count, in the machine's present engine. */
-    private boolean keeps(Agent machine, Task task) {
-        ServiceSpec spec = Objects.requireNonNull(cluster.view().get(Table.SERVICES, task.getServiceId())).getSpec();
-        return VolumePolicy.of(spec, List::of) != VolumePolicy.DISPOSABLE && machine.tasks().contains(task.getId())
+    /** Whether the task and its successor write data that count, in the machine's present engine. */
+    private boolean keeps(Agent machine, Task task, String volume) {
+        Service service = Objects.requireNonNull(cluster.view().get(Table.SERVICES, task.getServiceId()));
+        return WriteOracle.policy(cluster, service.getSpec()) != VolumePolicy.DISPOSABLE
+                && WriteOracle.wouldWrite(service, task.getSlot(), volume) && machine.tasks().contains(task.getId())
                 && machine.diskOf(task).equals(machine.disk);
     }
 
@@ -272,7 +274,7 @@ final class DataOperator {
     private void followAdvice(List<String> messages, boolean late) {
         SortedMap<String, List<String>> advised = new TreeMap<>();
         for (String message : messages) {
-                        // A reader's node does not know the writers. They usually wait too, and their own advice comes first.
+            // A reader's node does not know the writers. They usually wait too, and their own advice comes first.
             String named = late && message.contains("WRITER") && uploadsHaveWriter()
                     ? message.replace("WRITER", chance.of(List.of("app.1", "cron.1")))
                     : message;

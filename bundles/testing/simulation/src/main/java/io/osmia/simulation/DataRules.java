@@ -7,6 +7,8 @@ import io.osmia.model.TaskRole;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.VolumePolicy;
+import io.osmia.settings.VolumeWriters;
+import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.DataScheduling;
@@ -16,9 +18,11 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.VolumeOperation.Step;
+import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,6 +69,7 @@ final class DataRules {
     private void oneCopy(SimulatedCluster cluster, Task task, String volume) {
         for (Task other : cluster.agents().stream().flatMap(agent -> agent.workloads().stream()).toList()) {
             if (!other.getServiceId().equals(task.getServiceId()) && !other.getNodeId().equals(task.getNodeId())
+                    && (Disk.written(task).contains(volume) || Disk.written(other).contains(volume))
                     && Disk.names(other).contains(volume) && sharesData(cluster, task) && sharesData(cluster, other)) {
                 require((oracle.isParted(volume) || !DataUse.of(cluster.view(), task).stays())
                         && new DataProblems(cluster.view()).all().stream()
@@ -88,10 +93,15 @@ final class DataRules {
         }
         DataSlots.evicting(view).forEach(slot -> givenUp.addAll(slot.getLostTaskIdsList()));
         for (Change<?> change : commit.changes()) {
+            if (change.object() instanceof Cluster) {
+                view.find(Table.SERVICES, By.ALL).forEach(service -> oracle.submitted(cluster, service.getSpec()));
+            }
             if (change.object() instanceof Service service) {
                 oracle.submitted(cluster, service.getSpec());
-                if (change.kind() == Change.Kind.REMOVE) {
-                    oracle.serviceRemoved();
+                if (change.kind() == Change.Kind.REMOVE
+                        || (change.former() instanceof Service former
+                                && !written(service).containsAll(written(former)))) {
+                    oracle.mountsRemoved();
                 }
             }
             if (change.object() instanceof Task task && NamedVolumes.anyMounted(task.getSpec()) && !Rules.ended(task)
@@ -102,11 +112,15 @@ final class DataRules {
                 }
                 if (change.former() instanceof Task former && former.getNodeId().isEmpty()
                         && !task.getNodeId().isEmpty()) {
-                    oracle.placed(task, service.getSpec());
+                    oracle.placed(cluster, task, service.getSpec());
                     placed(cluster, commit, task);
                 }
             }
         }
+    }
+
+    private static Collection<String> written(Service service) {
+        return VolumeWriters.written(service.getSpec().getTask().getContainer(), true);
     }
 
     private static void placed(SimulatedCluster cluster, Commit commit, Task task) {

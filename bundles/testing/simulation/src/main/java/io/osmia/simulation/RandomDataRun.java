@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.settings.ServiceSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,19 +8,26 @@ import java.util.List;
 /** Services with local volumes under random failures, with moves that break off at any step. */
 final class RandomDataRun extends SeededRun {
 
+    /** The newest kind of step that a run takes. A seed repeats its history only with the steps that it was found with. */
+    enum Steps {
+        BASIC,
+        DISCARDS,
+        MOUNTS
+    }
+
     private final DataOperator operator = new DataOperator(cluster, users);
     private final List<String> disposable = new ArrayList<>();
-    private final boolean discards;
+    private final Steps steps;
+    private String shared = "";
     private int version;
 
     RandomDataRun(long seed) {
-        this(seed, true);
+        this(seed, Steps.MOUNTS);
     }
 
-    /** @param discards false repeats the history that the seed had before users discarded stale copies */
-    RandomDataRun(long seed, boolean discards) {
+    RandomDataRun(long seed, Steps steps) {
         super(seed);
-        this.discards = discards;
+        this.steps = steps;
     }
 
     @Override
@@ -31,7 +39,7 @@ final class RandomDataRun extends SeededRun {
                 + oneOf("volume-policy=stay", "on-node-lost=keep", "label=loose"));
         operator.deploy("cache",
                 "replicas=2 local-volume=cache " + oneOf("port=80", "max-per-node=1", "order=start-first"));
-        String shared = operator.deploySharing();
+        shared = operator.deploySharing();
         operator.deploy("job", "stack=shop completions=1 image=finishing "
                 + oneOf(shared, shared, "local-volume=results", "local-volume=results volume-policy=stay"));
         cluster.run(Duration.ofSeconds(20));
@@ -47,7 +55,11 @@ final class RandomDataRun extends SeededRun {
 
     @Override
     void step() {
-        if (discards && chance.in(6)) {
+        if (steps == Steps.MOUNTS && chance.in(8)) {
+            changeSpec();
+            cluster.run(chance.millis(0, 3_000));
+        }
+        if (steps != Steps.BASIC && chance.in(6)) {
             operator.discard();
         }
         String service = operator.id(oneOf("db", "db", "cache"));
@@ -69,6 +81,19 @@ final class RandomDataRun extends SeededRun {
             case 10, 11, 12 -> injector.machine();
             case 13, 14 -> injector.leader();
             default -> injector.workload();
+        }
+    }
+
+    /** Changes mounts or the policy of the cluster, or rolls any change back. */
+    private void changeSpec() {
+        String uploads = shared.substring(shared.indexOf("local-volume="));
+        switch (chance.below(6)) {
+            case 0 -> users.set(operator.id("db"), "local-volume="
+                    + oneOf("db-{{.Task.Slot}}", "db-{{.Task.Slot}},log-{{.Task.Slot}}", "log-{{.Task.Slot}}"));
+            case 1 -> users.set(operator.id("app"), oneOf(uploads, uploads + ",queue", "local-volume=queue"));
+            case 2 -> users.set(operator.id("cron"), oneOf(uploads, uploads + ":ro"));
+            case 3 -> users.labelCluster(ServiceSettings.VOLUMES.key(), oneOf("stay", "stay", "disposable", ""));
+            default -> users.attempt(() -> users.rollBack(operator.id(oneOf("db", "db", "cache", "app", "cron"))));
         }
     }
 

@@ -25,6 +25,7 @@ import io.osmia.wire.osmia.RunJobRequest;
 import io.osmia.wire.osmia.SetTeamRequest;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateVolumeRequest;
@@ -259,10 +260,25 @@ final class Users {
     }
 
     void keepHistory(long tasks) {
+        changeCluster(spec -> spec.getOrchestrationBuilder().setTaskHistoryRetentionLimit(tasks));
+    }
+
+    /** @param value empty removes the label */
+    void labelCluster(String key, String value) {
+        cluster.history().add("cluster: %s=%s", key, value);
+        changeCluster(spec -> {
+            spec.getAnnotationsBuilder().removeLabels(key);
+            if (!value.isEmpty()) {
+                spec.getAnnotationsBuilder().putLabels(key, value);
+            }
+        });
+    }
+
+    private void changeCluster(Consumer<ClusterSpec.Builder> change) {
         write(tx -> {
             Cluster.Builder changed =
                     there(tx.get(Table.CLUSTERS, SimulatedCluster.ID), SimulatedCluster.ID).toBuilder();
-            changed.getSpecBuilder().getOrchestrationBuilder().setTaskHistoryRetentionLimit(tasks);
+            change.accept(changed.getSpecBuilder());
             tx.update(Table.CLUSTERS, changed.build());
         });
     }

@@ -9,6 +9,7 @@ import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.Table;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
@@ -52,12 +53,16 @@ final class WriteOracle {
     private List<Problem> problems = List.of();
     private long problemsVersion;
 
-    void placed(Task task, ServiceSpec spec) {
-        policies.put(task.getId(), spec.hasGlobal() ? VolumePolicy.DISPOSABLE : VolumePolicy.of(spec, List::of));
+    static VolumePolicy policy(SimulatedCluster cluster, ServiceSpec spec) {
+        return VolumePolicy.of(spec, () -> cluster.view().find(Table.CLUSTERS, By.ALL));
+    }
+
+    void placed(SimulatedCluster cluster, Task task, ServiceSpec spec) {
+        policies.put(task.getId(), spec.hasGlobal() ? VolumePolicy.DISPOSABLE : policy(cluster, spec));
     }
 
     void submitted(SimulatedCluster cluster, ServiceSpec spec) {
-        if (VolumePolicy.of(spec, List::of) == VolumePolicy.DISPOSABLE) {
+        if (policy(cluster, spec) == VolumePolicy.DISPOSABLE) {
             disposed(cluster, spec);
         }
         if (spec.getReplicated().getReplicas() > 1 && !ServiceSettings.COMPOSE.isSet(spec)) {
@@ -149,10 +154,12 @@ final class WriteOracle {
         overwritten(disk, volume);
     }
 
-    /** A release has let the slot start anywhere. It also speaks for the removed services whose place the slot has taken. */
+    /** A release has let the slot start anywhere. It also speaks for the services that are removed, or no longer write the volume. */
     void released(SimulatedCluster cluster, String slot, String volume) {
         accept(cluster, volume, writer -> writer.slot.equals(slot)
-                || cluster.view().find(Table.SERVICES, By.name(service(writer))).isEmpty(), Set.of());
+                || cluster.view().find(Table.SERVICES, By.name(service(writer))).stream()
+                        .noneMatch(service -> wouldWrite(service, slot(writer), volume)),
+                Set.of());
     }
 
     boolean isParted(String volume) {
@@ -201,8 +208,8 @@ final class WriteOracle {
         }
     }
 
-    /** Exemption: so does a deletion together with the removal of a service, for a bind mount or before the node's next report. */
-    void serviceRemoved() {
+    /** Exemption: so does a deletion together with the removal of a service or of its mount, for a bind mount or before the node's next report. */
+    void mountsRemoved() {
         unnoticed.forEach(deletion -> overwritten(deletion.disk, deletion.volume));
         unnoticed.clear();
     }
@@ -218,6 +225,16 @@ final class WriteOracle {
 
     private static String service(Writer writer) {
         return writer.slot.substring(0, writer.slot.indexOf('.'));
+    }
+
+    private static long slot(Writer writer) {
+        return Long.parseLong(writer.slot.substring(writer.slot.indexOf('.') + 1));
+    }
+
+    /** Whether the next task of the slot would write the volume. */
+    static boolean wouldWrite(Service service, long slot, String volume) {
+        return Disk.written(Task.newBuilder().setSlot(slot).setSpec(service.getSpec().getTask())
+                .setServiceAnnotations(service.getSpec().getAnnotations()).build()).contains(volume);
     }
 
     private static Writer writer(Task task, String volume) {

@@ -19,8 +19,8 @@ class RandomDataRunTest {
         39003933, // a disposable task has to be scaled away for the advised restore
         41001863, // a reader still waits for a lost folder after its writers have begun anew
     })
-    void whatOnceFailedDoesNotFailAgain(long seed) {
-        new RandomDataRun(seed).check();
+    void whatOnceFailedWithFixedMountsDoesNotFailAgain(long seed) {
+        new RandomDataRun(seed, RandomDataRun.Steps.DISCARDS).check();
     }
 
     @ParameterizedTest
@@ -32,6 +32,6 @@ class RandomDataRunTest {
         33000909, // the data begin to count during a rebalance
     })
     void whatOnceFailedWithoutDiscardsDoesNotFailAgain(long seed) {
-        new RandomDataRun(seed, false).check();
+        new RandomDataRun(seed, RandomDataRun.Steps.BASIC).check();
     }
 }
