@@ -40,8 +40,10 @@ record Affinity(Operator operator, String wanted, Function<NodeTasks, Stream<Str
 
     /** The image reference as written, without its digest, and without its tag. */
     private static Stream<String> forms(String image) {
-        String tagged = image.replaceFirst("@.*", "");
-        return Stream.of(image, tagged, tagged.replaceFirst(":[^/:]*$", ""));
+        String tagged = image.split("@", 2)[0];
+        int colon = tagged.lastIndexOf(':');
+        String name = colon > tagged.lastIndexOf('/') ? tagged.substring(0, colon) : tagged;
+        return Stream.of(image, tagged, name).distinct();
     }
 
     @Override
