@@ -52,9 +52,10 @@ final class DataChoice {
                 missed.addAll(copies);
             }
         }
-        // A copy that the slot only misses must not take it away from those that it uses.
+        // A copy that the slot only misses, or has never written, must not take it away from those that it uses.
         homes.sort(Comparator.comparing((LocalData home) -> !use.hasUsed(view, home.getName()))
-                .thenComparing(home -> !home.getUsersList().contains(use.user())));
+                .thenComparing(home -> !home.getUsersList().contains(use.user()))
+                .thenComparing(home -> !home.getWritten()));
         this.waits = new DataWaits(view, use, homes);
     }
 

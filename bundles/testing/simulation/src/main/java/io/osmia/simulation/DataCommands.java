@@ -97,7 +97,7 @@ final class DataCommands {
             if (!answer.getNodeId().equals(before) || usedElsewhere || volumes.size() > 1) {
                 oracle.part(volume);
             }
-            machine(node.isEmpty() ? answer.getNodeId() : node).ifPresentOrElse(
+            machine(node.isEmpty() && !answer.getReleased() ? answer.getNodeId() : node).ifPresentOrElse(
                     chosen -> oracle.chose(cluster, name(answer), volume, disk(chosen.id())),
                     () -> oracle.released(cluster, name(answer), volume));
         }

@@ -13,6 +13,15 @@ class RandomDataRunTest {
 
     @ParameterizedTest
     @ValueSource(longs = {
+        53000179, // a slot has a written volume on one node, and an unused one on another
+        54001659, // a release to any node, while the running task has a further volume
+    })
+    void whatOnceFailedDoesNotFailAgain(long seed) {
+        new RandomDataRun(seed).check();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {
         35001110, // a slot uses a copy of one volume, and only misses a copy of the other
         37000613, // one of two writers that are deployed again finds a further copy
         38009728, // a return to the copy of one volume would leave another that is shared
