@@ -276,7 +276,7 @@ final class DataOperator {
         for (String message : messages) {
             // A reader's node does not know the writers. They usually wait too, and their own advice comes first.
             String named = late && message.contains("WRITER") && uploadsHaveWriter()
-                    ? message.replace("WRITER", chance.of(List.of("app.1", "cron.1")))
+                    ? message.replace("WRITER", chance.of(List.of("app.1", "cron.1", "job.0")))
                     : message;
             List<String> lines =
                     ADVICE.matcher(named).results().map(match -> match.group(1).replace(" --overwrite", "")).toList();

@@ -15,6 +15,8 @@ class RandomDataRunTest {
     @ValueSource(longs = {
         53000179, // a slot has a written volume on one node, and an unused one on another
         54001659, // a release to any node, while the running task has a further volume
+        54002684, // a job is the only writer that a waiting reader has
+        54003155, // the node holds an update back for a lost volume that the running task does not mount
     })
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomDataRun(seed).check();
