@@ -98,7 +98,7 @@ final class DataOperator {
                 case 6 -> commands.run("release " + slot);
                 case 7 -> commands.run("release " + slot + " " + any.id());
                 case 8 -> commands.run("return " + slot);
-                case 9 -> delete(own, chance.of(Disk.written(task)));
+                case 9 -> delete(own, task.getSlot(), chance.of(Disk.written(task)));
                 case 10, 11 -> replaceMachine(own);
                 case 12 -> someServices().forEach(name -> restart(name));
                 default -> deployAgain();
@@ -169,7 +169,7 @@ final class DataOperator {
         }
     }
 
-    private void delete(Agent machine, String volume) {
+    private void delete(Agent machine, long slot, String volume) {
         List<Task> tasks = cluster.view().find(Table.TASKS, By.node(machine.id())).stream()
                 .filter(task -> WriteOracle.isWanted(cluster, task) && Disk.written(task).contains(volume)).toList();
         boolean established =
@@ -179,7 +179,7 @@ final class DataOperator {
         cluster.history().add("%s starts anew without its volume %s", machine.id(), volume);
         machine.killMachine();
         machine.disk.delete(volume);
-        cluster.rules().data.oracle.deleted(machine, volume, established);
+        cluster.rules().data.oracle.deleted(machine, slot, volume, established);
         machine.start();
         machine.reportVolumes();
     }

@@ -1,13 +1,13 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.VolumePolicy;
-import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -22,7 +22,6 @@ import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -98,10 +97,10 @@ final class DataRules {
             }
             if (change.object() instanceof Service service) {
                 oracle.submitted(cluster, service.getSpec());
-                if (change.kind() == Change.Kind.REMOVE
-                        || (change.former() instanceof Service former
-                                && !written(service).containsAll(written(former)))) {
-                    oracle.mountsRemoved();
+                if (change.kind() == Change.Kind.REMOVE) {
+                    oracle.mountsChanged(service, Service.getDefaultInstance());
+                } else if (change.former() instanceof Service former) {
+                    oracle.mountsChanged(former, service);
                 }
             }
             if (change.object() instanceof Task task && NamedVolumes.anyMounted(task.getSpec()) && !Rules.ended(task)
@@ -117,10 +116,6 @@ final class DataRules {
                 }
             }
         }
-    }
-
-    private static Collection<String> written(Service service) {
-        return VolumeWriters.written(service.getSpec().getTask().getContainer(), true);
     }
 
     private static void placed(SimulatedCluster cluster, Commit commit, Task task) {

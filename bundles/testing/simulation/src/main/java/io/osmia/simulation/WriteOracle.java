@@ -31,7 +31,7 @@ final class WriteOracle {
     /** @param slot by the name of its service, which a new service can have again; {@link #ALL} for all that share the volume */
     private record Writer(String slot, String volume) {}
 
-    private record Deletion(Disk disk, String volume) {}
+    private record Deletion(Disk disk, long slot, String volume) {}
 
     private static final String ALL = "*.1";
 
@@ -200,18 +200,23 @@ final class WriteOracle {
      *
      * @param established whether a task that is not disposable ran on it, none was about to start, and the node had reported it since the last command
      */
-    void deleted(Agent machine, String volume, boolean established) {
+    void deleted(Agent machine, long slot, String volume, boolean established) {
         if (established) {
-            unnoticed.add(new Deletion(machine.disk, volume));
+            unnoticed.add(new Deletion(machine.disk, slot, volume));
         } else {
             overwritten(machine.disk, volume);
         }
     }
 
-    /** Exemption: so does a deletion together with the removal of a service or of its mount, for a bind mount or before the node's next report. */
-    void mountsRemoved() {
-        unnoticed.forEach(deletion -> overwritten(deletion.disk, deletion.volume));
-        unnoticed.clear();
+    /** Exemption: so does a deletion together with the removal of a writer or of its mount, for a bind mount or before the node's next report. */
+    void mountsChanged(Service before, Service after) {
+        for (Deletion deletion : List.copyOf(unnoticed)) {
+            if (wouldWrite(before, deletion.slot, deletion.volume)
+                    && !wouldWrite(after, deletion.slot, deletion.volume)) {
+                overwritten(deletion.disk, deletion.volume);
+                unnoticed.remove(deletion);
+            }
+        }
     }
 
     static boolean isWanted(SimulatedCluster cluster, Task task) {
