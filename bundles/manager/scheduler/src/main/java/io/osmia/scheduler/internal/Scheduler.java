@@ -162,7 +162,7 @@ public final class Scheduler implements Reconciler {
             }
             switch (change.object()) {
                 case Task task when gone -> forget(task.getId());
-                case Task task when seen(task) -> {}
+                case Task task when seen(task, change.former()) -> {}
                 case Task task -> fold(task, now);
                 case Node node when gone -> accounting.removeNode(node.getId());
                 case Node node -> fold(node, change.former());
@@ -212,13 +212,14 @@ public final class Scheduler implements Reconciler {
 
     /**
      * Whether this version of the task is known. The scheduler's own writes come back as commits after {@link #written}
-     * has read them.
+     * has read them. A transaction can change a task twice, and both changes have its version.
      */
-    private boolean seen(Task task) {
+    private boolean seen(Task task, @Nullable Object former) {
+        boolean changedAgain = former instanceof Task before && version(before) == version(task);
         @Nullable Task known = accounting.get(task.getId());
         known = known != null ? known : queue.get(task.getId());
         known = known != null ? known : preassigned.get(task.getId());
-        return known != null && version(known) >= version(task);
+        return known != null && (changedAgain ? version(known) > version(task) : version(known) >= version(task));
     }
 
     private static long version(Task task) {

@@ -90,6 +90,28 @@ class SchedulerTest {
     }
 
     @Test
+    void aTaskThatIsStoppedAndGivenUpInOneTransactionFreesItsPlace() {
+        scene.service("s", 1, Map.of());
+        scene.node("n1", node -> node.getDescriptionBuilder().getResourcesBuilder().setMemoryBytes(1000));
+        Consumer<Task.Builder> large =
+                task -> task.getSpecBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(900);
+        String lost = scene.task("s", large.andThen(running("n1")));
+        scene.start();
+
+        scene.simulation.store().update(1, tx -> {
+            Task.Builder stopped =
+                    tx.update(Table.TASKS, scene.stored(lost).toBuilder().setDesiredState(TaskState.SHUTDOWN).build())
+                            .toBuilder();
+            stopped.getStatusBuilder().setState(TaskState.ORPHANED);
+            return tx.update(Table.TASKS, stopped.build());
+        });
+        String next = scene.task("s", large);
+        scene.run();
+
+        assertThat(scene.nodeOf(next)).isEqualTo("n1");
+    }
+
+    @Test
     void aNodeThatIsGoneGetsNothing() {
         nodes("n1");
         scene.task("s", running("n1"));
