@@ -15,6 +15,7 @@ import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -45,6 +46,7 @@ public final class Evictions {
     public void touched(View view, Object object) {
         switch (object) {
             case Resource resource when DataScheduling.dependsOn(resource) -> readRequests(view);
+            case Cluster _ -> view.find(Table.SERVICES, By.ALL).forEach(service -> touched(view, service));
             case Service service when NamedVolumes.anyMounted(service.getSpec().getTask()) ->
                 view.find(Table.TASKS, By.service(service.getId())).forEach(task -> touched(view, task));
             case Task task when DataScheduling.hasStaleClaim(view, task) -> due.add(task.getId());

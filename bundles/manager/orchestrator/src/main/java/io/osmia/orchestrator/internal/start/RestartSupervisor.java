@@ -7,6 +7,7 @@ import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -69,7 +70,7 @@ public final class RestartSupervisor {
         if (TaskStates.spendsAttempt(old)) {
             history.add(key, replacement, TaskStates.reported(old));
         }
-        starts.add(replacement, before(view, key, old), delay(view, old), now);
+        starts.add(replacement, before(view, service, old), delay(view, old), now);
         // A successor may never be able to start, so the version that ran comes back first (rule 3.6.8).
         return List.of(TaskEdits.replace(Stream.concat(Stream.of(old), successors.stream()).map(Task::getId).toList(),
                 replacement));
@@ -77,12 +78,15 @@ public final class RestartSupervisor {
 
     /**
      * The tasks that the replacement has to wait for: the old task, stopping tasks of its slot on DOWN nodes, and, if
-     * the old task never started, the tasks that it waited for.
+     * the old task never started, the tasks that it waited for. A service that keeps its tasks on lost nodes also waits for the old
+     * task's successors, whose nodes may be lost meanwhile.
      */
-    private static List<Task> before(View view, SlotKey key, Task old) {
+    private static List<Task> before(View view, Service service, Task old) {
+        boolean keeps = NodeLossPolicy.of(service.getSpec()).equals(NodeLossPolicy.KEEP);
         boolean waited = TaskStates.desires(old, TaskState.READY);
-        return SlotTasks.tasks(view, key).stream()
+        return SlotTasks.tasks(view, SlotKey.of(service, old)).stream()
                 .filter(task -> task.getId().equals(old.getId()) || task.getId().equals(Succession.predecessorId(old))
+                        || (keeps && Succession.predecessorId(task).equals(old.getId()))
                         || (TaskStates.stopping(view, task) && (waited || TaskStates.unreachable(view, task))))
                 .toList();
     }
