@@ -30,6 +30,11 @@ public record DataCopy(boolean exists, boolean empty, DataMark mark) {
         return mark.getLost() && mark.getGeneration() >= record.getSettled();
     }
 
+    /** Whether it has neither files nor a mark. */
+    public boolean isBlank() {
+        return empty && !isMarked();
+    }
+
     private boolean isMarked() {
         return !mark.getId().isEmpty();
     }

@@ -59,8 +59,15 @@ public final class DataChecks {
     }
 
     public void starting(Task task, Disk disk) {
-        DataClaims.of(task).getCopiesList()
-                .forEach(record -> update(disk, record, copy -> copy.started(record, lost.remove(key(record)))));
+        List<String> written = NamedVolumes.written(task);
+        for (LocalData record : DataClaims.of(task).getCopiesList()) {
+            update(disk, record, copy -> {
+                boolean wasLost = lost.remove(key(record));
+                // The claim of a reader may be older than the writes, so its mark on a new copy could hide their loss.
+                boolean leavesUnmarked = !wasLost && copy.isBlank() && !written.contains(record.getName());
+                return leavesUnmarked ? copy.mark() : copy.started(record, wasLost);
+            });
+        }
     }
 
     /** Notes whether the copies have files, for a workload that uses them or has just ended. */

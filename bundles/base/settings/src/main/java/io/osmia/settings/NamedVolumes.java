@@ -140,6 +140,11 @@ public final class NamedVolumes {
         }
     }
 
+    /** The sorted names of the volumes and folders that the task may write, under any policy. */
+    public static List<String> written(Task task) {
+        return names(mounts(task, true).stream().filter(mount -> !mount.getReadonly()));
+    }
+
     /** The sorted names of the mounts. */
     public static List<String> names(Stream<Mount> mounts) {
         Set<String> names = new TreeSet<>();
