@@ -119,7 +119,7 @@ public final class DataAssignment {
     private void join(DataRecord record, List<LocalData> found) {
         record.join(use, found);
         if (!found.isEmpty()) {
-            record.forget(new DataUsers(tx, record.usedBy(use.user()).orElseThrow()).gone());
+            record.forget(new DataUsers(tx, record.usedBy(use.user()).orElseThrow()).removed());
         }
     }
 
@@ -176,8 +176,7 @@ public final class DataAssignment {
     /** The data of other slots that a disposable task writes. Its new files would hide their loss, unless the node notes that first. */
     private List<LocalData> copiesOfOthers() {
         List<LocalData> copies = new ArrayList<>();
-        for (String name : NamedVolumes
-                .names(NamedVolumes.mounts(use.task(), true).stream().filter(mount -> !mount.getReadonly()))) {
+        for (String name : NamedVolumes.written(use.task())) {
             new DataRecord(tx, name).on(nodeId).filter(DataRecord::hasSlots)
                     .ifPresent(copy -> copies.add(demanded(copy).toBuilder().clearUsers().clearMissedBy().build()));
         }

@@ -53,8 +53,8 @@ final class DataChoice {
             }
         }
         // A copy that the slot only misses, or has never written, must not take it away from those that it uses.
-        homes.sort(Comparator.comparing((LocalData home) -> !use.hasUsed(view, home.getName()))
-                .thenComparing(home -> !home.getUsersList().contains(use.user()))
+        homes.sort(Comparator.comparing((LocalData home) -> !home.getUsersList().contains(use.user()))
+                .thenComparing(home -> !use.hasUsed(view, home.getName()))
                 .thenComparing(home -> !home.getWritten()));
         this.waits = new DataWaits(view, use, homes);
     }

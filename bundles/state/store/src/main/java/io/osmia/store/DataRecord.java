@@ -1,6 +1,7 @@
 package io.osmia.store;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.model.DataClaims;
 import io.osmia.model.Rejections;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.CopyTransitions.Event;
@@ -108,6 +109,19 @@ public final class DataRecord {
         return copy.build();
     }
 
+    /** The copy of a placed task, which may still run in the former engine of its node. */
+    public LocalData mountedBy(Task task) {
+        for (LocalData claimed : DataAssignment.named(DataClaims.of(task).getCopiesList(), name)) {
+            if (copies.get(key(claimed)) instanceof LocalData copy) {
+                return copy;
+            }
+        }
+        // The claim of a reader lacks a copy that its writers have got later.
+        String nodeId = task.getNodeId();
+        return on(nodeId).or(() -> copies.values().stream().filter(copy -> copy.getNodeId().equals(nodeId)).findFirst())
+                .orElseGet(() -> onOrNew(nodeId));
+    }
+
     /** The volumes of this name that nodes report, and that the record lacks. */
     public List<LocalData> unrecorded() {
         return ReportedVolumes.nodesWith(view, name).stream().filter(node -> on(node).isEmpty()).map(this::onOrNew)
@@ -150,7 +164,9 @@ public final class DataRecord {
                 enter(present(copy), List.of(user), Event.STARTED);
             } else {
                 miss(present(copy), List.of(user));
-                start(copy.getUsersList(), usedBy(user).orElseThrow());
+                if (!new DataUsers(view, copy).isInUse()) {
+                    start(copy.getUsersList(), usedBy(user).orElseThrow());
+                }
                 // All who share the data get the question, or its answer would separate them.
                 List<String> sharing = new DataUsers(view, usedBy(user).orElseThrow()).sharingWith(use);
                 missedBy(user).forEach(missed -> miss(missed, sharing));

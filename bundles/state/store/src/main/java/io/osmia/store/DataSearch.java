@@ -33,11 +33,30 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
             List<LocalData> copies = DataAssignment.named(candidates, record.name());
             if (isKnown(record)) {
                 found.addAll(rivals(copies));
-            } else if (!copies.isEmpty() && takes(copies.getFirst(), ranking.getFirst())) {
-                found.add(copies.getFirst());
-                found.addAll(isInUse(copies.getFirst()) ? List.of() : rivals(copies.subList(1, copies.size())));
+            } else if (!copies.isEmpty()) {
+                found.addAll(forNewUser(record, copies, ranking.getFirst()));
             }
         }
+        return found;
+    }
+
+    /** A writer whose other data keep it away from the copy of its partners misses that copy. */
+    private List<LocalData> forNewUser(DataRecord record, List<LocalData> ranked, String bestNode) {
+        LocalData best = ranked.getFirst();
+        boolean taken = takes(best, bestNode);
+        if (taken && isInUse(best)) {
+            return List.of(best);
+        }
+        List<LocalData> ofPartners = ranked.stream()
+                .filter(copy -> use.written().contains(copy.getName()) && isInUse(copy) && hasPartners(copy)).toList();
+        List<LocalData> found = new ArrayList<>();
+        if (taken) {
+            found.add(best);
+            found.addAll(rivals(ranked.subList(1, ranked.size())));
+        } else if (!ofPartners.isEmpty()) {
+            found.add(record.onOrNew(bestNode));
+        }
+        found.addAll(ofPartners);
         return found;
     }
 
@@ -99,9 +118,13 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         return copy.getId().isEmpty() || (!DataRecord.hasSlots(copy) && !NamedVolumes.isFolder(copy.getName()));
     }
 
-    /** Whether other services write the copy, and the constraints of all have a node in common. */
     private boolean waitsForPartners(LocalData copy) {
-        return use.stays() && !use.spreads()
+        return use.stays() && hasPartners(copy);
+    }
+
+    /** Whether other services write the copy, and the constraints of all have a node in common. */
+    private boolean hasPartners(LocalData copy) {
+        return !use.spreads()
                 && new DataUsers(view, copy).present().stream().anyMatch(other -> !other.spreads())
                 && view.find(Table.NODES, By.ALL).stream().map(Node::getId)
                         .anyMatch(

@@ -40,6 +40,12 @@ public record DataUsers(View view, LocalData copy) {
         return copy.getUsersList().stream().filter(user -> find(user).isEmpty()).toList();
     }
 
+    /** As {@link #gone}, without the services that may mount the data again. */
+    List<String> removed() {
+        return copy.getUsersList().stream()
+                .filter(user -> view.find(Table.SERVICES, By.name(serviceName(user))).isEmpty()).toList();
+    }
+
     /** Whether an existing slot that has had a task with these data uses or misses the copy. */
     public boolean isInUse() {
         return Stream.concat(copy.getUsersList().stream(), copy.getMissedByList().stream())

@@ -69,10 +69,17 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
                         + DataNodes.name(view, node) + ", which now uses " + DataNodes.engine(view, node)
                         + "; start that node with --executor " + home.getEngine()
                         + movable(home).map(slot -> ", or copy the files with 'osmia volume move " + slot + " "
-                                + DataNodes.argument(view, node) + "'").orElse("")));
+                                + DataNodes.argument(view, node) + "'").orElse("")
+                        + withoutFiles(home)));
             }
         }
         return Optional.empty();
+    }
+
+    /** A release may have chosen a place that never got files, and no move can start from there. */
+    private String withoutFiles(LocalData home) {
+        return writer(home).filter(_ -> home.getEvidence() != LocalData.Evidence.MARKED)
+                .map(slot -> "; if there are none, 'osmia volume release " + slot + "' lets it start").orElse("");
     }
 
     /** Rule 4.9.8. */

@@ -84,8 +84,7 @@ public record DataGroup(View view, List<LocalData> copies) {
 
     /** The tasks that an operation has to stop. Readers run on during a backup. */
     public List<Task> tasksAgainst(Kind kind) {
-        return tasks().filter(task -> kind != Kind.BACKUP || !Collections.disjoint(names(),
-                NamedVolumes.names(NamedVolumes.mounts(task, true).stream().filter(mount -> !mount.getReadonly()))))
+        return tasks().filter(task -> kind != Kind.BACKUP || !Collections.disjoint(names(), NamedVolumes.written(task)))
                 .toList();
     }
 

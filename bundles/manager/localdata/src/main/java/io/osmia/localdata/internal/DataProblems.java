@@ -69,7 +69,8 @@ public record DataProblems(View view) {
         return Optional.of(critical(TASK_WITHOUT_DATA, use, " runs on " + DataNodes.name(view, nodeId)
                 + " without its data, which are in " + NamedVolumes.text(use.names()) + " on "
                 + DataNodes.name(view, missed) + ".")
-                .next("Restart it when that node can take it.", restart(use)));
+                .next("Restart it when that node can take it, or accept this with the label osmia.volumes=disposable.",
+                        restart(use)));
     }
 
     private Optional<Problem> unresolved(DataUse use) {

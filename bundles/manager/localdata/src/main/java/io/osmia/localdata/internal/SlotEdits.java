@@ -233,9 +233,8 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
             record.choose(List.of(slot.name(tx)), record.onOrNew(target), Evidence.NOTHING, tx.now());
         }
         // A reader may still run on a copy that the slot has missed until now.
-        for (String node : record.staleNodes()) {
-            evict(DataUse.tasks(tx, node, List.of(record.name())).filter(task -> DataUse.of(tx, task).binds()));
-        }
+        evict(new DataGroup(tx, record.copies()).tasks().filter(
+                task -> DataUse.of(tx, task).binds() && record.mountedBy(task).getState() == LocalData.State.STALE));
     }
 
     /**

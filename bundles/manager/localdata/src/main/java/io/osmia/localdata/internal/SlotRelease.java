@@ -204,7 +204,7 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         DataRecord record = new DataRecord(tx, name);
         edits().evict(new DataGroup(tx, record.copies()).tasks().filter(task -> {
             DataUse use = DataUse.of(tx, task);
-            LocalData mounted = record.onOrNew(task.getNodeId());
+            LocalData mounted = record.mountedBy(task);
             boolean apart =
                     record.usedBy(use.user()).filter(home -> !home.getNodeId().equals(task.getNodeId())).isPresent();
             return use.binds() && (mounted.getState() == State.STALE

@@ -91,8 +91,9 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
     /** The slot's task, or the one that it would get. A change of constraints replaces no task, so those are the service's. */
     Task sample(View view) {
         TaskSpec wanted = spec(view).getTask();
-        // During an update, commands are about the task that waits, whether for a node or on it.
-        Comparator<Task> waitingFirst = Comparator.comparing(Rejections::isOnNode).thenComparing(TaskFacts::isRunning);
+        // During an update, commands are about the writer that waits, whether for a node or on it.
+        Comparator<Task> waitingFirst = Comparator.comparing((Task task) -> !DataUse.of(view, task).isUser())
+                .thenComparing(Rejections::isOnNode).thenComparing(TaskFacts::isRunning);
         if (tasks(view, TaskFacts::isAlive).stream().min(waitingFirst)
                 .orElse(null) instanceof Task task) {
             return task.toBuilder().setSpec(task.getSpec().toBuilder().setPlacement(wanted.getPlacement())).build();
