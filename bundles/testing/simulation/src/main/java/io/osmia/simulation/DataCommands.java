@@ -85,11 +85,7 @@ final class DataCommands {
         String before = slot.read(cluster.view()).getNodeId();
         SlotVolumes answer = write(
                 tx -> node.isEmpty() ? new SlotRelease(tx, slot).release() : new SlotRelease(tx, slot).release(node));
-        // The answer describes the running task. The user also means the volumes for which its successor waits.
-        SortedSet<String> volumes = new TreeSet<>(answer.getVolumesList());
-        cluster.view().find(Table.TASKS, By.slot(slot.serviceId(), slot.number())).stream()
-                .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task))
-                .forEach(task -> volumes.addAll(Disk.written(task)));
+        SortedSet<String> volumes = meantVolumes(answer);
         for (String volume : volumes) {
             boolean usedElsewhere = cluster.view().find(Table.TASKS, By.ALL).stream()
                     .anyMatch(task -> Rejections.isOnNode(task) && !task.getNodeId().equals(before)
@@ -103,6 +99,15 @@ final class DataCommands {
         }
     }
 
+    /** The API describes the running task. The user also means the volumes for which its successor waits. */
+    private SortedSet<String> meantVolumes(SlotVolumes slot) {
+        SortedSet<String> volumes = new TreeSet<>(slot.getVolumesList());
+        cluster.view().find(Table.TASKS, By.slot(slot.getServiceId(), slot.getSlot())).stream()
+                .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task))
+                .forEach(task -> volumes.addAll(Disk.written(task)));
+        return volumes;
+    }
+
     /** The other users return with all their volumes. */
     private void goBack(VolumeSlot slot) {
         SlotVolumes present = slot.read(cluster.view());
@@ -110,10 +115,11 @@ final class DataCommands {
             write(tx -> new SlotEdits(tx, slot).end(present, "it was cancelled"));
         } else if (machine(SlotRelease.wayBack(cluster.view(), slot)).orElse(null) instanceof Agent former) {
             write(tx -> new SlotRelease(tx, slot).goBack());
-            SortedSet<String> volumes = new TreeSet<>(present.getVolumesList());
+            SortedSet<String> own = meantVolumes(present);
+            SortedSet<String> volumes = new TreeSet<>(own);
             cluster.view().find(Table.SERVICES, By.ALL).stream()
                     .map(service -> VolumeWriters.written(service.getSpec().getTask().getContainer(), true))
-                    .filter(names -> !Collections.disjoint(names, present.getVolumesList())).forEach(volumes::addAll);
+                    .filter(names -> !Collections.disjoint(names, own)).forEach(volumes::addAll);
             volumes.forEach(volume -> oracle.chose(cluster, name(present), volume, disk(former.id())));
         }
     }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -246,7 +247,8 @@ final class DataOperator {
             cluster.rules().data.oracle.requireProblems(cluster);
             List<String> messages = Stream.concat(cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task))
-                    .map(task -> task.getServiceAnnotations().getName() + " " + task.getStatus().getErr()),
+                    .map(task -> task.getServiceAnnotations().getName() + " "
+                            + task.getStatus().getErr().replace("SLOT", DataUse.of(cluster.view(), task).user())),
                     problems().stream()).toList();
             followAdvice(messages, rounds >= 10);
             quiet = messages.isEmpty() ? quiet + 1 : 0;
@@ -254,28 +256,34 @@ final class DataOperator {
     }
 
     private List<String> problems() {
-        return cluster.rules().data.oracle.problems(cluster).stream().map(Object::toString).toList();
+        return cluster.rules().data.oracle.problems(cluster).stream().map(problem -> problem.name() + " " + problem)
+                .toList();
     }
 
-    private boolean uploadsHaveWriter() {
+    /** Whether 'volume local' lists a slot with the uploads on a node on which this service waits. */
+    private boolean hasWriter(String reader) {
         View view = cluster.view();
-        return view.find(Table.SERVICES, By.ALL).stream()
-                .flatMap(service -> DataUse.of(view, service, 1).written().stream())
-                .anyMatch(name -> name.endsWith("uploads"));
+        List<String> nodes = view.find(Table.TASKS, By.service(id(reader))).stream()
+                .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task)).map(Task::getNodeId).toList();
+        return DataSlots.all(view).stream().map(slot -> VolumeSlot.of(slot).read(view))
+                .anyMatch(slot -> nodes.contains(slot.getNodeId())
+                        && slot.getVolumesList().stream().anyMatch(name -> name.endsWith("uploads")));
     }
 
     /** A workload that dies during an update pauses it until the user acts. */
     private boolean isPaused(String service) {
         return cluster.view().get(Table.SERVICES, service) instanceof Service found
-                && found.getUpdateStatus().getState() == UpdateState.PAUSED;
+                && List.of(UpdateState.PAUSED, UpdateState.ROLLBACK_PAUSED)
+                        .contains(found.getUpdateStatus().getState());
     }
 
     /** Runs one command for each set of data, since it changes the advice for their other users. A reader gives its data up late. */
     private void followAdvice(List<String> messages, boolean late) {
         SortedMap<String, List<String>> advised = new TreeMap<>();
         for (String message : messages) {
+            String service = message.split(" ", 2)[0];
             // A reader's node does not know the writers. They usually wait too, and their own advice comes first.
-            String named = late && message.contains("WRITER") && uploadsHaveWriter()
+            String named = late && message.contains("WRITER") && hasWriter(service)
                     ? message.replace("WRITER", chance.of(List.of("app.1", "cron.1", "job.0")))
                     : message;
             List<String> lines =
@@ -289,10 +297,20 @@ final class DataOperator {
             ENGINE_ADVICE.matcher(message).results().filter(_ -> chance.in(4))
                     .forEach(match -> cluster.agent(match.group(1)).useEngine(match.group(2)));
             if (late && lines.isEmpty() && message.contains("osmia.volumes=disposable")) {
-                users.set(id(message.split(" ", 2)[0]), "volume-policy=disposable");
+                users.set(id(service), "volume-policy=disposable");
             }
         }
-        advised.values().forEach(
-                lines -> users.attempt(() -> commands.run(chance.of(lines).replace("NODE", anyMachine().id()))));
+        for (List<String> lines : advised.values()) {
+            String refusal = runAdvised(chance.of(lines)).orElse("");
+            if (late) {
+                ADVICE.matcher(refusal).results().map(match -> match.group(1))
+                        .filter(command -> command.startsWith("release")).forEach(this::runAdvised);
+            }
+        }
+    }
+
+    /** Returns the refusal. */
+    private Optional<String> runAdvised(String command) {
+        return users.attempt(() -> commands.run(command.replace("NODE", anyMachine().id())));
     }
 }

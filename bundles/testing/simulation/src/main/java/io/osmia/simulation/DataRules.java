@@ -1,8 +1,6 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
-
-import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.NamedVolumes;
@@ -70,8 +68,8 @@ final class DataRules {
             if (!other.getServiceId().equals(task.getServiceId()) && !other.getNodeId().equals(task.getNodeId())
                     && (Disk.written(task).contains(volume) || Disk.written(other).contains(volume))
                     && Disk.names(other).contains(volume) && sharesData(cluster, task) && sharesData(cluster, other)) {
-                require((oracle.isParted(volume) || !DataUse.of(cluster.view(), task).stays())
-                        && new DataProblems(cluster.view()).all().stream()
+                require(oracle.mayBeApart(cluster, task, other, volume)
+                        && oracle.problems(cluster).stream()
                                 .anyMatch(problem -> problem.code().equals("volume-split")),
                         "the users of a volume see one copy", what(task) + " and " + what(other));
             }
@@ -125,7 +123,10 @@ final class DataRules {
                 || DataSlots.operations(view, List.of(task.getNodeId()), Disk.names(task)).stream()
                         .noneMatch(slot -> slot.getOperation().getStep() == Step.STOPPED),
                 "no task starts during the last pass of a copy", what(task));
-        List<String> homes = DataUse.of(view, task).homes(commit.before()).stream().filter(LocalData::getWritten)
+        // The slot's last task may have written a copy that its node has not reported yet.
+        List<String> homes = DataUse.of(view, task).homes(commit.before()).stream()
+                .filter(copy -> copy.getWritten()
+                        || (copy.getNodeId().equals(task.getNodeId()) && copy.getAssignments() > 0))
                 .map(LocalData::getNodeId).toList();
         String left = homes.isEmpty() || homes.contains(task.getNodeId()) ? "" : homes.getFirst();
         require(!(view.get(Table.NODES, left) instanceof Node node) || !Rules.isWell(node)

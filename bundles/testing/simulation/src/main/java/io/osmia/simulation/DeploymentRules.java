@@ -52,7 +52,10 @@ final class DeploymentRules {
 
     private void look(View before, Service former, Service service) {
         List<Task> tasks = before.find(Table.TASKS, By.service(service.getId()));
-        if (!former.getSpec().equals(service.getSpec()) && !showsNoStart(tasks, new Version(former))) {
+        // A spec that is submitted again replaces itself.
+        boolean replaced = !former.getSpec().equals(service.getSpec())
+                || !former.getSpecVersion().equals(service.getSpecVersion());
+        if (replaced && !showsNoStart(tasks, new Version(former))) {
             targets.add(new Version(former));
         }
         require(service.getUpdateStatus().getState() != UpdateState.ROLLBACK_STARTED

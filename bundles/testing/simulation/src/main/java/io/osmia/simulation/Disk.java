@@ -66,7 +66,7 @@ final class Disk implements DataChecks.Disk {
     }
 
     static List<String> written(Task task) {
-        return NamedVolumes.names(NamedVolumes.mounts(task, true).stream().filter(mount -> !mount.getReadonly()));
+        return NamedVolumes.written(task);
     }
 
     private Place place(String name) {

@@ -12,7 +12,9 @@ final class RandomDataRun extends SeededRun {
     enum Steps {
         BASIC,
         DISCARDS,
-        MOUNTS
+        MOUNTS,
+        /** As {@link #MOUNTS}, with four times as many changes of mounts and policies. */
+        MANY_MOUNTS
     }
 
     private final DataOperator operator = new DataOperator(cluster, users);
@@ -55,7 +57,7 @@ final class RandomDataRun extends SeededRun {
 
     @Override
     void step() {
-        if (steps == Steps.MOUNTS && chance.in(8)) {
+        if (steps.compareTo(Steps.MOUNTS) >= 0 && chance.in(steps == Steps.MOUNTS ? 8 : 2)) {
             changeSpec();
             cluster.run(chance.millis(0, 3_000));
         }

@@ -48,6 +48,7 @@ final class WriteOracle {
 
     /** By their ids, the writes that tasks have lacked at their start. */
     private final Map<String, Set<String>> lacked = new HashMap<>();
+    private final Set<String> placedWithoutStay = new HashSet<>();
     private final Set<String> reportedStarts = new HashSet<>();
     private final List<Deletion> unnoticed = new ArrayList<>();
     private List<Problem> problems = List.of();
@@ -59,6 +60,9 @@ final class WriteOracle {
 
     void placed(SimulatedCluster cluster, Task task, ServiceSpec spec) {
         policies.put(task.getId(), spec.hasGlobal() ? VolumePolicy.DISPOSABLE : policy(cluster, spec));
+        if (policy(cluster, spec) != VolumePolicy.STAY) {
+            placedWithoutStay.add(task.getId());
+        }
     }
 
     void submitted(SimulatedCluster cluster, ServiceSpec spec) {
@@ -162,8 +166,20 @@ final class WriteOracle {
                 Set.of());
     }
 
-    boolean isParted(String volume) {
-        return parted.contains(volume);
+    /** Whether a problem suffices if the task starts on another copy than the other one has. */
+    boolean mayBeApart(SimulatedCluster cluster, Task task, Task other, String volume) {
+        return parted.contains(volume) || !stays(cluster, task) || wasPlacedBeforeStay(cluster, task)
+                || wasPlacedBeforeStay(cluster, other);
+    }
+
+    /** Exemption: the policy moves no task that has its node already. */
+    private boolean wasPlacedBeforeStay(SimulatedCluster cluster, Task task) {
+        return stays(cluster, task) && placedWithoutStay.contains(task.getId());
+    }
+
+    private static boolean stays(SimulatedCluster cluster, Task task) {
+        return cluster.view().get(Table.SERVICES, task.getServiceId()) instanceof Service service
+                && policy(cluster, service.getSpec()) == VolumePolicy.STAY;
     }
 
     void part(String volume) {

@@ -11,12 +11,36 @@ class RandomDataRunTest {
         Seeds.check(20, RandomDataRun::new);
     }
 
+    @Test
+    void thatAlsoHoldsWhileMountsAndPoliciesChangeOften() {
+        Seeds.check(10, seed -> new RandomDataRun(seed, RandomDataRun.Steps.MANY_MOUNTS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {
+        100002694, // a command names a writer whose waiting successor only reads
+        100004475, // a slot gets a written volume back, and misses a copy of its other one
+        100007432, // a service adds a volume that others write on another node
+        101000964, // a service mounts a volume again that has got new users meanwhile
+        101003607, // a reader that was placed before its writers runs in the former engine
+        101004571, // a kept task fails, and the node of its successor is lost
+        101007209, // a release stops a task with a host port, and gives it up
+    })
+    void whatOnceFailedWithManyChangesDoesNotFailAgain(long seed) {
+        new RandomDataRun(seed, RandomDataRun.Steps.MANY_MOUNTS).check();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {
         53000179, // a slot has a written volume on one node, and an unused one on another
         54001659, // a release to any node, while the running task has a further volume
         54002684, // a job is the only writer that a waiting reader has
         54003155, // the node holds an update back for a lost volume that the running task does not mount
+        55000563, // releases have chosen places without files in both engines of a node
+        55000954, // the node of a volume that has only readers is removed
+        55005545, // the writers return, while a reader runs in the former engine
+        55008620, // the cluster's label makes a task disposable that its node holds back
+        61008373, // a reader that was placed before the first report creates a deleted folder anew
     })
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomDataRun(seed).check();
