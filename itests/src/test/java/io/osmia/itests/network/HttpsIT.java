@@ -179,6 +179,8 @@ class HttpsIT {
         String node = cluster.running("web").getFirst().getNodeId();
         https.osmia("node drain --wait " + node);
         https.osmia("node activate " + node);
+        // A stopped node would not learn the address of the new proxy.
+        cluster.awaitRunning("routes_proxy", 3);
 
         int leader = IntStream.rangeClosed(1, 3).filter(host -> cluster.on(host) == cluster.leader()).findFirst()
                 .orElseThrow();
