@@ -53,7 +53,14 @@ final class RemoteSession {
         Output output = new Output(surroundings.out(), surroundings.err());
         shells.open(output);
         Call call = new Call(Objects.requireNonNull(output.input), output.end);
-        call.input().send(ShellInput.newBuilder().setStart(start).build());
+        try {
+            call.input().send(ShellInput.newBuilder().setStart(start).build());
+        } catch (IOException e) {
+            // The status of a refused call says more.
+            if (!output.end.isDone()) {
+                throw e;
+            }
+        }
         return call;
     }
 
@@ -131,12 +138,12 @@ final class RemoteSession {
         @Override
         public void onError(Throwable cause) {
             end.completeExceptionally(cause);
+            Objects.requireNonNull(input).gone();
         }
 
         @Override
         public void onCompleted() {
-            end.completeExceptionally(
-                    Status.INTERNAL.withDescription("the node did not say how it ended").asException());
+            onError(Status.INTERNAL.withDescription("the node did not say how it ended").asException());
         }
     }
 }
