@@ -171,8 +171,11 @@ record DataSearch(View view, DataUse use, DataScheduling.Nodes nodes, DataPartne
         return !new DataUsers(view, copy).present().isEmpty();
     }
 
+    /** The copy may still name a slot that is disposable by now, or only reads. */
     private boolean hasWriter(LocalData copy) {
-        return tasksOn(copy).anyMatch(task -> copy.getUsersList().contains(DataUse.of(view, task).user()));
+        return tasksOn(copy).map(task -> DataUse.of(view, task))
+                .anyMatch(other -> other.written().contains(copy.getName())
+                        && copy.getUsersList().contains(other.user()));
     }
 
     private Stream<Task> tasksOn(LocalData copy) {

@@ -41,6 +41,7 @@ class RandomDataRunTest {
         55005545, // the writers return, while a reader runs in the former engine
         55008620, // the cluster's label makes a task disposable that its node holds back
         61008373, // a reader that was placed before the first report creates a deleted folder anew
+        64006881, // a disposable task has the name of a removed writer, and draws a reader to its copy
     })
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomDataRun(seed).check();
