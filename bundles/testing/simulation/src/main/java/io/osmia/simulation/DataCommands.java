@@ -20,6 +20,8 @@ import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.osmia.VolumeOrder;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -118,10 +120,21 @@ final class DataCommands {
             SortedSet<String> own = meantVolumes(present);
             SortedSet<String> volumes = new TreeSet<>(own);
             cluster.view().find(Table.SERVICES, By.ALL).stream()
-                    .map(service -> VolumeWriters.written(service.getSpec().getTask().getContainer(), true))
+                    .map(this::writtenBy)
                     .filter(names -> !Collections.disjoint(names, own)).forEach(volumes::addAll);
             volumes.forEach(volume -> oracle.chose(cluster, name(present), volume, disk(former.id())));
         }
+    }
+
+    /** By its spec, or by a task that an update has not replaced yet. */
+    private Set<String> writtenBy(Service service) {
+        Set<String> names = new TreeSet<>(VolumeWriters.written(service.getSpec().getTask().getContainer(), true));
+        for (Task task : cluster.view().find(Table.TASKS, By.service(service.getId()))) {
+            if (TaskFacts.isAlive(task)) {
+                names.addAll(VolumeWriters.written(task.getSpec().getContainer(), true));
+            }
+        }
+        return names;
     }
 
     /** The oracle does not hear of it, since it accepts the loss of no write. */
