@@ -2,7 +2,9 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -40,14 +42,16 @@ class ClonedWorkerIT {
     @Test
     void theDatabaseStaysOnTheOriginalAndLosesNoRow() throws Exception {
         hosts = new VolumeHosts(dir, 3, 0);
+        Path build = Path.of(Distribution.launcher());
+        Path ofWorkers = Path.of(System.getProperty("osmia.released", build.toString()));
+        hosts.cluster().of(ofWorkers);
         cluster = hosts.start();
         Node original = cluster.on(2);
         Node clone = cluster.on(3);
         clone.terminate();
         hosts.osmia("node rm --force n3");
-        if (System.getProperty("osmia.released") instanceof String released) {
-            clone.of(Path.of(released));
-            restart(original.of(Path.of(released)));
+        if (!ofWorkers.equals(build)) {
+            restart(cluster.on(1).of(build));
         }
         hosts.create("db", "--volume db:/data --volume-policy stay --publish 5432:5432 --constraint node.role==worker",
                 DATABASE);
