@@ -166,20 +166,20 @@ class PluginRolloutIT {
 
     private void aVersionOfEachExecutor() throws Exception {
         String shipped = versions("process").get("node-1");
-        Path next = version(PluginJars.shipped(PROCESS), "process", "9.1.0");
-        prints("node-3: executor process 9.1.0 would be active in place of " + shipped
+        Path next = version(PluginJars.shipped(PROCESS), "process", "2.1.0");
+        prints("node-3: executor process 2.1.0 would be active in place of " + shipped
                 + "; 2 workloads would be handed over", "update", "--all", "--dry-run", next.toString());
-        prints("node-2: executor process 9.1.0 is active in place of " + shipped
+        prints("node-2: executor process 2.1.0 is active in place of " + shipped
                 + "; 2 workloads were handed over, none was touched", "update", "--node", "node-2", next.toString());
-        assertThat(versions("process")).isEqualTo(Map.of("node-1", shipped, "node-2", "9.1.0", "node-3", shipped));
+        assertThat(versions("process")).isEqualTo(Map.of("node-1", shipped, "node-2", "2.1.0", "node-3", shipped));
         prints("node-2: this jar is active there already",
                 "update", "--all", "--parallelism", "3", next.toString());
-        assertThat(second.cli("plugin", "inspect", "--node", "node-3", "process").out()).contains("9.1.0");
+        assertThat(second.cli("plugin", "inspect", "--node", "node-3", "process").out()).contains("2.1.0");
         for (String engine : List.of("docker", "podman")) {
-            Path other = version(PluginJars.shipped("osmia-executor-" + engine + ".jar"), engine, "9.1.0");
-            prints("node-3: executor " + engine + " 9.1.0 is active", "update", "--all", "--parallelism", "3",
+            Path other = version(PluginJars.shipped("osmia-executor-" + engine + ".jar"), engine, "2.1.0");
+            prints("node-3: executor " + engine + " 2.1.0 is active", "update", "--all", "--parallelism", "3",
                     other.toString());
-            prints("node-3: executor " + engine + " " + shipped + " is active in place of 9.1.0", "rollback", "--all",
+            prints("node-3: executor " + engine + " " + shipped + " is active in place of 2.1.0", "rollback", "--all",
                     "--parallelism", "3", engine);
         }
     }
@@ -239,10 +239,10 @@ class PluginRolloutIT {
 
         // Uses a worker, because workers do not see the cluster's labels themselves.
         label("--label-add", "osmia.plugins.signed=true");
-        refuses("node node-3: plugin process 9.2.0 is refused: plugins must be signed in this cluster", "update",
-                "--node", "node-3", version(PluginJars.shipped(PROCESS), "process", "9.2.0").toString());
+        refuses("node node-3: plugin process 2.2.0 is refused: plugins must be signed in this cluster", "update",
+                "--node", "node-3", version(PluginJars.shipped(PROCESS), "process", "2.2.0").toString());
         label("--label-rm", "osmia.plugins.signed");
-        assertThat(versions("process")).isEqualTo(Map.of("node-1", "9.1.0", "node-2", "9.1.0", "node-3", "9.1.0"));
+        assertThat(versions("process")).isEqualTo(Map.of("node-1", "2.1.0", "node-2", "2.1.0", "node-3", "2.1.0"));
     }
 
     private void label(String how, String label) {
@@ -254,18 +254,18 @@ class PluginRolloutIT {
      * leader was killed meanwhile.
      */
     private void aNodeThatIsAway(Cluster cluster) throws Exception {
-        String jar = dir.resolve("process-9.2.0.jar").toString();
+        String jar = dir.resolve("process-2.2.0.jar").toString();
         third.kill();
         refuses("nothing was changed on any node", "update", "--all", jar);
-        assertThat(versions("process")).isEqualTo(Map.of("node-1", "9.1.0", "node-2", "9.1.0", "node-3", ""));
+        assertThat(versions("process")).isEqualTo(Map.of("node-1", "2.1.0", "node-2", "2.1.0", "node-3", ""));
         refuses("done: node-1, node-2", "update", "--all", "--on-failure", "continue", jar);
         Node fourth = cluster.newcomer("node-4", cluster.tokens().getWorker());
         first.kill(); // the leader
         third.launch();
         first.start();
         fourth.launch(); // joins through the first node
-        awaitEverywhere("process", "9.2.0");
-        assertThat(type("inspect", "--node", "node-3", "process").out()).contains("9.2.0");
+        awaitEverywhere("process", "2.2.0");
+        assertThat(type("inspect", "--node", "node-3", "process").out()).contains("2.2.0");
         awaitEverywhere("acme", "1.1.0");
         prints("node-3: this jar is active there already", "update", "--all", jar);
         awaitRunning(cluster, TASKS + 1);
@@ -298,8 +298,8 @@ class PluginRolloutIT {
     }
 
     private void backToTheBeginning() throws Exception {
-        prints("node-3: executor process 9.1.0 is active in place of 9.2.0", "rollback", "--all", "process");
-        awaitEverywhere("process", "9.1.0");
+        prints("node-3: executor process 2.1.0 is active in place of 2.2.0", "rollback", "--all", "process");
+        awaitEverywhere("process", "2.1.0");
         refuses("manages 1 workloads of this node", "remove", "--node", "node-2", "acme");
         assertThat(osmia(first, "service", "rm", "vendors").code()).isZero();
         Awaitility.await("the vendor's workload is gone")
