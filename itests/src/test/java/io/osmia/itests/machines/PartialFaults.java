@@ -38,10 +38,12 @@ final class PartialFaults {
         String containers = original.sh("docker ps -q");
         Machine clone = new Machine(cluster.site, number, original.engine);
         cluster.afterEvent(clone::switchOff);
+        // Podman keeps its events on the disk, so the clone has the earlier ones of the original.
+        String copied = original.sh("date -Iseconds");
         clone.bootAsCopyOf(original);
         cluster.awaitProblem(other, "node-cloned", original.name, original.address, clone.address);
         Site.throughout(WATCH, () -> GuideCluster.assertLeader(other));
-        assertThat(clone.sh("docker events --since 1h --until $(date -Iseconds) -f event=start"))
+        assertThat(clone.sh("docker events --since " + copied + " --until $(date -Iseconds) -f event=start"))
                 .as("starts on the clone")
                 .isEmpty();
         assertThat(original.sh("docker ps -q")).isEqualTo(containers);
