@@ -3,7 +3,6 @@ package io.osmia.itests.machines;
 import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** Things that happen to machines. After an event the test runs the repairs that it has registered, and waits for a whole cluster. */
@@ -150,15 +149,20 @@ enum Event {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.sh("VERSION=2 osmia stack deploy -c /media/data.yml --wait data");
+            List<Instant> starts = times(cluster, "running", "StartedAt");
+            assertThat(starts).as("the start of the new server").hasSize(1);
+            assertThat(times(cluster, "exited", "FinishedAt")).as("the ends of the former servers").isNotEmpty()
+                    .allMatch(starts.getFirst()::isAfter, "before " + starts.getFirst());
+        }
+
+        private static List<Instant> times(GuideCluster cluster, String status, String field) throws Exception {
             List<Instant> times = new ArrayList<>();
             for (Machine each : cluster.machines) {
                 each.sh("""
-                        docker ps -aq -f name=data_db |
-                            xargs -r docker inspect -f '{{if .State.Running}}{{json .State.StartedAt}}{{else}}{{json .State.FinishedAt}}{{end}}' | tr -d '"'
-                        """).lines().map(Instant::parse).forEach(times::add);
+                        docker ps -aq -f name=data_db -f status=%s | xargs -r docker inspect -f '{{json .State.%s}}' | tr -d '"'
+                        """.formatted(status, field)).lines().map(Instant::parse).forEach(times::add);
             }
-            assertThat(times).as("the start of the new server, and the ends of the former ones").hasSizeGreaterThan(1)
-                    .startsWith(Collections.max(times));
+            return times;
         }
     },
 
