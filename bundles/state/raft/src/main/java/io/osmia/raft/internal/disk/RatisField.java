@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.JvmPauseMonitor;
+import org.apache.ratis.util.Timestamp;
 
 /**
  * The private fields of Ratis that this bundle reads by reflection, because Ratis has no interface for them. A test fails when
@@ -43,6 +44,7 @@ public enum RatisField {
     ROLE_SINCE("server.impl.RoleInfo", "transitionTime", AtomicReference.class),
     FOLLOWER("server.impl.RoleInfo", "followerState", AtomicReference.class),
     FOLLOWER_REQUESTS("server.impl.FollowerState", "outstandingOp", AtomicInteger.class),
+    FOLLOWER_LAST_REQUEST("server.impl.FollowerState", "lastRpcTime", Timestamp.class),
 
     // Needed to replace the connection to a member whose address has changed: see PeerAddresses.
     CONNECTIONS("util.PeerProxyMap", "peers", Map.class),

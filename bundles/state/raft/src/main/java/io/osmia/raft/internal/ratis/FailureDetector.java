@@ -104,8 +104,7 @@ final class FailureDetector implements AutoCloseable {
         int failedTerms = Math.clamp(info.getCurrentTerm() - termOfLastLeader - 1, 0, MOST_DOUBLINGS);
         int factor = Math.max(1 << failedTerms, (int) Math.round(RunningTime.slowdown()));
         timers.lengthenElections(factor);
-        long sinceVote = info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs();
-        timers.suspendElection(sinceVote < (factor - 1L) * RaftSettings.TIMEOUT_MAX);
+        timers.suspendElection(timers.millisSinceRequest() < (factor - 1L) * RaftSettings.TIMEOUT_MAX);
     }
 
     private boolean hasMajority(Collection<RaftPeer> members) {

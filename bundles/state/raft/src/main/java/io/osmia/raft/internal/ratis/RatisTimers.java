@@ -42,6 +42,12 @@ final class RatisTimers {
         roleSince.set(Timestamp.currentTime().addTimeMs(suspend ? FAR_MILLIS : -FAR_MILLIS));
     }
 
+    /** The time since a follower's last vote or message from a leader; 0 in other roles. Ratis publishes it only while it knows a leader. */
+    long millisSinceRequest() throws ReflectiveOperationException {
+        Object state = follower.get();
+        return state == null ? 0 : ((Timestamp) RatisField.FOLLOWER_LAST_REQUEST.read(state)).elapsedTimeMs();
+    }
+
     /** A follower starts no election while it has an open request. A new role has a new counter. */
     void suspendElection(boolean suspend) throws ReflectiveOperationException {
         Object state = follower.get();
