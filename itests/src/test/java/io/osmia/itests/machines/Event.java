@@ -159,7 +159,8 @@ enum Event {
             List<Instant> times = new ArrayList<>();
             for (Machine each : cluster.machines) {
                 each.sh("""
-                        docker ps -aq -f name=data_db -f status=%s | xargs -r docker inspect -f '{{json .State.%s}}' | tr -d '"'
+                        docker ps -aq -f label=com.docker.swarm.service.name=data_db -f status=%s |
+                            xargs -r docker inspect -f '{{json .State.%s}}' | tr -d '"'
                         """.formatted(status, field)).lines().map(Instant::parse).forEach(times::add);
             }
             return times;
