@@ -3,6 +3,7 @@ package io.osmia.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.raft.TestCluster.Node;
 import io.osmia.raft.internal.disk.GroupIds;
+import io.osmia.raft.internal.disk.PeerName;
 import io.osmia.raft.internal.transport.RaftPortClient;
 import io.osmia.raft.internal.transport.RaftRequests;
 import java.nio.file.Path;
@@ -41,6 +42,6 @@ class ElectionTest {
     }
 
     private static String peerId(Node node) {
-        return Long.toHexString(TestCluster.raftId(node.name)) + "." + node.name;
+        return new PeerName(TestCluster.raftId(node.name), node.name).peerId().toString();
     }
 }

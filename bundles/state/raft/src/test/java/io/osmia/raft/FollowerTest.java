@@ -7,6 +7,7 @@ import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.check.SnapshotMembers;
 import io.osmia.raft.internal.disk.GroupIds;
+import io.osmia.raft.internal.disk.PeerName;
 import io.osmia.raft.internal.disk.ReachedFile;
 import io.osmia.raft.internal.transport.RaftPortClient;
 import io.osmia.raft.internal.transport.RaftRequests;
@@ -45,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FollowerTest {
 
     private static final String NAME = "n1";
-    private static final String FOLLOWER = Long.toHexString(TestCluster.raftId(NAME)) + "." + NAME;
+    private static final String FOLLOWER = new PeerName(TestCluster.raftId(NAME), NAME).peerId().toString();
 
     private final RaftRequests leader = new RaftRequests(
             RaftGroupId.valueOf(GroupIds.of(TestCluster.CLUSTER)), RaftRequests.LEADER, FOLLOWER, 1);
