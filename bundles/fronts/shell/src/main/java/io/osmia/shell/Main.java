@@ -37,7 +37,7 @@ public final class Main {
                 new ThinClient(out, err, System.getenv()).run(List.of(args)).orElseGet(() -> runHere(out, err, args));
         out.flush();
         err.flush();
-        // exit() would wait for the event loop, and run the shutdown hooks that are meant for signals.
+        // exit() would run the shutdown hooks that are meant for signals.
         Runtime.getRuntime().halt(code);
     }
 
@@ -45,16 +45,19 @@ public final class Main {
         configureNetty();
         // The logs of libraries would only clutter the command's output.
         Logger.getLogger("").setLevel(Level.OFF);
-        Surroundings surroundings = new Surroundings(
-                System.in,
-                out,
-                err,
-                System.getenv(),
-                System.getProperty("osmia.home", ""),
-                InstantSource.system(),
-                pause -> LockSupport.parkNanos(pause.toNanos()),
-                new Connections());
-        return new Shell(surroundings).run(args);
+        // Even halt() waits 300 ms for an event loop that is still in a system call.
+        try (Connections connections = new Connections()) {
+            Surroundings surroundings = new Surroundings(
+                    System.in,
+                    out,
+                    err,
+                    System.getenv(),
+                    System.getProperty("osmia.home", ""),
+                    InstantSource.system(),
+                    pause -> LockSupport.parkNanos(pause.toNanos()),
+                    connections);
+            return new Shell(surroundings).run(args);
+        }
     }
 
     /** Turns off features of netty that cost start time and are of no use to a process of half a second. */
