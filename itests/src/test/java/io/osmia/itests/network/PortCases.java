@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Published ports. */
 abstract class PortCases {
@@ -30,6 +32,58 @@ abstract class PortCases {
     private static final String DB =
             "my $s = IO::Socket::INET->new(LocalPort => 6379, Listen => 100, ReuseAddr => 1) or die;"
                     + " while (my $c = $s->accept) { print $c 'data for ', $c->peerhost; close $c }";
+
+    /** With TCP_REPAIR a socket closes without a packet, so the kernels keep its flows, as they do after some resets. */
+    private static final String CLOSE_SILENTLY = "setsockopt($c, 6, 19, 1) or die $!; close $c;";
+
+    private static final String SILENT_SERVER = "my $s = IO::Socket::INET->new(LocalPort => 80, Listen => 9) or die;"
+            + " while (my $c = $s->accept) { " + CLOSE_SILENTLY + " }";
+
+    private static String connectFrom(int port, List<String> place, String server) throws Exception {
+        return Perl.run(place,
+                "my $c = IO::Socket::INET->new(PeerAddr => $ARGV[0], LocalPort => $ARGV[1], Timeout => 30)"
+                        + " or print $! and exit; " + CLOSE_SILENTLY + " print 'connected'",
+                server, Integer.toString(port));
+    }
+
+    private static void awaitOpen(List<String> place, String... servers) throws Exception {
+        await("the service accepts connections", () -> Perl.reachable(place, servers).size() == servers.length);
+    }
+
+    @Test
+    void aClientUsesItsPortAgainThroughAnotherNode() throws Exception {
+        List<String> client = hosts.node(hosts.client());
+        cluster.task("returning", 2, SILENT_SERVER, "--cap-add", "NET_ADMIN", "--publish",
+                "published=8051,target=80,preserve-source");
+        awaitOpen(client, "10.0.5.1:8051", "10.0.5.2:8051", "10.0.5.3:8051");
+        for (int host : List.of(1, 2, 3, 1)) {
+            assertThat(connectFrom(7001, client, hosts.address(host) + ":8051")).as("node %d", host)
+                    .isEqualTo("connected");
+        }
+    }
+
+    @Test
+    void clientsUseTheirPortsAgainAfterTheTaskWasReplaced() throws Throwable {
+        cluster.osmia("network", "create", "reused");
+        Task first =
+                cluster.task("replaced", 2, SILENT_SERVER, "--cap-add", "NET_ADMIN", "--network", "reused", "--publish",
+                        "8052:80",
+                        "--update-order", "start-first", "--stop-signal", "SIGKILL");
+        List<String> task = inside(cluster.task("reusing", 3, "sleep", "--network", "reused"));
+        List<String> client = hosts.node(hosts.client());
+        Executable bothConnect = () -> {
+            awaitOpen(client, "10.0.5.1:8052");
+            awaitOpen(task, "replaced:80");
+            assertThat(List.of(connectFrom(7002, client, "10.0.5.1:8052"), connectFrom(7002, task, "replaced:80")))
+                    .containsOnly("connected");
+        };
+        bothConnect.execute();
+        cluster.osmia("service", "update", "replaced", "--force");
+        await("the first task has ended", () -> cluster.manager().tasks().stream()
+                .anyMatch(
+                        one -> one.getId().equals(first.getId()) && one.getStatus().getState() == TaskState.SHUTDOWN));
+        bothConnect.execute();
+    }
 
     @Test
     void servicesFindEachOtherAndEveryNodeAnswersForThem() throws Exception {

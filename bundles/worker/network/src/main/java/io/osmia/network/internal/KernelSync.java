@@ -16,6 +16,7 @@ import io.osmia.network.internal.ports.GatewayRules;
 import io.osmia.network.internal.ports.HostPortTable;
 import io.osmia.network.internal.ports.Ipv6Publisher;
 import io.osmia.network.internal.ports.PortPublisher;
+import io.osmia.network.internal.task.EndedTaskFlows;
 import io.osmia.network.internal.task.ReturnPath;
 import io.osmia.network.internal.task.TaskNamespace;
 import io.osmia.network.internal.task.TaskRulesInstaller;
@@ -50,6 +51,7 @@ final class KernelSync {
     private final Ipv6Publisher ipv6;
     private final InstalledTable spares;
     private final TaskRulesInstaller rules;
+    private final EndedTaskFlows ended;
 
     /** VXLAN ids of the networks that have a switch on this node, by network id. */
     private final Map<String, Integer> made = new HashMap<>();
@@ -83,10 +85,16 @@ final class KernelSync {
         this.ipv6 = new Ipv6Publisher(machine, folder);
         this.spares = new InstalledTable(machine.in(Gateway.NAMESPACE));
         this.rules = new TaskRulesInstaller(machine, flows, KernelNames::exists);
+        this.ended = new EndedTaskFlows(state, flows);
     }
 
     void changed(Set<String> networks) {
         due.addAll(networks);
+        networks.forEach(ended::observe);
+    }
+
+    void removeFlowsOfEndedTasks() throws InterruptedException {
+        ended.remove();
     }
 
     int gatewayGeneration() {

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,9 @@ final class NetworkLoop implements AutoCloseable {
     private static final Duration MACHINE_AUDIT = PortPublisher.AUDIT;
     static final Duration RETRY = Duration.ofSeconds(5);
     private static final Duration SAVE = Duration.ofSeconds(1);
+
+    /** Collects the ends of several tasks, since the kernel searches all its flows for each namespace. */
+    private static final Duration STALE_FLOWS = Duration.ofSeconds(1);
 
     /**
      * How long a start waits for the leader before it applies the saved facts, which may be older than the kernel's
@@ -73,6 +77,7 @@ final class NetworkLoop implements AutoCloseable {
     private final Timer save = new Timer();
     private final Timer report = new Timer();
     private final Timer search = new Timer();
+    private final Timer staleFlows = new Timer();
     private @Nullable NameServer names;
     private int namesGeneration;
     private @Nullable Runnable confirmation;
@@ -111,6 +116,10 @@ final class NetworkLoop implements AutoCloseable {
 
         long left() {
             return running ? end - RunningTime.nanos() : Long.MAX_VALUE;
+        }
+
+        static long earliest(Timer... timers) {
+            return Stream.of(timers).mapToLong(Timer::left).min().orElseThrow();
         }
     }
 
@@ -183,8 +192,8 @@ final class NetworkLoop implements AutoCloseable {
             while (!closed) {
                 long work = firstNews.running
                         ? firstNews.left()
-                        : Math.min(Math.min(retry.left(), search.left()), Math.min(audit.left(), machineAudit.left()));
-                long next = Math.min(work, Math.min(save.left(), report.left()));
+                        : Timer.earliest(retry, search, audit, machineAudit, staleFlows);
+                long next = Math.min(work, Timer.earliest(save, report));
                 Runnable message = inbox.poll(next, TimeUnit.NANOSECONDS);
                 for (; message != null; message = inbox.poll()) {
                     message.run();
@@ -243,6 +252,9 @@ final class NetworkLoop implements AutoCloseable {
             confirmation = null;
         }
         waiting.removeIf(this::attempt);
+        if (staleFlows.expires()) {
+            kernel.removeFlowsOfEndedTasks();
+        }
         if (search.expires()) {
             kernel.searchPeers();
         }
@@ -266,6 +278,7 @@ final class NetworkLoop implements AutoCloseable {
     private void apply() throws InterruptedException {
         changed = false;
         applied = kernel.apply();
+        staleFlows.start(STALE_FLOWS);
         if (namesChanged) {
             answers.know(NameDirectory.of(state.joined()));
             namesChanged = false;

@@ -220,7 +220,7 @@ public final class KnownNetwork {
     }
 
     /** The tasks of this node. */
-    List<String> ownTasks() {
+    public List<String> ownTasks() {
         return endpoints.values().stream()
                 .filter(endpoint -> endpoint.getNodeId().equals(self))
                 .map(NetworkEndpoint::getTaskId)
