@@ -39,6 +39,8 @@ class DegradedNodeIT {
         try (Cluster cluster = Cluster.inJvm(dir)) {
             Operator operator = new Operator(cluster.found("m1"));
             operator.awaits("status", "node m1: io.osmia.executor.process has an invalid setting.*node-degraded");
+            // A problem that ends before it is recorded is not listed afterwards.
+            operator.awaits("status", "node-degraded.*, began ");
 
             Files.delete(file);
             operator.awaits("problem ls --ended", "node-degraded");
