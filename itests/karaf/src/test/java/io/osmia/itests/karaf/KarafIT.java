@@ -15,6 +15,8 @@ import org.junit.Test;
 import org.junit.runner.RunWith;
 import org.ops4j.pax.exam.Configuration;
 import org.ops4j.pax.exam.Option;
+import org.ops4j.pax.exam.ProbeBuilder;
+import org.ops4j.pax.exam.TestProbeBuilder;
 import org.ops4j.pax.exam.junit.PaxExam;
 import org.osgi.service.cm.ConfigurationAdmin;
 
@@ -30,6 +32,12 @@ public class KarafIT {
     @Configuration
     public Option[] karaf() throws IOException {
         return StockKaraf.options();
+    }
+
+    /** Pax Exam imports all packages dynamically, which can fail without a reason while the node installs its plugins. */
+    @ProbeBuilder
+    public TestProbeBuilder probe(TestProbeBuilder probe) {
+        return probe.setHeader("Import-Package", "org.osgi.service.cm,javax.inject,org.junit,org.ops4j.pax.exam");
     }
 
     @Test
