@@ -227,9 +227,12 @@ public final class HostCluster implements AutoCloseable {
     }
 
     Distribution.Result doctor(int host) throws IOException, InterruptedException {
+        return doctor(host, on(host).stateDir());
+    }
+
+    Distribution.Result doctor(int host, Path stateDir) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(hosts.node(host));
-        command.addAll(
-                List.of(Distribution.launcher(), "node", "doctor", "--state-dir", on(host).stateDir().toString()));
+        command.addAll(List.of(Distribution.launcher(), "node", "doctor", "--state-dir", stateDir.toString()));
         return Distribution.run(Map.of(), command);
     }
 

@@ -5,10 +5,14 @@ import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.harness.Distribution;
+import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.swarmkit.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The changes that networks make to the machines, and the findings of {@code node doctor} about them. */
 abstract class MachineCases {
@@ -103,4 +107,22 @@ abstract class MachineCases {
         }
     }
 
+    /** A node saves its facts a second after a change. The test's folder has them as they are in that second. */
+    @Test
+    void theDoctorDoesNotProbeANetworkThatTheNodeHasLeft(@TempDir Path state) throws Exception {
+        cluster.task("staying", 2, Perl.GREETER, "--publish", "8019:80");
+        NetworkNews.Builder outdated = NetworkNews.newBuilder();
+        outdated.addFactsBuilder().getNetworkBuilder().setId("left").setVni(99).setSubnet("10.99.0.0/24");
+        outdated.addFactsBuilder().getPeerBuilder().setNetworkId("left").setMachine("10.0.5.1").setAddress("10.99.0.2");
+        Files.write(Files.createDirectories(state.resolve("worker/networks")).resolve("facts"),
+                outdated.build().toByteArray());
+        hosts.sh(2, "nft 'table ip left { chain c { type filter hook prerouting priority -300;"
+                + " ip daddr 10.99.0.2 counter drop; }; }'");
+        try {
+            assertThat(cluster.doctor(2, state).out()).containsPattern("nodes +ok");
+            assertThat(hosts.sh(2, "nft list table ip left")).contains("packets 0 ");
+        } finally {
+            hosts.sh(2, "nft delete table ip left");
+        }
+    }
 }

@@ -22,7 +22,10 @@ import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.OverlayNetwork;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
@@ -39,12 +42,15 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /** The checks of {@link io.osmia.network.NetworkChecks}. */
 public final class Diagnosis {
 
     private static final int PROBE_MILLIS = 3_000;
     private static final int PROBES_AT_ONCE = 64;
+
+    private record Probe(InetAddress source, String target) {}
 
     private Diagnosis() {}
 
@@ -125,28 +131,35 @@ public final class Diagnosis {
 
     /**
      * Returns the nodes that do not answer. Probes each node's name server through a plain and an encrypted network, on
-     * the route that packets of tasks take.
+     * the route that packets of tasks take. The saved facts may still have a network that the node has left. A probe into it would
+     * take the machine's default route, so each is sent from the gateway's address in its network, if there is one.
      */
-    private static List<Finding> unreachable(List<NetworkFact> facts, Set<String> own) {
+    private static List<Finding> unreachable(List<NetworkFact> facts, Set<String> own)
+            throws InterruptedException {
         Map<String, OverlayNetwork> networks = new HashMap<>();
         facts.stream().filter(NetworkFact::hasNetwork)
                 .forEach(fact -> networks.put(fact.getNetwork().getId(), fact.getNetwork()));
-        Map<Finding, String> probes = new TreeMap<>(Comparator.comparing(Finding::text));
+        Map<String, InetAddress> sources = new HashMap<>();
+        for (OverlayNetwork network : networks.values()) {
+            gatewayAddress(network).ifPresent(address -> sources.put(network.getId(), address));
+        }
+        Map<Finding, Probe> probes = new TreeMap<>(Comparator.comparing(Finding::text));
         for (NetworkPeer peer : facts.stream().map(NetworkFact::getPeer).toList()) {
             OverlayNetwork network = networks.get(peer.getNetworkId());
-            if (network != null && !peer.getDown() && !own.contains(peer.getMachine())) {
+            InetAddress source = sources.get(peer.getNetworkId());
+            if (network != null && source != null && !peer.getDown() && !own.contains(peer.getMachine())) {
                 int port = network.getEncrypted() ? Tunnel.portOrDefault(peer.getTunnelPort()) : OverlaySwitches.PORT;
                 probes.putIfAbsent(new Finding("nodes",
                         "node " + peer.getNodeId() + " at " + peer.getMachine() + " does not answer through UDP port "
                                 + port,
                         "run 'osmia node doctor' there, and open the port in firewalls between the two"),
-                        peer.getAddress());
+                        new Probe(source, peer.getAddress()));
             }
         }
         Queue<Finding> findings = new ConcurrentLinkedQueue<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(PROBES_AT_ONCE)) {
-            probes.forEach((finding, address) -> threads.execute(() -> {
-                if (!answers(address)) {
+            probes.forEach((finding, probe) -> threads.execute(() -> {
+                if (!answers(probe)) {
                     findings.add(finding);
                 }
             }));
@@ -154,13 +167,24 @@ public final class Diagnosis {
         return probes.keySet().stream().filter(findings::contains).toList();
     }
 
+    private static Optional<InetAddress> gatewayAddress(OverlayNetwork network) throws InterruptedException {
+        String name = KernelNames.gatewayInterface(network.getVni());
+        try {
+            return Namespaces.open(Gateway.NAMESPACE, () -> Stream.ofNullable(NetworkInterface.getByName(name))
+                    .flatMap(NetworkInterface::inetAddresses).filter(Inet4Address.class::isInstance).findFirst());
+        } catch (IOException e) {
+            return Optional.empty(); // the gateway is removed with the node's last network
+        }
+    }
+
     /**
      * Whether the name server's address is reachable. A refused connection counts, since the node's process may be
      * stopped.
      */
-    private static boolean answers(String address) {
+    private static boolean answers(Probe probe) {
         try (SocketChannel channel = Namespaces.open(Gateway.NAMESPACE, SocketChannel::open)) {
-            channel.socket().connect(new InetSocketAddress(address, NameServer.PORT), PROBE_MILLIS);
+            channel.bind(new InetSocketAddress(probe.source(), 0));
+            channel.socket().connect(new InetSocketAddress(probe.target(), NameServer.PORT), PROBE_MILLIS);
             return true;
         } catch (SocketTimeoutException | NoRouteToHostException | InterruptedException e) {
             return false;
