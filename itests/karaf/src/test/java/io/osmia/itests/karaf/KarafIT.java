@@ -4,8 +4,8 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertTrue;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,15 +34,23 @@ public class KarafIT {
         return StockKaraf.options();
     }
 
-    /** Pax Exam imports all packages dynamically, which can fail without a reason while the node installs its plugins. */
+    /**
+     * In Karaf, a bundle may not resolve while another one is being installed. So the probe, which Pax Exam builds after Karaf's start,
+     * waits until the node has installed its plugins.
+     */
     @ProbeBuilder
     public TestProbeBuilder probe(TestProbeBuilder probe) {
-        return probe.setHeader("Import-Package", "org.osgi.service.cm,javax.inject,org.junit,org.ops4j.pax.exam");
+        return (TestProbeBuilder) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {TestProbeBuilder.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("build")) {
+                        await("READY", "node", "ls");
+                    }
+                    return method.invoke(probe, arguments);
+                });
     }
 
     @Test
     public void aNodeRunsATaskAndKarafKeepsItsOwnSettings() throws Exception {
-        await("READY", "node", "ls");
         Result created = osmia("service", "create", "--name", "hello", "--mode", "replicated-job", "--wait",
                 "osmia/host", "echo", "hello from Karaf");
 
@@ -64,9 +72,8 @@ public class KarafIT {
     }
 
     private static Result osmia(String... words) throws IOException, InterruptedException {
-        Path socket = Path.of(System.getProperty("karaf.base"), "osmia/state/osmia.sock");
-        List<String> command =
-                new ArrayList<>(List.of(System.getProperty("test.command"), "--socket", socket.toString()));
+        String socket = System.getProperty("test.socket");
+        List<String> command = new ArrayList<>(List.of(System.getProperty("test.command"), "--socket", socket));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

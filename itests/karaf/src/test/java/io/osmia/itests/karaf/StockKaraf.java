@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.ops4j.pax.exam.CoreOptions;
 import org.ops4j.pax.exam.Option;
 import org.ops4j.pax.exam.karaf.options.KarafDistributionOption;
@@ -20,12 +21,14 @@ final class StockKaraf {
         String urls = "etc/org.ops4j.pax.url.mvn.cfg";
         String management = "etc/org.apache.karaf.management.cfg";
         String properties = "etc/system.properties";
+        String folder = Long.toString(Instant.now().getEpochSecond()); // the path of the node's socket has to be short
+        Path socket = Path.of("target/k", folder, "osmia/state/osmia.sock").toAbsolutePath();
         return new Option[] {
             KarafDistributionOption.karafDistributionConfiguration()
                     .frameworkUrl(new File("target/dependency/apache-karaf.tar.gz").toURI().toString())
                     .karafVersion(System.getProperty("karaf.version"))
                     .name("Apache Karaf")
-                    .directoryNameFormat("HHmmss") // the path of the node's socket has to be short
+                    .directoryNameFormat(folder)
                     .unpackDirectory(new File("target/k"))
                     .useDeployFolder(false),
             KarafDistributionOption.keepRuntimeFolder(),
@@ -47,7 +50,8 @@ final class StockKaraf {
             executor("process", true),
             executor("docker", false),
             executor("podman", false),
-            editConfigurationFilePut(properties, "test.command", maven.resolveSibling("bin/osmia").toString()),
+            inBothJvms("test.command", maven.resolveSibling("bin/osmia")),
+            inBothJvms("test.socket", socket),
             editConfigurationFilePut(properties, "osmia.listen.remote", "127.0.0.1:0"),
             editConfigurationFilePut(properties, "osmia.stop.tasks", "true"),
             CoreOptions.systemTimeout(600_000),
@@ -70,6 +74,11 @@ final class StockKaraf {
                     "--add-exports=java.rmi/sun.rmi.registry=ALL-UNNAMED",
                     "-classpath",
                     "lib/jdk9plus/*:lib/boot/*")};
+    }
+
+    private static Option inBothJvms(String property, Path value) {
+        System.setProperty(property, value.toString());
+        return editConfigurationFilePut("etc/system.properties", property, value.toString());
     }
 
     private static Option executor(String name, boolean enabled) throws IOException {
