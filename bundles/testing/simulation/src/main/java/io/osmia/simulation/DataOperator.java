@@ -170,6 +170,13 @@ final class DataOperator {
         }
     }
 
+    /** Reboots the machine without a volume that one of its workloads writes. */
+    void rebootWithout(Agent machine, String volume) {
+        Task writer = machine.workloads().stream().filter(task -> Disk.written(task).contains(volume)).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("nothing writes " + volume + " on " + machine.id()));
+        delete(machine, writer.getSlot(), volume);
+    }
+
     private void delete(Agent machine, long slot, String volume) {
         List<Task> tasks = cluster.view().find(Table.TASKS, By.node(machine.id())).stream()
                 .filter(task -> WriteOracle.isWanted(cluster, task) && Disk.written(task).contains(volume)).toList();
@@ -217,8 +224,7 @@ final class DataOperator {
         }
         followAllAdvice();
         scaleObstaclesAway();
-        Rules.require(problems().isEmpty(), "the advised commands end each problem", problems().toString());
-        Rules.require(DataSlots.busy(cluster.view()).isEmpty(), "each move ends", "");
+        cluster.rules().data.requireResolved(cluster);
     }
 
     /** No operation stops a disposable task. If the advised one has failed for that in each round, the user does what its error says. */

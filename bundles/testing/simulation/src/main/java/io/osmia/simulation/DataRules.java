@@ -134,6 +134,13 @@ final class DataRules {
                 "no slot leaves a node that could take it and has its volume", what(task));
     }
 
+    /** Requires that no problem or operation is left, after the user has followed all advice. */
+    void requireResolved(SimulatedCluster cluster) {
+        require(oracle.problems(cluster).isEmpty(), "the advised commands end each problem",
+                oracle.problems(cluster).toString());
+        require(DataSlots.busy(cluster.view()).isEmpty(), "each move ends", "");
+    }
+
     static String what(Task task) {
         return Rules.slot(task) + " " + Rules.id(task) + " on " + task.getNodeId();
     }

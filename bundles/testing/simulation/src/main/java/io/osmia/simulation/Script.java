@@ -5,11 +5,15 @@ import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.DataRecord;
+import io.osmia.store.DataSlots;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;
 import io.osmia.wire.swarmkit.Service;
@@ -52,10 +56,12 @@ public final class Script {
      * <pre>
      * new cluster                      another scene: nothing of the former one is left
      * cluster history=2                how many ended tasks a slot keeps, else 3
+     * cluster volume-policy=stay       the policy of the services that set none
      * nodes a b c                      three machines join
      * networks back ingress            two networks are made; published ports lead through 'ingress'
      * machine a has memory=8g ...      also: cpus=4, gpus=2, platform=linux/arm64, software=docker for a stock engine
      * machine a uses podman            its node restarts with that engine
+     * machine a loses data             it reboots without that volume or folder of a running writer
      * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns
      * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|stalled|free
      * service web replicas=3 ...       create; 'global' for one on each node
@@ -70,10 +76,12 @@ public final class Script {
      * update web image=broken ...      change; also: rollback web, promote web, remove web
      * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
      * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1, discard db.1
-     * write|delete VOLUME NODE         by hand; show data: the files; also: show data problems
+     * write|delete VOLUME NODE         by hand; show data: the files; also: show data problems, show data advice
+     * show data operations             the last move or restore of each slot, with its error
      * leader dies                      another one takes over some seconds later
      * clock +2h                        the time of day is set, here forward
      * after 30s                        time passes
+     * converge                         waits until all services run; fails if they do not, or a data problem remains
      * repeat 3 after 1m; run sum       commands, several times
      * alerts                           a receiver of alerts is added; show alerts: the new ones
      * show traffic                     the tasks that the leader lets nodes connect to
@@ -118,7 +126,7 @@ public final class Script {
             case "alerts" -> problems = new SimulatedProblems(cluster, Duration.ofMinutes(30));
             case "repeat" -> Collections.nCopies(Integer.parseInt(name), String.join(" ", more).split("; ")).stream()
                     .flatMap(Stream::of).forEach(command -> run(List.of(command.split(" "))));
-            case "cluster" -> users.keepHistory(Long.parseLong(name.replace("history=", "")));
+            case "cluster" -> configureCluster(name);
             case "nodes" -> words.subList(1, words.size()).forEach(users::join);
             case "networks" -> words.subList(1, words.size())
                     .forEach(network -> users.network(network, network.equals("ingress")));
@@ -153,20 +161,36 @@ public final class Script {
                     ? Settings.time(name.substring(1)).negated()
                     : Settings.time(name.substring(1)));
             case "after" -> cluster.run(Settings.time(name));
+            case "converge" -> {
+                Outcome.await(cluster);
+                cluster.rules().data.requireResolved(cluster);
+            }
             default -> throw new IllegalArgumentException("nobody knows '" + words.getFirst() + "'");
         }
         cluster.run(Duration.ZERO);
+        cluster.rules().data.oracle.requireProblems(cluster);
+    }
+
+    private void configureCluster(String setting) {
+        String[] parts = setting.split("=", 2);
+        switch (parts[0]) {
+            case "history" -> users.keepHistory(Long.parseLong(parts[1]));
+            case "volume-policy" -> users.labelCluster(ServiceSettings.VOLUMES.key(), parts[1]);
+            default -> throw new IllegalArgumentException("a cluster has no setting '" + parts[0] + "'");
+        }
     }
 
     private static void fate(List<String> more, Runnable fails, Runnable otherwise) {
         (more.equals(List.of("fails")) ? fails : otherwise).run();
     }
 
-    private static void machine(Agent agent, List<String> more) {
+    private void machine(Agent agent, List<String> more) {
         if (more.getFirst().equals("has")) {
             agent.describe(machine -> Settings.set(machine, more.subList(1, more.size())));
         } else if (more.getFirst().equals("uses")) {
             agent.useEngine(more.get(1));
+        } else if (more.getFirst().equals("loses")) {
+            new DataOperator(cluster, users).rebootWithout(agent, more.get(1));
         } else {
             fate(more, agent::killMachine, agent::start);
         }
@@ -203,6 +227,10 @@ public final class Script {
                     .toList();
             case "show data problems" -> new DataProblems(cluster.view()).all().stream()
                     .map(problem -> problem.code() + ": " + problem.cause()).toList();
+            case "show data advice" -> new DataProblems(cluster.view()).all().stream()
+                    .map(problem -> problem.name() + ": " + problem.nextStep() + " (" + problem.command() + ")")
+                    .toList();
+            case "show data operations" -> operations();
             case "show traffic" -> cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> NetworkFacts.serves(cluster.view(), task)).map(this::line).sorted().toList();
             case "show nodes" -> nodes();
@@ -213,6 +241,18 @@ public final class Script {
             default -> tasks(line.equals("show all"));
         };
         return lines.isEmpty() ? List.of("nothing") : lines;
+    }
+
+    private List<String> operations() {
+        List<String> lines = new ArrayList<>();
+        for (SlotVolumes slot : DataSlots.all(cluster.view())) {
+            if (slot.hasOperation()) {
+                VolumeOperation last = slot.getOperation();
+                lines.add(DataSlots.name(cluster.view(), slot.getServiceId(), slot.getSlot()) + " " + last.getKind()
+                        + " " + last.getStep() + (last.getError().isEmpty() ? "" : ": " + last.getError()));
+            }
+        }
+        return lines;
     }
 
     private List<String> scaling() {
