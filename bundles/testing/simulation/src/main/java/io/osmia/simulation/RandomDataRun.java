@@ -8,10 +8,8 @@ import java.util.List;
 /** Services with local volumes under random failures, with moves that break off at any step. */
 final class RandomDataRun extends SeededRun {
 
-    /** The newest kind of step that a run takes. A seed repeats its history only with the steps that it was found with. */
+    /** The mix of steps in a run. A seed repeats its history only with the mix that it was found with. */
     enum Steps {
-        BASIC,
-        DISCARDS,
         MOUNTS,
         /** As {@link #MOUNTS}, with four times as many changes of mounts and policies. */
         MANY_MOUNTS
@@ -57,11 +55,11 @@ final class RandomDataRun extends SeededRun {
 
     @Override
     void step() {
-        if (steps.compareTo(Steps.MOUNTS) >= 0 && chance.in(steps == Steps.MOUNTS ? 8 : 2)) {
+        if (chance.in(steps == Steps.MOUNTS ? 8 : 2)) {
             changeSpec();
             cluster.run(chance.millis(0, 3_000));
         }
-        if (steps != Steps.BASIC && chance.in(6)) {
+        if (chance.in(6)) {
             operator.discard();
         }
         String service = operator.id(oneOf("db", "db", "cache"));
