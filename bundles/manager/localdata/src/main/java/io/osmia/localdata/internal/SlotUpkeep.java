@@ -6,6 +6,7 @@ import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
+import io.osmia.store.By;
 import io.osmia.store.DataAssignment;
 import io.osmia.store.DataRecord;
 import io.osmia.store.DataScheduling;
@@ -83,7 +84,20 @@ final class SlotUpkeep {
         }
         DataUse use = DataUse.of(view, task);
         return use.written().stream()
-                .filter(name -> use.isUser() && (!use.hasUsed(view, name) || isApart(view, use, name))).toList();
+                .filter(name -> use.isUser() && (!use.hasUsed(view, name) || isApart(view, use, name)))
+                .filter(name -> !startsBesideWriter(view, use, name)).toList();
+    }
+
+    /**
+     * Whether the task does not run yet, while another one of its slot writes the data. The orchestrator may keep the other one.
+     * False for an exclusive claim, since {@link #isApart} would not find that task once it runs.
+     */
+    private static boolean startsBesideWriter(View view, DataUse use, String name) {
+        Task task = use.task();
+        return !TaskFacts.isRunning(task) && !DataClaims.of(task).getExclusive()
+                && view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
+                        .filter(TaskFacts::isRunning)
+                        .anyMatch(other -> DataUse.of(view, other).written().contains(name));
     }
 
     /** While it was disposable, an update may have given the slot tasks on two nodes. Their claims are not exclusive. */
