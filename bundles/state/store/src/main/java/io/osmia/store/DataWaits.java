@@ -169,7 +169,7 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
     }
 
     Wait forNode(String nodeId, String obstacle) {
-        String move = DataNodes.isAway(view, nodeId) || !use.hasHome() || homes.isEmpty() ? ""
+        String move = DataNodes.isAway(view, nodeId) || !canMoveFrom(nodeId) ? ""
                 : "; 'osmia volume move " + use.user() + "' takes the data elsewhere";
         String release =
                 use.isUser() ? "'osmia volume release " + use.user() + "'" : "the label osmia.volumes=disposable";
@@ -179,23 +179,33 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
                 List.of(nodeId));
     }
 
+    /** Whether a move of the task's own slot takes a copy that it waits for off the node. */
+    private boolean canMoveFrom(String nodeId) {
+        return homes.stream().anyMatch(home -> home.getNodeId().equals(nodeId) && canMove(use, home));
+    }
+
     /** The slot that a command about the copy has to name. */
     private Optional<String> writer(LocalData copy) {
         return use.isUser() && use.written().contains(copy.getName()) ? Optional.of(use.user())
                 : new DataUsers(view, copy).present().stream().filter(DataUse::isUser).map(DataUse::user).findFirst();
     }
 
-    /** As {@link #writer}, for a move or a restore. They take no job, and no volume that only a waiting update adds. */
+    /** As {@link #writer}, for a move or a restore. */
     private Optional<String> movable(LocalData copy) {
         List<DataUse> users = new ArrayList<>(new DataUsers(view, copy).present());
         users.addFirst(use);
         for (DataUse user : users) {
-            SlotVolumes slot = DataSlots.describe(view, user.task().getServiceId(), user.number());
-            if (user.hasHome() && slot.getVolumesList().contains(copy.getName())) {
+            if (canMove(user, copy)) {
                 return Optional.of(user.user());
             }
         }
         return Optional.empty();
+    }
+
+    /** A move or a restore takes no job, and no volume that only a waiting update adds. */
+    private boolean canMove(DataUse user, LocalData copy) {
+        return user.hasHome() && DataSlots.describe(view, user.task().getServiceId(), user.number()).getVolumesList()
+                .contains(copy.getName());
     }
 
     private static Wait everywhere(String reason) {
