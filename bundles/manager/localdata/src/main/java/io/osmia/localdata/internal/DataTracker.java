@@ -181,6 +181,10 @@ public final class DataTracker implements Reconciler {
             edits.addAll(DataMigration.mirrorEdits(view, hasOldManager));
         }
         mirrorDue = false;
+        // The end of a task can make the copy of the slot's other task the current one.
+        for (VolumeSlot slot : touched) {
+            slot.tasks(view, TaskFacts::isRunning).forEach(task -> tasks.putIfAbsent(task.getId(), task));
+        }
         tasks.values().forEach(task -> edits.addAll(SlotUpkeep.of(view, task)));
         for (VolumeSlot slot : touched) {
             SlotVolumes record = slot.stored(view);

@@ -84,31 +84,43 @@ final class SlotUpkeep {
         }
         DataUse use = DataUse.of(view, task);
         return use.written().stream()
-                .filter(name -> use.isUser() && (!use.hasUsed(view, name) || isApart(view, use, name)))
+                .filter(name -> use.isUser()
+                        && (!use.hasUsed(view, name) || isApart(view, use, name) || remainsElsewhere(view, use, name)))
                 .filter(name -> !startsBesideWriter(view, use, name)).toList();
     }
 
-    /**
-     * Whether the task does not run yet, while another one of its slot writes the data. The orchestrator may keep the other one.
-     * False for an exclusive claim, since {@link #isApart} would not find that task once it runs.
-     */
+    /** Whether the task does not run yet, while another one of its slot writes the data. The orchestrator may keep the other one. */
     private static boolean startsBesideWriter(View view, DataUse use, String name) {
         Task task = use.task();
-        return !TaskFacts.isRunning(task) && !DataClaims.of(task).getExclusive()
+        return !TaskFacts.isRunning(task)
                 && view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
                         .filter(TaskFacts::isRunning)
                         .anyMatch(other -> DataUse.of(view, other).written().contains(name));
     }
 
-    /** While it was disposable, an update may have given the slot tasks on two nodes. Their claims are not exclusive. */
+    /** Whether the slot's record lacks the task's node. While the data did not count, the slot may have got tasks on two nodes. */
     private static boolean isApart(View view, DataUse use, String name) {
         String nodeId = use.task().getNodeId();
-        if (DataClaims.of(use.task()).getExclusive() || view.get(Table.NODES, nodeId) == null) {
+        if (view.get(Table.NODES, nodeId) == null) {
             return false;
         }
         DataRecord record = new DataRecord(view, name);
         return Stream.concat(record.usedBy(use.user()).stream(), record.missedBy(use.user()).stream())
                 .noneMatch(copy -> copy.getNodeId().equals(nodeId));
+    }
+
+    /**
+     * Whether the slot's only remaining task runs on one node, while a former task has written its current copy on another.
+     * False if other slots use that copy: tasks on two nodes would take it from each other without end.
+     */
+    private static boolean remainsElsewhere(View view, DataUse use, String name) {
+        Task task = use.task();
+        if (!TaskFacts.isRunning(task) || !use.hasHome() || view.get(Table.NODES, task.getNodeId()) == null) {
+            return false;
+        }
+        return new DataRecord(view, name).usedBy(use.user()).orElse(null) instanceof LocalData current
+                && !current.getNodeId().equals(task.getNodeId()) && current.getWritten() && current.getUsersCount() == 1
+                && VolumeSlot.of(task).tasks(view, TaskFacts::isAlive).size() == 1;
     }
 
     static List<Edit> of(View view, VolumeSlot slot) {
