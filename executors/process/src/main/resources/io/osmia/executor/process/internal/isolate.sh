@@ -29,6 +29,7 @@ mount -t overlay overlay -o lowerdir=/,upperdir=layer/upper,workdir=layer/work b
 # character, so everything up to the last ")" is skipped.
 started() {
     read -r stat <"/proc/$1/stat" || return 1
+    # shellcheck disable=SC2086 # splits the line into its fields
     set -- ${stat##*) }
     start=${20}
 }

@@ -11,6 +11,7 @@ shift 2
 # character, so everything up to the last ")" is skipped.
 identify() {
     pid=${stat%% *}
+    # shellcheck disable=SC2086 # splits the line into its fields
     set -- ${stat##*) }
     pid="$pid ${20}"
 }
