@@ -131,7 +131,7 @@ final class FakeManager extends ControlGrpc.ControlImplBase implements AutoClose
         Fault fault = faults.poll();
         answer(answer, fault == null ? change : () -> {
             if (fault.committed()) {
-                change.get();
+                var _ = change.get();
             }
             fault.afterwards().run();
             throw fault.status().asRuntimeException();

@@ -107,7 +107,7 @@ class ClusterLogsTest {
 
     @Test
     void whenTheLeaderChangesFollowingGoesOnAfterTheLastLine() {
-        cli.broker.failures = 2;
+        cli.broker.failures.set(2);
         cli.meanwhile = () -> {
             if (cli.broker.requests.size() == 2) {
                 cli.broker.lines.add(line("t1", 1_000 + cli.broker.lines.size(), "new"));

@@ -10,6 +10,7 @@ import io.osmia.wire.swarmkit.SubscribeLogsMessage;
 import io.osmia.wire.swarmkit.SubscribeLogsRequest;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The log broker of a leader. */
 final class FakeLogBroker extends LogsGrpc.LogsImplBase {
@@ -21,7 +22,7 @@ final class FakeLogBroker extends LogsGrpc.LogsImplBase {
     /** The reasons that the broker gives for missing logs. */
     volatile String reasons = "";
     /** How many of the next streams break after their lines. */
-    volatile int failures;
+    final AtomicInteger failures = new AtomicInteger();
     final List<SubscribeLogsRequest> requests = new CopyOnWriteArrayList<>();
 
     static LogMessage line(String task, long second, String text) {
@@ -45,8 +46,7 @@ final class FakeLogBroker extends LogsGrpc.LogsImplBase {
         }
         requests.add(request);
         client.onNext(SubscribeLogsMessage.newBuilder().addAllMessages(lines).build());
-        if (failures > 0) {
-            failures--;
+        if (failures.getAndDecrement() > 0) {
             client.onError(Status.UNAVAILABLE.withDescription("the leader has changed").asException());
         } else if (!request.getOptions().getFollow() && reasons.isEmpty()) {
             client.onCompleted();

@@ -11,6 +11,7 @@ import io.osmia.wire.osmia.TaskExecsGrpc;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 
 /** A fake exec service: every program echoes its input, writes to stderr, and exits with a code. */
 final class FakeTaskExecs extends TaskExecsGrpc.TaskExecsImplBase {
@@ -66,7 +67,7 @@ final class FakeTaskExecs extends TaskExecsGrpc.TaskExecsImplBase {
             if (client.isReady()) {
                 client.onNext(ExecOutput.newBuilder().setStdout(ByteString.copyFromUtf8("y\n")).build());
             } else {
-                Thread.yield();
+                LockSupport.parkNanos(1);
             }
         }
     }

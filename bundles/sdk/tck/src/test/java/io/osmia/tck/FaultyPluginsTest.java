@@ -35,7 +35,7 @@ class FaultyPluginsTest {
 
     @Test
     void anOrderThatContradictsItselfIsFound() {
-        assertThatThrownBy(strategy("mine", () -> (one, other) -> 1)::theOrderDoesNotContradictItself)
+        assertThatThrownBy(strategy("mine", () -> (_, _) -> 1)::theOrderDoesNotContradictItself)
                 .hasMessageContaining("contradicts itself");
         // equal if close together: a is like b and b is like c, but a is not like c
         StrategyTck rounding = strategy("mine", () -> (one, other) -> {
@@ -73,7 +73,7 @@ class FaultyPluginsTest {
 
     @Test
     void aSlowOrderIsFoundBeforeItHasSortedAllNodes() {
-        StrategyTck tck = strategy("mine", () -> (one, other) -> {
+        StrategyTck tck = strategy("mine", () -> (_, _) -> {
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
             return 0;
         });
@@ -117,7 +117,7 @@ class FaultyPluginsTest {
 
     @Test
     void aNameThatServicesCannotUseIsFound() {
-        assertThatThrownBy(strategy("My Strategy", () -> (one, other) -> 0)::servicesCanNameIt)
+        assertThatThrownBy(strategy("My Strategy", () -> (_, _) -> 0)::servicesCanNameIt)
                 .hasMessageContaining("name");
     }
 

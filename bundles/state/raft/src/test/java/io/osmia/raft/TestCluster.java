@@ -89,7 +89,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     static long raftId(String name) {
-        return 0x1000 + name.charAt(name.length() - 1);
+        return 0x1000L + name.charAt(name.length() - 1);
     }
 
     RaftConfig config(String name, Start start) throws Exception {

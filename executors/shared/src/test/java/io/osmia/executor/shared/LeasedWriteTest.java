@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +22,7 @@ class LeasedWriteTest {
         FutureTask<Boolean> reader = new FutureTask<>(() -> {
             for (int round = 0; round < 100; round++) {
                 assertThat(readByteByByte(file)).isIn(VALUES);
-                Thread.yield();
+                LockSupport.parkNanos(1);
             }
             return true;
         });

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class MemoryBudgetTest {
@@ -69,7 +70,7 @@ class MemoryBudgetTest {
         });
         Thread thread = Thread.ofPlatform().daemon().start(used);
         while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
-            Thread.yield();
+            LockSupport.parkNanos(1);
         }
         return used;
     }

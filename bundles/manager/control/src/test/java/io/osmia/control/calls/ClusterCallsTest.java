@@ -24,6 +24,7 @@ import io.osmia.wire.swarmkit.KeyRotation;
 import io.osmia.wire.swarmkit.ListClustersRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.UpdateClusterRequest;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -70,7 +71,8 @@ class ClusterCallsTest {
     void noAnswerHoldsAKey() {
         List<Cluster> answers = List.of(get(ID), list("default"), update(get(ID).getSpec()));
         assertThat(answers).allSatisfy(answer -> {
-            assertThat(answer.toByteString().toStringUtf8()).doesNotContain(KEY.toStringUtf8());
+            assertThat(answer.toByteString().toString(StandardCharsets.ISO_8859_1))
+                    .doesNotContain(KEY.toString(StandardCharsets.ISO_8859_1));
             assertThat(answer.getUnlockKeysList()).isEmpty();
             assertThat(answer.getNetworkBootstrapKeysList()).isEmpty();
             assertThat(answer.getEncryptionKeyLamportClock()).isZero();

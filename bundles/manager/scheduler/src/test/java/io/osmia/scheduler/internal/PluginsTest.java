@@ -101,7 +101,7 @@ class PluginsTest {
     void aStrategyThatDisappearsInMidCallCostsNoTask() {
         twoNodes();
         AtomicInteger calls = new AtomicInteger();
-        scene.install(new PluginSet.Builder().strategy(scene.strategy("spread", "1.0.0", (one, other) -> {
+        scene.install(new PluginSet.Builder().strategy(scene.strategy("spread", "1.0.0", (_, _) -> {
             if (calls.incrementAndGet() == 2) {
                 scene.install(scene.builtIn());
                 throw new NoClassDefFoundError("unloaded");
@@ -120,7 +120,7 @@ class PluginsTest {
     void aStrategyThatKeepsFailingIsSetAsideAndThePlainOrderPlaces() {
         twoNodes();
         AtomicInteger calls = new AtomicInteger();
-        scene.install(new PluginSet.Builder().strategy(scene.strategy("spread", "1.0.0", (one, other) -> {
+        scene.install(new PluginSet.Builder().strategy(scene.strategy("spread", "1.0.0", (_, _) -> {
             calls.incrementAndGet();
             throw new IllegalStateException("broken");
         })));
@@ -137,7 +137,7 @@ class PluginsTest {
     @Test
     void aServiceThatInsistsOnAStrategyWaitsForABetterOne() {
         twoNodes();
-        scene.install(scene.builtIn().strategy(scene.strategy("mine", "1.0.0", (one, other) -> {
+        scene.install(scene.builtIn().strategy(scene.strategy("mine", "1.0.0", (_, _) -> {
             throw new IllegalStateException("broken");
         })));
         scene.service("s", 1, Map.of("osmia.strategy", "mine"));
@@ -167,7 +167,7 @@ class PluginsTest {
     void aStrategyThatContradictsItselfIsSetAside() {
         twoNodes();
         AtomicInteger calls = new AtomicInteger();
-        scene.install(new PluginSet.Builder().strategy(scene.strategy("spread", "1.0.0", (one, other) -> {
+        scene.install(new PluginSet.Builder().strategy(scene.strategy("spread", "1.0.0", (_, _) -> {
             calls.incrementAndGet();
             return -1;
         })));

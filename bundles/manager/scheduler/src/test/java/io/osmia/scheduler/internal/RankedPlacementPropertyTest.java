@@ -105,7 +105,7 @@ class RankedPlacementPropertyTest {
             }
         });
         for (int node = 0; node < NODES; node++) {
-            long memory = 100 * (1 + node % 3);
+            long memory = 100L * (1 + node % 3);
             scene.node("n%03d".formatted(node),
                     builder -> builder.getDescriptionBuilder().getResourcesBuilder().setMemoryBytes(memory));
         }

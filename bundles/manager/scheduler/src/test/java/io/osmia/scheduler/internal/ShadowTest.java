@@ -145,7 +145,7 @@ class ShadowTest {
 
     @Test
     void aShadowThatFailsIsSetAsideAndNamed() {
-        install((one, other) -> {
+        install((_, _) -> {
             throw new IllegalStateException("broken");
         });
         start("last");

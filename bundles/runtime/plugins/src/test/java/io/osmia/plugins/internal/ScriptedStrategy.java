@@ -34,7 +34,7 @@ public final class ScriptedStrategy implements BundleActivator, SchedulingStrate
         Comparator<Candidate> good = Comparator.comparingInt(Candidate::activeTasks);
         return switch (behaviour) {
             case "changes" -> calls++ % 2 == 0 ? good : good.reversed();
-            case "contradicts" -> (one, other) -> 1;
+            case "contradicts" -> (_, _) -> 1;
             case "throws" -> throw new IllegalStateException("no licence");
             default -> good;
         };

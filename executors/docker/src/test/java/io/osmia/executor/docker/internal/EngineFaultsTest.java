@@ -18,6 +18,7 @@ import io.osmia.api.executor.Workload;
 import io.osmia.engines.InParallel;
 import io.osmia.executor.shared.engine.ContainerEvents;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -174,7 +175,8 @@ class EngineFaultsTest {
         engine.stick("GET /v1.41/containers/web.1.t1/json");
         assertThat(executor.recover(handle())).isInstanceOf(Recovery.Unknown.class);
         engine.refuse("GET /v1.41/containers/web.1.t2/json", 500, "cannot read");
-        assertThat(executor.recover(new TaskHandle("t2", "d", "docker", 1, "web.1.t2".getBytes())))
+        assertThat(
+                executor.recover(new TaskHandle("t2", "d", "docker", 1, "web.1.t2".getBytes(StandardCharsets.UTF_8))))
                 .isInstanceOf(Recovery.Unknown.class);
     }
 

@@ -15,6 +15,7 @@ import io.osmia.engines.InParallel;
 import io.osmia.executor.shared.ContainerLabels;
 import io.osmia.executor.shared.engine.ContainerEvents;
 import io.osmia.executor.shared.engine.ExecSession;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,7 +112,7 @@ class ScriptedPodmanTest {
             }
             return "{}";
         });
-        TaskHandle busy = new TaskHandle("busy", "", "podman", 1, "busy".getBytes());
+        TaskHandle busy = new TaskHandle("busy", "", "podman", 1, "busy".getBytes(StandardCharsets.UTF_8));
         List<Thread> calls = new ArrayList<>();
         for (int i = 0; i < 16; i++) {
             calls.add(Thread.ofVirtual().start(() -> executor.recover(busy)));

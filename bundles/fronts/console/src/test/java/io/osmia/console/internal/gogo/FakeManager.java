@@ -42,6 +42,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 
 /** An in-process manager with services, the network "back" and the running task "t1". */
 final class FakeManager implements AutoCloseable {
@@ -89,7 +90,7 @@ final class FakeManager implements AutoCloseable {
                 if (client.isReady()) {
                     client.onNext(message);
                 } else {
-                    Thread.yield();
+                    LockSupport.parkNanos(1);
                 }
             }
         });

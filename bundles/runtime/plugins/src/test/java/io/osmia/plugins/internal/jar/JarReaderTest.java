@@ -127,7 +127,7 @@ class JarReaderTest {
         byte[] bytes = Files.readAllBytes(file);
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         int directory = text.lastIndexOf("PK\1\2");
-        bytes[directory + 20] -= 6; // compressed size
+        bytes[directory + 20] -= (byte) 6; // compressed size
         Files.write(file, bytes);
         assertThat(refused(file, "it is not a whole jar").isTemporary()).isFalse();
     }

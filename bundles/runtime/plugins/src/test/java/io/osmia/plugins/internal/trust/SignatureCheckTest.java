@@ -6,6 +6,7 @@ import io.osmia.plugins.internal.jar.TestJars;
 import io.osmia.roles.PluginPolicy;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -75,7 +76,7 @@ class SignatureCheckTest {
                 .forEach(part -> command.add("-J-Dkeystore.pkcs12." + part + "IterationCount=1"));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes());
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(process.exitValue()).as(output).isZero();
     }
@@ -158,7 +159,7 @@ class SignatureCheckTest {
         Map<String, byte[]> entries = entries();
         entries.remove("content.txt");
         for (String name : List.of("META-INF/X.SF", "META-INF/X.EC")) {
-            entries.put(name, "no signature".getBytes());
+            entries.put(name, "no signature".getBytes(StandardCharsets.UTF_8));
         }
         entries.put("folder/", new byte[0]);
         write(entries);
@@ -189,10 +190,10 @@ class SignatureCheckTest {
         other = entries();
         assertThat(objection()).isEmpty();
 
-        String manifest = new String(whole.get(JarFile.MANIFEST_NAME));
-        String section = new String(other.get(JarFile.MANIFEST_NAME)).split("\r\n\r\n", 2)[1];
+        String manifest = new String(whole.get(JarFile.MANIFEST_NAME), StandardCharsets.UTF_8);
+        String section = new String(other.get(JarFile.MANIFEST_NAME), StandardCharsets.UTF_8).split("\r\n\r\n", 2)[1];
         other.forEach(whole::putIfAbsent);
-        whole.put(JarFile.MANIFEST_NAME, (manifest + section).getBytes());
+        whole.put(JarFile.MANIFEST_NAME, (manifest + section).getBytes(StandardCharsets.UTF_8));
         write(whole);
         assertThat(objection()).isEqualTo("no single signer has signed all of its entries");
     }
@@ -209,7 +210,7 @@ class SignatureCheckTest {
 
     private void with(String entry) throws IOException {
         Map<String, byte[]> entries = entries();
-        entries.put(entry, "something else".getBytes());
+        entries.put(entry, "something else".getBytes(StandardCharsets.UTF_8));
         write(entries);
     }
 

@@ -8,7 +8,6 @@ import io.osmia.ca.CaException;
 import io.osmia.ca.CaRefusedException;
 import io.osmia.ca.RootCa;
 import io.osmia.ca.internal.Certificates;
-import io.osmia.ca.internal.SigningKeys;
 import io.osmia.wire.swarmkit.CAConfig;
 import io.osmia.wire.swarmkit.ExternalCA;
 import io.osmia.wire.swarmkit.RootCA;

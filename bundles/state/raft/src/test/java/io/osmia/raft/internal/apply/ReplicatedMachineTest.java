@@ -114,7 +114,7 @@ class ReplicatedMachineTest {
         ReplicatedMachine machine = machine(
                 new MemoryKeys(1) {
                     @Override
-                    public SortedSet<Integer> versions() {
+                    public synchronized SortedSet<Integer> versions() {
                         throw new IllegalStateException("of a test");
                     }
                 },

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When Ratis closes, the state machine keeps the log open for the thread that still leads. */
+@SuppressWarnings("SynchronizeOnNonFinalField") // the tests hold the monitors of Ratis, which are set once for each test
 class ClosingLeaderTest {
 
     private static final Duration LONG = Duration.ofSeconds(60);

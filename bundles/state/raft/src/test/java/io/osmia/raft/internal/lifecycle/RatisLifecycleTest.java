@@ -174,7 +174,7 @@ class RatisLifecycleTest {
         RatisLifecycle lifecycle = lifecycle(
                 new MemoryKeys(1) {
                     @Override
-                    public int current() {
+                    public synchronized int current() {
                         if (Thread.currentThread().getName().contains("StateMachineUpdater")
                                 && failed.compareAndSet(false, true)) {
                             throw new IllegalStateException("of a test");
