@@ -12,13 +12,14 @@
 
   <artifactId>osmia-engines</artifactId>
   <name>osmia-engines</name>
-  <description>Container engines and a storage driver that tests start for themselves. Never shipped.</description>
+  <description>Container engines and a storage driver that tests start for themselves, and the limit on concurrent test clusters. Never shipped.</description>
 
   <dependencies>
     <!-- The calls of storage drivers. -->
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope></dependency>
   </dependencies>
 </project>
