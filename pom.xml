@@ -109,8 +109,10 @@
     <!-- Whether a build makes the class caches: true, false, or once, for the first build only. -->
     <osmia.train>once</osmia.train>
     <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
-    <!-- The profile full changes both: the tag of the unit tests to leave out, and the integration tests beside those that itests lists. -->
-    <test.excluded>slow</test.excluded>
+    <!-- The lane of integration tests, as an expression of JUnit tags. This one is CI; itests/long runs the others. -->
+    <test.lane>!long &amp; !machines &amp; !old-releases</test.lane>
+    <!-- The profile full changes both: the tags of the unit tests to leave out, and the integration tests beside those that itests lists. -->
+    <test.excluded>slow,long</test.excluded>
     <test.integration>none</test.integration>
     <!-- The share of the simulation's usual seeds; the profile full plays all. -->
     <test.seeds.percent>20</test.seeds.percent>
@@ -222,6 +224,7 @@
     <errorprone.threads>-Xep:DoubleCheckedLocking:ERROR -Xep:LockNotBeforeTry:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadPriorityCheck:ERROR -Xep:UnsynchronizedOverridesSynchronized:ERROR -Xep:WaitNotInLoop:ERROR</errorprone.threads>
     <errorprone.mistakes>-Xep:ArgumentSelectionDefectChecker:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:DefaultCharset:ERROR -Xep:EmptyCatch:ERROR -Xep:FallThrough:ERROR -Xep:Finally:ERROR -Xep:ImmutableEnumChecker:ERROR -Xep:IntLongMath:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:ModifyCollectionInEnhancedForLoop:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:ObjectToString:ERROR -Xep:OperatorPrecedence:ERROR -Xep:ShortCircuitBoolean:ERROR -Xep:StaticAssignmentInConstructor:ERROR -Xep:StreamResourceLeak:ERROR -Xep:UndefinedEquals:ERROR</errorprone.mistakes>
     <errorprone.leftovers>-Xep:ClassCanBeStatic:ERROR -Xep:MissingOverride:ERROR -Xep:RemoveUnusedImports:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR</errorprone.leftovers>
+    <errorprone.checks>${errorprone.base} ${errorprone.threads} ${errorprone.mistakes} ${errorprone.leftovers}</errorprone.checks>
   </properties>
 
   <dependencyManagement>
@@ -426,6 +429,7 @@
               <configurationParameters>${test.parameters}</configurationParameters>
             </properties>
             <argLine>${test.jvm}</argLine>
+            <groups>${test.lane}</groups>
             <includes><include>${test.integration}</include></includes>
           </configuration>
           <executions>
@@ -637,7 +641,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- A test that is named runs, even if it is slow. -->
+    <!-- A test that is named runs, whatever its tags. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -647,12 +651,21 @@
         <test.excluded/>
       </properties>
     </profile>
-    <!-- All tests and the static checks. -->
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property><name>it.test</name></property>
+      </activation>
+      <properties>
+        <test.lane/>
+      </properties>
+    </profile>
+    <!-- The lane CI and the static checks. -->
     <profile>
       <id>full</id>
       <properties>
         <osmia.train>true</osmia.train>
-        <test.excluded/>
+        <test.excluded>long</test.excluded>
         <test.integration>**/*IT.java</test.integration>
         <test.seeds.percent>100</test.seeds.percent>
       </properties>
@@ -670,34 +683,43 @@
           </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <!-- Error Prone reads the insides of javac; the compiler is forked on the JDK of the toolchain. -->
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
             <executions>
               <execution>
                 <id>default-compile</id>
                 <configuration>
-                  <compilerArgs>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                    <arg>${errorprone.base} ${errorprone.nulls} ${errorprone.threads} ${errorprone.mistakes} ${errorprone.leftovers}</arg>
-                    <!-- Error Prone reads the insides of javac; the compiler is forked on the JDK of the toolchain. -->
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                    <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-                    <arg>-J-XX:+UseSerialGC</arg>
-                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  </compilerArgs>
-                  <annotationProcessorPaths>
-                    <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-                    <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-                  </annotationProcessorPaths>
+                  <compilerArgs combine.children="append"><arg>${errorprone.checks} ${errorprone.nulls}</arg></compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Tests get no null checks: JUnit sets their fields, and they pass null on purpose. -->
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append"><arg>${errorprone.checks} -Xep:NullAway:OFF</arg></compilerArgs>
                 </configuration>
               </execution>
             </executions>

@@ -12,6 +12,7 @@ import io.osmia.itests.harness.Distribution.Result;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.wire.osmia.EngineInput;
 import io.osmia.wire.osmia.EnginesGrpc;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
@@ -25,14 +26,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A vendor's policy and the shipped one, through the fronts of a follower. */
-@ExtendWith(NodeLogs.class)
-@Tag("engine")
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class AdmissionIT {
 
     private static final AtomicInteger VERSIONS = new AtomicInteger();

@@ -88,11 +88,13 @@ class ClassInitializationTest {
                         .isPresent();
     }
 
+    @SuppressWarnings("UnusedVariable") // the check reads the bytecode of the initializers
     private static final class First {
         static final List<String> OWN = new ArrayList<>();
         static final List<String> OTHER = Second.OWN;
     }
 
+    @SuppressWarnings("UnusedVariable") // the check reads the bytecode of the initializers
     private static final class Second {
         static final List<String> OWN = new ArrayList<>();
         static final Runnable LATER = () -> Third.OWN.clear();

@@ -3,7 +3,6 @@ package io.osmia.itests.bench;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.swarmkit.JoinTokens;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -26,7 +26,7 @@ import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -48,17 +48,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Disturbs a cluster in one {@link Round} after the other, while clients write all the time. */
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 6, unit = TimeUnit.HOURS)
-@LongTest
 class ChaosIT {
 
-    /** The rounds of a short run. */
-    private static final List<Plan> SHORT = List.of(
-            new Plan(Situation.CATCH_UP, EnumSet.allOf(Slowness.class), Blow.CABLE_PULLED, true),
-            new Plan(Situation.SNAPSHOT, EnumSet.of(Slowness.DISK), Blow.KILL_AT_SEGMENT, false),
-            new Plan(Situation.NEW_TASKS, EnumSet.of(Slowness.DISK), Blow.POWER_CUT_OF_ALL, false));
-
-    /** The number of random rounds, in place of the short run. */
-    private static final int ROUNDS = Integer.getInteger("osmia.chaos.rounds", 0);
+    private static final int RANDOM_ROUNDS = Integer.getInteger("osmia.chaos.rounds", 8);
 
     /** Lines in a node's log that mean a fault, even if the node recovers. */
     private static final Pattern FAULTS =
@@ -77,16 +69,34 @@ class ChaosIT {
     Path dir;
 
     private final long seed = Long.getLong("osmia.seed", System.nanoTime());
+    private final Random random = new Random(seed);
     private final History history = new History();
 
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void confirmedWritesSurviveAPowerCutOfAllMachines() throws Exception {
+        play(List.of(new Plan(Situation.NEW_TASKS, EnumSet.of(Slowness.DISK), Blow.POWER_CUT_OF_ALL, false)));
+    }
+
+    @Test
+    @LongTest
     void confirmedWritesStayInOneOrderAndNoRuleOfRaftIsBroken() throws Exception {
+        List<Plan> plans = new ArrayList<>(List.of(
+                new Plan(Situation.CATCH_UP, EnumSet.allOf(Slowness.class), Blow.CABLE_PULLED, true),
+                new Plan(Situation.SNAPSHOT, EnumSet.of(Slowness.DISK), Blow.KILL_AT_SEGMENT, false)));
+        for (int round = 0; round < RANDOM_ROUNDS; round++) {
+            plans.add(Plan.of(random));
+        }
+        play(plans);
+    }
+
+    private void play(List<Plan> plans) throws Exception {
         FaultyDisk.wanted();
         System.out.println("ChaosIT: seed " + seed + ", in " + dir);
         try (ChaosCluster chaos = new ChaosCluster(dir)) {
             try {
                 chaos.start();
-                disturb(chaos);
+                disturb(chaos, plans);
             } finally {
                 history.write(dir.resolve("history"));
                 chaos.keepDisks();
@@ -99,7 +109,7 @@ class ChaosIT {
         }
     }
 
-    private void disturb(ChaosCluster chaos) throws Exception {
+    private void disturb(ChaosCluster chaos, List<Plan> plans) throws Exception {
         Cluster cluster = chaos.cluster;
         List<Node> managers = chaos.managers.stream().map(machine -> machine.node).toList();
         Path starts = dir.resolve("starts");
@@ -113,12 +123,10 @@ class ChaosIT {
                 new Clients(managers, history, () -> chaos.machines().stream().anyMatch(Machine::isStarting))) {
             clients.names(names(0));
             clients.start(CLIENTS, seed);
-            Random random = new Random(seed);
-            for (int number = 0; number < (ROUNDS == 0 ? SHORT.size() : ROUNDS); number++) {
+            for (int number = 0; number < plans.size(); number++) {
                 clients.names(names(number));
-                Round round = new Round(chaos, ROUNDS == 0 ? SHORT.get(number) : Plan.of(random),
-                        new Random(random.nextLong()));
-                System.out.println("ChaosIT: %tT round %d: %s".formatted(LocalTime.now(), number, round));
+                Round round = new Round(chaos, plans.get(number), new Random(random.nextLong()));
+                System.out.println("ChaosIT: %tT round %d: %s".formatted(System.currentTimeMillis(), number, round));
                 round.run();
                 assertNoFault(chaos);
             }

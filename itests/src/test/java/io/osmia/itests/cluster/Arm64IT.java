@@ -2,10 +2,12 @@ package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.executor.PauseImage;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.problems.Operator;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +18,10 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** ARM64 under QEMU. On demand: the property names the Java of {@code itests/arm64-java}. */
-@EnabledIfSystemProperty(named = "osmia.arm64", matches = ".+")
+/** ARM64 under QEMU. */
+@LongTest
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class Arm64IT {
 
@@ -33,7 +34,7 @@ class Arm64IT {
             Operator osmia = new Operator(cluster.found("m1"));
             osmia.runs("cluster update --heartbeat-period 60s");
             Node arm = cluster.newcomer("arm", cluster.tokens().getWorker()).inJvm(false)
-                    .environment("OSMIA_JAVA_HOME", System.getProperty("osmia.arm64"));
+                    .environment("OSMIA_JAVA_HOME", Prepared.arm64Java().toString());
             arm.launch();
 
             Path note = dir.resolve("note");

@@ -14,6 +14,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.wire.osmia.ListPluginSettingsRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.Plugin;
@@ -41,14 +42,14 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bad settings and incomplete jars, on a manager with only Podman and a worker with only Docker. */
-@Tag("engine")
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class BadChangesIT {
 
     /** Each has a service of its name, with one task. */
@@ -97,7 +98,7 @@ class BadChangesIT {
 
     @AfterAll
     static void stop() {
-        Closing.all(OPEN);
+        Closing.drain(OPEN);
     }
 
     @BeforeEach
@@ -149,18 +150,16 @@ class BadChangesIT {
         out("plugin", "remove", "fussy");
     }
 
-    @Test
-    void aJarWithoutItsControllerIsRefusedAndNoRollbackLeadsToIt() throws IOException {
-        Path jar = copy(PluginJars.shipped("osmia-executor-docker.jar"));
+    @ParameterizedTest
+    @CsvSource({"docker, DockerController", "podman, PodmanController"})
+    void aJarWithoutItsControllerIsRefusedAndNoRollbackLeadsToIt(String kind, String controller) throws IOException {
+        Path jar = copy(PluginJars.shipped("osmia-executor-" + kind + ".jar"));
         try (FileSystem files = FileSystems.newFileSystem(jar)) {
-            Files.delete(files.getPath("io/osmia/executor/docker/internal/DockerController.class"));
+            Files.delete(files.getPath("io/osmia/executor", kind, "internal", controller + ".class"));
         }
 
-        assertThat(refused("plugin", "update", "--all", jar.toString())).contains("lacks the class",
-                "DockerController");
-
-        assertThat(manager.cli("plugin", "rollback", "--dry-run", "docker").out())
-                .doesNotContain("9.0." + copies + " ");
+        assertThat(refused("plugin", "update", "--all", jar.toString())).contains("lacks the class", controller);
+        assertThat(manager.cli("plugin", "rollback", "--dry-run", kind).out()).doesNotContain("9.0." + copies + " ");
         assertUntouched();
     }
 
@@ -173,8 +172,8 @@ class BadChangesIT {
             soon(() -> assertThat(exec(kind, "[ -e " + begun + " ]").code()).isZero());
 
             out("plugin", "set", kind, kind.equals("process") ? "users=nobody" : "allow=shm-size");
-            out("plugin", "update", "--all", Files.write(dir.resolve(kind + "-1.2.0.jar"),
-                    PluginJars.withVersion(PluginJars.shipped("osmia-executor-" + kind + ".jar"), "1.2.0")).toString());
+            out("plugin", "update", "--all", Files.write(dir.resolve(kind + "-8.0.0.jar"),
+                    PluginJars.withVersion(PluginJars.shipped("osmia-executor-" + kind + ".jar"), "8.0.0")).toString());
             assertThat(exec(kind, "echo end >" + begun).err()).isEmpty();
 
             assertThat(session.get()).as(kind).extracting(Result::code, Result::out, Result::err)

@@ -9,6 +9,7 @@ import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.wire.swarmkit.Resource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +20,11 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One jar with a controller, a command and settings, on two managers and a worker. */
+@ExtendWith(SharedCluster.class)
 class ControllersAndCommandsIT {
 
     private static final String COMPONENT = """
@@ -52,6 +55,7 @@ class ControllersAndCommandsIT {
 
     @BeforeAll
     static void start() throws Exception {
+        System.clearProperty("scripted.released");
         cluster = Cluster.inJvm(dir);
         first = cluster.found("m1");
         second = cluster.joinManager("m2");

@@ -13,6 +13,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Pki;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.TlsChannels;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes and clients that do not belong to the cluster get a clear error, and the cluster is not affected. */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class JoinIT {
 
     @TempDir(factory = OnDisk.class)

@@ -22,6 +22,8 @@ import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
+import io.osmia.itests.harness.SharedCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -39,9 +41,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins with tokens of an issuer in this JVM, and of npm's oidc-provider. */
+@ExtendWith(SharedCluster.class)
 class LoginIT {
 
     @TempDir(factory = OnDisk.class)
@@ -239,7 +243,7 @@ class LoginIT {
     @LongTest
     void aPersonLogsInAtAFollowerWithTheDeviceFlowOfARealIssuer() throws Exception {
         called = cluster.joinManager("m2");
-        Path packages = Path.of(System.getProperty("osmia.programs"), "../../npm");
+        Path packages = Prepared.npm();
         Process provider = new ProcessBuilder("node", "--input-type=module", "-e",
                 Files.readString(Path.of("src/test/resources/oidc-provider.mjs")))
                 .directory(packages.toFile()).redirectError(own.resolve("provider.log").toFile()).start();

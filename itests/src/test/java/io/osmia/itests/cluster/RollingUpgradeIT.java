@@ -1,11 +1,13 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.OldReleaseTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
 import io.osmia.itests.harness.Services;
 import io.osmia.model.FeatureLevel;
 import io.osmia.settings.ServiceSettings;
@@ -15,29 +17,28 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The upgrade of three managers and a worker under load (rule 8.9). On demand: it needs a released build of a lower level. */
-@EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
+/** The upgrade of three managers and a worker under load (rule 8.9). */
+@OldReleaseTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RollingUpgradeIT {
 
     private static final int TASKS = 8;
 
-    private final Path released = Path.of(System.getProperty("osmia.released"));
-
     @TempDir(factory = OnDisk.class)
     private Path dir;
 
-    @Test
-    void noWriteIsLostAndNoTaskRestarts() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"level-1", "level-3"})
+    void noWriteIsLostAndNoTaskRestarts(Release release) throws Exception {
         try (Cluster cluster = Cluster.in(dir)) {
-            List<Node> managers = startReleased(cluster);
+            List<Node> managers = startReleased(cluster, release.launcher());
             Node first = managers.getFirst();
             Services.create(first, "steady", TASKS, "sleep", "100000");
             List<Task> tasks = cluster.awaitRunning(TASKS, Node.SOON);
@@ -67,12 +68,12 @@ class RollingUpgradeIT {
                     .hasSameElementsAs(tasks.stream().map(Task::getId).toList());
             assertThat(first.running()).hasSize(TASKS);
             assertThat(cluster.processes()).isEqualTo(processes);
-            theReleasedBuildRefuses(cluster.node("w1"));
+            theReleasedBuildRefuses(cluster.node("w1"), release.launcher());
         }
     }
 
     /** Starts the cluster with the released build; returns the managers. */
-    private List<Node> startReleased(Cluster cluster) throws Exception {
+    private static List<Node> startReleased(Cluster cluster, Path released) throws Exception {
         Node first = cluster.add("m1").of(released).start();
         // A long heartbeat period, so that no node becomes DOWN during a slow restart.
         assertThat(first.cli("cluster", "update", "--heartbeat-period", "40s").code()).isZero();
@@ -104,7 +105,7 @@ class RollingUpgradeIT {
                 "--replicas", "0", "--label", ServiceSettings.PORT_ADDRESSES.key() + "=127.0.0.1");
     }
 
-    private void theReleasedBuildRefuses(Node node) throws Exception {
+    private static void theReleasedBuildRefuses(Node node, Path released) throws Exception {
         node.terminate();
         node.of(released).launch();
         assertThat(node.awaitEnd(Node.SOON)).isNotZero();

@@ -6,6 +6,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Ports;
 import io.osmia.itests.harness.Services;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Tmux;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.GetNodeRequest;
@@ -23,9 +24,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shells inside a node: over the socket, in a terminal, and over SSH. */
+@ExtendWith(SharedCluster.class)
 class ShellIT {
 
     private static final String HOST = "127.0.0.1";

@@ -1,5 +1,6 @@
 package io.osmia.itests.cluster;
 
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Footprint;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -12,23 +13,22 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Replaces executors, restarts engines and kills the node in random order, while tasks of every executor run.
  */
-@EnabledIfSystemProperty(named = SoakIT.DURATION, matches = ".+", disabledReason = "takes long; README tells how")
+@LongTest
+@Tag("soak")
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 class SoakIT {
 
-    static final String DURATION = "osmia.soak.minutes";
-
-    private static final double MINUTES = Double.parseDouble(System.getProperty(DURATION, "1"));
+    private static final double MINUTES = Double.parseDouble(System.getProperty("osmia.soak.minutes", "1"));
     private static final int TASKS = Integer.getInteger("osmia.soak.tasks", 100);
     private static final int MOST_PAUSE_MILLIS = 1000;
 

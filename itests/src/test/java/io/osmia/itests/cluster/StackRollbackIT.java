@@ -19,6 +19,7 @@ import io.osmia.itests.harness.Distribution.Result;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.stack.DeployOptions;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChanges;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stack as one unit, through a follower. */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class StackRollbackIT {
 
     private static final String FILE = """

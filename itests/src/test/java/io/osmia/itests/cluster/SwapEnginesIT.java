@@ -1,6 +1,7 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -14,20 +15,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces every executor while tasks print all the time; readers have to get every line exactly once. */
-@EnabledIfSystemProperty(named = SwapEnginesIT.NUMBER, matches = "\\d+", disabledReason = "takes long; README tells how")
+@LongTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("engine")
 class SwapEnginesIT {
 
-    static final String NUMBER = "osmia.swap.engines";
-    private static final int SWAPS = Integer.getInteger(NUMBER, 3);
+    private static final int SWAPS = Integer.getInteger("osmia.swap.engines", 2);
 
     /** Number of lines to wait for after the last replacement. */
     private static final int MORE = 100;

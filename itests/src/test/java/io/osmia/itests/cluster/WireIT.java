@@ -15,6 +15,7 @@ import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Openssl;
 import io.osmia.itests.harness.Proxy;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.TlsChannels;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ConfigSpec;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The encryption of the traffic between nodes, and the clients that are accepted. */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class WireIT {
 
     private static final byte[] MARKER = "plaintext-marker-on-the-wire-0815".getBytes(US_ASCII);

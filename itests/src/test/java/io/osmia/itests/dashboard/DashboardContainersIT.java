@@ -10,13 +10,11 @@ import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Wanted;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages that need a container engine. */
 @LongTest
-@Tag("engine")
 class DashboardContainersIT {
 
     @Test

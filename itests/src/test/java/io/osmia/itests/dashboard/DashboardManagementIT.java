@@ -6,6 +6,7 @@ import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.ListServicesRequest;
@@ -24,11 +25,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stacks, services, their objects and nodes are managed in headless Chromium. */
 @LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 class DashboardManagementIT {
 
     private static final String IDLE =
@@ -66,7 +69,7 @@ class DashboardManagementIT {
 
     @AfterAll
     void stop() {
-        Closing.all(open);
+        Closing.drain(open);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,11 +18,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a new user does in Chromium after {@code osmia quickstart}: without root, an engine or another command. */
 @LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 class DashboardQuickstartIT {
 
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -58,7 +61,7 @@ class DashboardQuickstartIT {
 
     @AfterAll
     void stop() {
-        Closing.all(open);
+        Closing.drain(open);
     }
 
     @Test

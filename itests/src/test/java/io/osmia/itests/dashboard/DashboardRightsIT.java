@@ -3,6 +3,7 @@ package io.osmia.itests.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class DashboardRightsIT extends OneManager {
     void aPersonSignsInAtARealIssuer() throws IOException {
         Process provider = new ProcessBuilder("node", "--input-type=module", "-e",
                 Files.readString(Path.of("src/test/resources/oidc-provider.mjs")))
-                .directory(Path.of(System.getProperty("osmia.programs"), "../../npm").toFile())
+                .directory(Prepared.npm().toFile())
                 .redirectError(dir.resolve("provider.log").toFile()).start();
         try {
             String url =

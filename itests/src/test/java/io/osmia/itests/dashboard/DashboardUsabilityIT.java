@@ -8,6 +8,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -22,11 +23,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The behaviour of the pages that needs only one node: keyboard, width, contrast, long lists, and the guards of actions. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @LongTest
+@ExtendWith(SharedCluster.class)
 class DashboardUsabilityIT {
 
     // WebDriver's codes of keys
@@ -80,7 +83,7 @@ class DashboardUsabilityIT {
 
     @AfterAll
     void stop() {
-        Closing.all(open);
+        Closing.drain(open);
     }
 
     @Test

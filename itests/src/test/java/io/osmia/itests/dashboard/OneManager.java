@@ -5,6 +5,7 @@ import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +16,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A manager, and a browser in which each test begins as its administrator. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 abstract class OneManager {
 
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -49,7 +52,7 @@ abstract class OneManager {
 
     @AfterAll
     void stop() {
-        Closing.all(open);
+        Closing.drain(open);
     }
 
     String osmia(String line) {

@@ -2,9 +2,12 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
@@ -19,17 +22,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Ansible, OpenTofu, Testcontainers and node-exporter, each on Docker and on Podman. On demand: the property names a folder with conda-forge's {@code opentofu} and {@code terraform-provider-docker}.
+ * Ansible, OpenTofu, Testcontainers and node-exporter, each on Docker and on Podman.
  */
-@EnabledIfSystemProperty(named = "osmia.tofu", matches = ".+")
-@ExtendWith(NodeLogs.class)
+@LongTest
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ContainerToolsIT {
 
@@ -75,7 +77,7 @@ class ContainerToolsIT {
     @ParameterizedTest
     @ValueSource(ints = {OneHost.DOCKER, OneHost.PODMAN})
     void openTofuPlansNoChangeAfterItsFirstRun(int node) throws Exception {
-        Path tools = Path.of(System.getProperty("osmia.tofu")).toRealPath();
+        Path tools = Prepared.conda();
         Path module = Files.createDirectory(dir.resolve("tofu" + node));
         Files.copy(FILES.resolve("main.tf"), module.resolve("main.tf"));
         String tofu = "TF_CLI_ARGS=-no-color TF_VAR_host=" + node + " TF_VAR_image=" + image(node) + " "

@@ -3,6 +3,7 @@ package io.osmia.itests.docker;
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateRegistry;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
@@ -21,12 +22,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of {@code docker} that change the cluster itself, and so cannot share one with other tests. */
-@EnabledIfSystemProperty(named = "osmia.docker.long", matches = "true")
+@LongTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class DockerClusterIT {

@@ -8,6 +8,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Distribution.Result;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.swarmkit.JoinTokens;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -32,8 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The ways to the Docker API, with a manager on Docker and a worker on Podman. The {@code docker} command of this machine uses
  * the socket of a task through {@code /proc/PID/root}.
  */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("engine")
 class DockerSocketsIT {
 
     private static final String SOCKET = "/var/run/docker.sock";

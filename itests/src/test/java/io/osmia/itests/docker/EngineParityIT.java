@@ -13,6 +13,7 @@ import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.JoinTokens;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rule 6.15.14: the same services run on Docker ({@code n1}) and on Podman ({@code n2}), and report what they find. */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @LongTest
 @Tag("engine")

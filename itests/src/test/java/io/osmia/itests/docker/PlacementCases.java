@@ -99,7 +99,7 @@ abstract class PlacementCases {
         assertThat(nodeOf(large + " --name first")).isEqualTo("n1");
         assertThat(docker.failure("docker create " + large + SLEEP)).contains("insufficient resources on 2 nodes");
         HostCluster.await("the reservation is shown", // 'docker info' leaves out figures that take seconds
-                () -> docker.sh("docker info").contains("Reserved Memory: " + (memory / 3 * 2 >> 20) + " MiB"));
+                () -> docker.sh("docker info").contains("Reserved Memory: " + ((memory / 3 * 2) >> 20) + " MiB"));
         assertThat(docker.sh("docker node ps n1")).doesNotContain("first");
 
         host.engine(OneHost.DOCKER).sh("docker rm first");

@@ -3,10 +3,13 @@ package io.osmia.itests.docker;
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
@@ -23,13 +26,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Traefik and Prometheus as services of a stack on a manager and two workers, and Ansible. On demand; see the README. */
-@EnabledIfSystemProperty(named = "osmia.traefik", matches = ".+")
-@ExtendWith(NodeLogs.class)
+/** Traefik and Prometheus as services of a stack on a manager and two workers, and Ansible. */
+@LongTest
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SwarmToolsIT {
 
@@ -138,7 +140,7 @@ class SwarmToolsIT {
 
     @AfterAll
     static void end() {
-        Closing.all(OPEN);
+        Closing.drain(OPEN);
     }
 
     @Test
@@ -190,7 +192,7 @@ class SwarmToolsIT {
                 "DOCKER_HOST", "unix://" + cluster.on(1).stateDir().resolve("docker.sock"),
                 "ANSIBLE_HOME", dir.resolve("ansible").toString(),
                 "LC_ALL", "C.UTF-8",
-                "TRAEFIK", Path.of(System.getProperty("osmia.traefik")).toRealPath().toString(),
+                "TRAEFIK", Prepared.traefik().toString(),
                 "BUSYBOX", engine.image(),
                 "VERSION", version), List.of(command));
         assertThat(result.code()).as("%s%s", result.out(), result.err()).isZero();

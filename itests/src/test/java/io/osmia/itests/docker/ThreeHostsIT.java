@@ -4,9 +4,12 @@ import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivatePodman;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
@@ -20,15 +23,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stock clients on three machines as on one: the first two have Docker, the third has Podman. */
-@EnabledIfSystemProperty(named = "osmia.compose", matches = ".+")
-@ExtendWith(NodeLogs.class)
+@LongTest
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ThreeHostsIT {
 
@@ -114,7 +116,7 @@ class ThreeHostsIT {
 
     @AfterAll
     static void end() {
-        Closing.all(OPEN);
+        Closing.drain(OPEN);
     }
 
     @Test
@@ -170,7 +172,7 @@ class ThreeHostsIT {
     @Test
     void composeRunsAnApplicationWhoseVolumeOutlastsItsContainers() throws Exception {
         Path file = dir.resolve("compose.yml");
-        String compose = System.getProperty("osmia.compose") + " -p shop -f " + file + " ";
+        String compose = Prepared.compose() + " -p shop -f " + file + " ";
         Files.writeString(file, APPLICATION);
         docker.sh(compose + "up -d");
         await("the counter has reached the database", () -> docker.sh(compose + "logs counter").contains("OK"));

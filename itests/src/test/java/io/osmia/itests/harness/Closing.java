@@ -16,6 +16,15 @@ public final class Closing {
         }
     }
 
+    /** Closes all resources as {@link #all} does, and empties the collection for another start. */
+    public static void drain(Collection<? extends AutoCloseable> open) {
+        try {
+            all(open);
+        } finally {
+            open.clear();
+        }
+    }
+
     /** Closes a resource after a failure, which remains the main exception. */
     public static void after(Throwable failure, AutoCloseable open) {
         try {

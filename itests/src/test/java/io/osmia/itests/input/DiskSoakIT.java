@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 1, unit = TimeUnit.DAYS)
-@Tag("engine")
+@Tag("soak")
 class DiskSoakIT {
 
     private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("osmia.soak.minutes", 2));

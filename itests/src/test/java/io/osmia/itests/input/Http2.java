@@ -38,7 +38,7 @@ final class Http2 {
     static OptionalInt goAway(byte[] answer) {
         ByteBuffer bytes = ByteBuffer.wrap(answer);
         while (bytes.remaining() >= FRAME_HEADER_BYTES) {
-            int length = (bytes.get() & 0xff) << 16 | bytes.getShort() & 0xffff;
+            int length = ((bytes.get() & 0xff) << 16) | (bytes.getShort() & 0xffff);
             int type = bytes.get();
             bytes.position(bytes.position() + 5);
             if (type == GOAWAY) {

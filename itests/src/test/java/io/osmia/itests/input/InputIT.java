@@ -8,6 +8,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.RawCalls;
 import io.osmia.itests.harness.Services;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.GetClusterRequest;
@@ -34,9 +35,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Invalid input from the network leads to a clear error, and the node continues to work. */
+@ExtendWith(SharedCluster.class)
 class InputIT {
 
     private static final byte[] GARBAGE = garbage();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.OnDisk;
 import java.nio.file.Files;
@@ -13,11 +14,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the CycloneDX list of a release with its archive. On demand: it needs the files of the profile {@code release}. */
-@EnabledIfSystemProperty(named = "osmia.release", matches = ".+")
+/** Compares the CycloneDX list of a release with its archive. It needs the files of the profile {@code release}. */
+@LongTest
 class LibraryListIT {
 
     @TempDir(factory = OnDisk.class)
@@ -28,8 +28,9 @@ class LibraryListIT {
     private static final List<String> HASHES = new ArrayList<>();
 
     private static String sh(String script) throws Exception {
-        Distribution.Result result = Distribution.run(Map.of("FILES", System.getProperty("osmia.release")),
-                List.of("sh", "-ec", "cd \"$0\"; " + script, dir.toString()));
+        Distribution.Result result =
+                Distribution.run(Map.of("FILES", Distribution.HOME.resolveSibling("release").toString()),
+                        List.of("sh", "-ec", "cd \"$0\"; " + script, dir.toString()));
         assertThat(result.code()).as(result.err()).isZero();
         return result.out().strip();
     }

@@ -1,9 +1,11 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.harness.VendorProject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,11 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of the profile {@code release}, without the rest of the build. On demand: it needs a Debian 12 without Java. */
-@EnabledIfSystemProperty(named = "osmia.debian12", matches = ".+")
+/** The files of the profile {@code release}, without the rest of the build. */
+@LongTest
 class ReleaseFilesIT {
 
     private static final Path FILES = Distribution.HOME.resolveSibling("release");
@@ -52,7 +53,7 @@ class ReleaseFilesIT {
         Path project = VendorProject.buildArchetype(dir, List.of("strategy"), dir, dir);
         Files.copy(project.resolve("strategy/target/sample-strategy.jar"), dir.resolve("sample.jar"));
 
-        assertThat(sh(ENTER, System.getProperty("osmia.debian12"), """
+        assertThat(sh(ENTER, Prepared.debian12().toString(), """
                 test ! -e /usr/lib/jvm
                 osmia version
                 /mnt/osmia/java/bin/java -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0 -version

@@ -105,10 +105,6 @@ final class Clients {
         site.sh(PSQL + "'insert into numbers values (0)'");
     }
 
-    void assertDatabaseWritesThrough(Machine machine) throws IOException, InterruptedException {
-        site.sh(psql(machine.publicAddress) + "'insert into numbers values (0)'");
-    }
-
     /** Returns the number of confirmed rows. A lost row fails only one call. */
     int assertNoRowIsLost() throws IOException, InterruptedException {
         Site.await("a new row", () -> assertThat(sinceMark(ROWS)).isNotEmpty());

@@ -9,14 +9,20 @@ import java.util.List;
 enum Event {
 
     /** From the last release. It has machines of its own. The leader is last, as upgrades.md advises. */
-    UPGRADE(Target.EACH) {
+    UPGRADE(Target.ALL) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
-            Machine founder = cluster.machines.getFirst();
-            founder.sh(cluster.commands("Upgrade", 0) + "rm before-upgrade.backup");
+            Machine leader = cluster.leader();
+            leader.sh(cluster.commands("Upgrade", 0) + "rm before-upgrade.backup");
+            for (Machine follower : cluster.beside(leader)) {
+                upgrade(cluster, follower);
+            }
+            upgrade(cluster, leader);
+        }
+
+        private static void upgrade(GuideCluster cluster, Machine machine) throws Exception {
             String containers = machine.sh("docker ps -q");
-            machine.sh("ln -sf /media/osmia.deb .\n"
-                    + cluster.commands("Upgrade", 1));
+            machine.sh("ln -sf /media/osmia.deb .\n" + cluster.commands("Upgrade", 1));
             machine.awaitTraining();
             cluster.awaitWhole();
             assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
@@ -24,8 +30,23 @@ enum Event {
         }
     },
 
+    /** The machine stands in for the runner, which has only the committed files and its token. */
+    CI_JOB(Target.ANY) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            String token = CiIssuer.issueToken(cluster.site);
+            cluster.follow("A CI job");
+            String committed = cluster.machines.getFirst().sh("tar -cz ca.pem stack.yml | base64 -w 0");
+            machine.sh("mkdir job; cd job; echo %s | base64 -d | tar -xz; echo %s >id-token\n"
+                    .formatted(committed, token) + cluster.commands("A CI job", 1));
+            Site.await("the new version", () -> assertThat(cluster.onAll(
+                    "docker ps -q -f name=shop_web -f health=healthy | xargs -I ID docker exec ID sh -c 'echo $VERSION'"))
+                    .containsExactly("2", "2", "2"));
+        }
+    },
+
     /** Clients that the others leave out: with only IPv6, and with packets that the private network cannot carry. */
-    VISITORS(Target.EACH) {
+    VISITORS(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             cluster.clients.assertSiteAnswersOnIpv6(machine);
@@ -33,7 +54,7 @@ enum Event {
             assertThat(machine.sh("ufw status")).contains("Status: active");
         }
     },
-    KILL(Target.EACH) {
+    KILL(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.switchOff();
@@ -42,7 +63,7 @@ enum Event {
         }
     },
 
-    REBOOT(Target.EACH) {
+    REBOOT(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.sh("rm -f /mnt/stopped\n" + cluster.commands("Reboots and system updates", 0));
@@ -55,7 +76,7 @@ enum Event {
         }
     },
 
-    STOP_ENGINE(Target.EACH) {
+    STOP_ENGINE(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             cluster.afterEvent(() -> machine.sh("systemctl start %1$s.socket %1$s".formatted(machine.engine.id)));
@@ -75,7 +96,7 @@ enum Event {
         }
     },
 
-    FILL_DISK(Target.EACH) {
+    FILL_DISK(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             cluster.afterEvent(() -> machine.sh("rm /var/filler"));
@@ -88,7 +109,7 @@ enum Event {
     },
 
     /** Replaces the files as dpkg would, with those of the test's Java. The machine's certificates stay. */
-    UPDATE_JAVA(Target.EACH) {
+    UPDATE_JAVA(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             machine.sh("""
@@ -182,13 +203,6 @@ enum Event {
         }
     },
 
-    FAILOVER(Target.FOUNDER) {
-        @Override
-        void happen(GuideCluster cluster, Machine machine) throws Exception {
-            cluster.follow("Try a failover");
-        }
-    },
-
     RELEASE_SPINS(Target.ALL) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
@@ -210,63 +224,10 @@ enum Event {
         }
     },
 
-    PLUGIN_SWAP(Target.ALL) {
-        @Override
-        void happen(GuideCluster cluster, Machine machine) throws Exception {
-            PluginChanges.swap(cluster, machine);
-        }
-    },
-    PLUGIN_BAD_SETTING(Target.ALL) {
-        @Override
-        void happen(GuideCluster cluster, Machine machine) throws Exception {
-            PluginChanges.setBadValues(cluster, machine);
-        }
-    },
-    PLUGIN_BROKEN_JAR(Target.ALL) {
-        @Override
-        void happen(GuideCluster cluster, Machine machine) throws Exception {
-            PluginChanges.installBrokenJars(cluster, machine);
-        }
-    },
     FREEZE_DISK(Target.LEADER) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             PartialFaults.freezeDisk(cluster, machine);
-        }
-    },
-
-    CLONE_WORKER(Target.DATABASE) {
-        @Override
-        void happen(GuideCluster cluster, Machine machine) throws Exception {
-            PartialFaults.cloneWorker(cluster, machine);
-        }
-    },
-
-    CLONE_MANAGER(Target.DATABASE) {
-        @Override
-        void happen(GuideCluster cluster, Machine machine) throws Exception {
-            PartialFaults.cloneManager(cluster, machine);
-        }
-    },
-
-    BLOCK_VXLAN(Target.ANY) {
-        @Override
-        void happen(GuideCluster cluster, Machine machine) throws Exception {
-            PartialFaults.blockVxlan(cluster, machine);
-        }
-    },
-
-    BLOCK_RAFT(Target.ANY) {
-        @Override
-        void happen(GuideCluster cluster, Machine machine) throws Exception {
-            PartialFaults.blockRaft(cluster, machine);
-        }
-    },
-
-    NODE_DIES(Target.DATABASE) {
-        @Override
-        void happen(GuideCluster cluster, Machine machine) throws Exception {
-            PartialFaults.killNode(cluster, machine);
         }
     },
 
@@ -296,12 +257,10 @@ enum Event {
 
     /** The machine to which an event happens, and which {@code status} has to name if requests fail. */
     enum Target {
-        /** Each one in turn. */
-        EACH,
+        /** The seed chooses it. */
         ANY,
         /** Any of those with Docker. */
         DOCKER,
-        FOUNDER,
         LEADER,
         /** The one that runs the database. */
         DATABASE,

@@ -1,6 +1,8 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.harness.Prepared;
+import io.osmia.itests.manual.Transcript;
 import io.osmia.itests.volumes.PostgresImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 /** Three machines that are set up with the commands of {@code production.md}, and run a database beside its web site. */
 final class GuideCluster {
 
+    private static final Path GUIDE = Path.of("../distribution/docs/production.md");
     private static final Pattern BLOCK = Pattern.compile("(?m)^    # on (.*)\n((?:    .*\n)+)");
 
     /** Takes the place of a registry. */
@@ -28,33 +31,26 @@ final class GuideCluster {
             """;
 
     /** Prints the id of the database's container, on the machine that runs it. */
-    static final String DATABASE = "docker ps -q -f name=data_db";
+    private static final String DATABASE = "docker ps -q -f name=data_db";
 
     final Site site;
     final List<Machine> machines;
     final Clients clients;
     final PublicCapture capture;
-    private final Version version;
-
     private final Deque<Site.Action> repairs = new ArrayDeque<>();
-    private final String guide = Files.readString(Path.of("../distribution/docs/production.md"));
+    private final String guide = Files.readString(GUIDE);
     private int earlierAlerts;
 
-    GuideCluster(Site site, Version version) throws IOException, InterruptedException {
+    GuideCluster(Site site, Version version) throws Exception {
         this.site = site;
-        this.version = version;
-        site.sh("sh %1$s/media '%2$s/traefik' '%3$s' '%4$s'; cp %1$s/*.yml '%5$s' media; cp '%6$s' media/first.deb"
+        site.sh("sh %1$s/media '%2$s' '%3$s' '%4$s'; cp %1$s/*.yml '%5$s' media; cp '%6$s' media/first.deb"
                 .formatted(
-                        Site.SCRIPTS, System.getProperty("osmia.programs"), PostgresImage.files(site.dir),
+                        Site.SCRIPTS, Prepared.traefik(), PostgresImage.files(site.dir),
                         System.getProperty("java.home"),
                         Version.THIS_BUILD.debianPackage(), version.debianPackage()));
         capture = new PublicCapture(site);
-        if (version == Version.LAST_RELEASE) {
-            // With unequal MTUs, 1.0.0 loses packets of full size.
-            site.sh("ip route replace 203.0.113.0/24 dev public mtu 1300");
-        }
         machines = List.of(new Machine(site, 1, Engine.DOCKER), new Machine(site, 2, Engine.DOCKER),
-                new Machine(site, 3, version.thirdEngine(site)));
+                new Machine(site, 3, Engine.PODMAN));
         for (Machine machine : machines) {
             machine.boot();
             machine.sh(IMAGES
@@ -65,12 +61,18 @@ final class GuideCluster {
         follow("Install");
         machines.forEach(Machine::awaitTraining);
         for (Machine machine : beside(first)) {
-            machine.sh("echo " + first.sh("cat token") + " >token\n" + version.adapt(commands("Join", 0), machine));
+            machine.sh("echo " + first.sh("cat token") + " >token\n" + commands("Join", 0));
         }
         Site.await("three managers", this::assertThreeManagers);
-        for (String section : List.of("Deploy", "HTTPS", "Alerts", "Backups")) {
+        new Transcript(GUIDE, first::atTerminal).play(site.dir);
+        for (String section : List.of("Try a failover", "Deploy", "HTTPS", "Alerts", "Security patches", "Backups")) {
             follow(section);
         }
+        assertThat(site.lines("alerts.log")).as("the test alert").isNotEmpty();
+        assertThat(
+                first.sh("set -a; . ./restic.env; restic --no-cache dump --tag osmia-cluster latest cluster.age >copy;"
+                        + " age -d -i key.txt -o plain copy; wc -c <plain"))
+                .as("bytes of the backup").asInt().isPositive();
         first.sh("osmia stack deploy -c /media/data.yml --wait data");
         clients = new Clients(site, machines);
     }
@@ -87,7 +89,7 @@ final class GuideCluster {
         for (MatchResult block : blocks(section)) {
             for (Machine machine : machines) {
                 if (block.group(1).contains(machine.name)) {
-                    machine.sh(version.adapt(script(block), machine).replace(Engine.DOCKER.debianPackage,
+                    machine.sh(script(block).replace(Engine.DOCKER.debianPackage,
                             machine.engine.debianPackage));
                 }
             }

@@ -1,13 +1,15 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Prepared;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A Debian system under systemd-nspawn, with a disk of its own on top of the system in {@code osmia.debian}. */
+/** A Debian system under systemd-nspawn, with a disk of its own on top of the system in {@link Prepared#debian13}. */
 final class Machine {
 
     final String name;
@@ -38,21 +40,11 @@ final class Machine {
     }
 
     void boot() throws IOException, InterruptedException {
-        bootUntil("multi-user.target");
-    }
-
-    /** Starts from a snapshot of a running machine's disk. Its node need not become ready. */
-    void bootAsCopyOf(Machine original) throws IOException, InterruptedException {
-        site.sh("sh %s/disk copy %s %s".formatted(Site.SCRIPTS, name, original));
-        bootUntil(engine.id + ".socket");
-    }
-
-    private void bootUntil(String unit) throws IOException, InterruptedException {
         site.start(name + "-console.log",
                 "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s '%s' %s".formatted(Site.SCRIPTS, name, number,
-                        System.getProperty("osmia.debian"), site.cgroup.getFileName(),
+                        Prepared.debian13(), site.cgroup.getFileName(),
                         Path.of("target", "machines", "caches").toAbsolutePath(), engine.id));
-        Site.await("the boot of " + name, () -> sh("systemctl is-active " + unit));
+        Site.await("the boot of " + name, () -> sh("systemctl is-active multi-user.target"));
         assertThat(sh("find /proc/sys/kernel /proc/sys/vm /proc/sys/fs /sys/kernel -maxdepth 2 -type f -writable"))
                 .as("writable settings of the host").isEmpty();
     }
@@ -64,6 +56,12 @@ final class Machine {
         return Site.run(List.of("setsid", "--wait", "nsenter", "--all", "--target", init, "env", "-i", "--chdir=/root",
                 "HOME=/root",
                 "PATH=/usr/sbin:/usr/bin:/opt/test"), "# on " + name + "\n" + script);
+    }
+
+    /** Runs a command of a page, which has to succeed, at a terminal without colours. */
+    Distribution.Result atTerminal(String command) throws IOException, InterruptedException {
+        return new Distribution.Result(0,
+                sh("TERM=xterm NO_COLOR=1 script -qec 'stty cols 120; " + command + "' /dev/null"), "");
     }
 
     /** Kills all processes at once. Unlike at a power cut, unsynced writes survive. */

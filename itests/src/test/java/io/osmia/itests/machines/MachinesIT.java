@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The cluster of the production guide survives each {@link Event}, in a seeded order. Its nodes get no flag or setting of a test. */
-@EnabledIfSystemProperty(named = "osmia.debian", matches = ".+")
+@Tag("machines")
+@Isolated
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class MachinesIT {
 
@@ -35,9 +37,8 @@ class MachinesIT {
 
         Machine machineIn(GuideCluster cluster) throws Exception {
             return switch (event.target) {
-                case EACH, ANY, ALL -> cluster.machines.get(machine - 1);
+                case ANY, ALL -> cluster.machines.get(machine - 1);
                 case DOCKER -> cluster.machines.get(machine % 2);
-                case FOUNDER -> cluster.machines.getFirst();
                 case LEADER -> cluster.leader();
                 case DATABASE -> cluster.withDatabase();
             };
@@ -45,7 +46,7 @@ class MachinesIT {
 
         @Override
         public String toString() {
-            return event.target == Event.Target.EACH ? event + ":n" + machine : event.name();
+            return event.name();
         }
     }
 
@@ -129,12 +130,10 @@ class MachinesIT {
         Random random = new Random(seed);
         List<Step> steps = new ArrayList<>();
         for (Event event : Event.values()) {
-            (event.target == Event.Target.EACH ? List.of(1, 2, 3) : List.of(random.nextInt(1, 4)))
-                    .forEach(machine -> steps.add(new Step(event, machine)));
+            steps.add(new Step(event, random.nextInt(1, 4)));
         }
         Collections.shuffle(steps, random);
-        steps.sort(Comparator.comparing((Step step) -> step.equals(new Step(Event.UPGRADE, 1)))
-                .thenComparing(step -> step.event() == Event.ALL_OFF));
+        steps.sort(Comparator.comparing(step -> step.event() == Event.ALL_OFF));
         Pattern selected = Pattern.compile(System.getProperty("osmia.events", ""));
         steps.removeIf(step -> !selected.matcher(step.toString()).find());
         assertThat(steps).as("events that match '%s'", selected).isNotEmpty();

@@ -3,6 +3,7 @@ package io.osmia.itests.manual;
 import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.Prepared;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,13 +17,14 @@ import java.util.Map;
  */
 public record ReadersTerminal(Node node, Path folder, List<String> prefix) implements Transcript.Terminal {
 
+    private static final String COMPOSE = "docker compose";
+
     @Override
     public Distribution.Result run(String command) throws Exception {
         // The commands of a Compose project and relative paths need the working directory.
         if (!command.replaceAll("'[^']*'", "").matches("osmia (?!stack (up|exec|run|restart|down))[^|<>;]*")
                 || command.contains(" ./")) {
-            return sh(
-                    command.replaceFirst("^docker compose", System.getProperty("osmia.programs") + "/docker-compose"));
+            return sh(command.startsWith(COMPOSE) ? Prepared.compose() + command.substring(COMPOSE.length()) : command);
         }
         String[] words = sh("printf '%s\\n' " + command).lines().stream().skip(1)
                 .map(word -> Files.isRegularFile(folder.resolve(word)) ? folder.resolve(word).toString() : word)

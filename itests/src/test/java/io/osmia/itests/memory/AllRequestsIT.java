@@ -13,10 +13,12 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.osmia.docker.api.DockerApi;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.dashboard.PageSocket;
 import io.osmia.itests.docker.DockerHost;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.RawCalls;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.wire.MethodRoles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,15 +34,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends the largest requests to every method and route of a manager with 100,000 tasks, several at a time (rule 7.9.7). */
-@EnabledIfSystemProperty(named = "osmia.memory.callers", matches = "\\d+")
+@LongTest
 @Timeout(value = 1, unit = TimeUnit.HOURS)
+@ExtendWith(SharedCluster.class)
 class AllRequestsIT {
 
-    private static final int CALLERS = Integer.getInteger("osmia.memory.callers", 0);
+    private static final int CALLERS = Integer.getInteger("osmia.memory.callers", 2);
 
     /** A request of empty elements with this length has room alone, so it reaches its handler. */
     private static final int ADMITTED = 300_000;

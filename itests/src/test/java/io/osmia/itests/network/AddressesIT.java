@@ -8,6 +8,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
 import io.osmia.text.HostPort;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.ListNodesRequest;
@@ -25,7 +26,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,11 +129,10 @@ class AddressesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
     void aReleasedClusterKeepsItsPublicAddressesUntilItIsMoved() throws Throwable {
         machines(3);
         Path present = Path.of(Distribution.launcher());
-        cluster.of(Path.of(System.getProperty("osmia.released"))).addNode().start();
+        cluster.of(Release.named("1.0.0").launcher()).addNode().start();
         cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
         join("10.0.5.1:4242", "manager");
         cluster.of(present);

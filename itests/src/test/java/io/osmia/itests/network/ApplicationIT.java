@@ -10,6 +10,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.JoinTokens;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A web application with its database, in containers on three machines, as the manual describes it. */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @LongTest
 class ApplicationIT {
@@ -79,7 +80,7 @@ class ApplicationIT {
 
     @AfterAll
     static void end() {
-        Closing.all(OPEN);
+        Closing.drain(OPEN);
     }
 
     @Test

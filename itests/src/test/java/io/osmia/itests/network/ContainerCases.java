@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.cluster.PluginJars;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Networks of tasks that are containers, of Docker and of Podman. */
 abstract class ContainerCases {
@@ -61,6 +66,34 @@ abstract class ContainerCases {
         assertThat(docker.get(pause).contains("running")).as("has a pause container").isEqualTo(!docker.hasCdi());
         cluster.osmia("service", "update", "traefik", "--constraint-add", "node.hostname!=n1");
         await("the pause container ends with its task", () -> docker.get(pause).strip().equals("[]"));
+    }
+
+    @Test
+    void aSwapOfBothExecutorsAndARefusedSettingCostNoRequestAndNoTask(@TempDir Path dir) throws Exception {
+        container("swapped", 80, "--mode", "global", "--publish", "8075:80");
+        cluster.awaitRunning("swapped", NetworkIT.MACHINES);
+        for (Task task : cluster.running("swapped")) {
+            await("the task listens", () -> !in(task, "nc", "127.0.0.1", "80").isEmpty());
+        }
+        Set<String> tasks = Load.ids(cluster, "swapped");
+
+        try (Load load = new Load(hosts, 1, "10.0.5.1:8075", "10.0.5.2:8075", "10.0.5.3:8075")) {
+            for (String kind : List.of("docker", "podman")) {
+                Path jar = Files.write(dir.resolve(kind + ".jar"),
+                        PluginJars.withVersion(PluginJars.shipped("osmia-executor-" + kind + ".jar"), "8.0.0"));
+                assertThat(cluster.osmia("plugin", "update", "--all", jar.toString()).lines())
+                        .filteredOn(line -> line.contains("8.0.0 is active")).hasSize(NetworkIT.MACHINES);
+            }
+            assertThat(cluster.manager().cli("plugin", "set", "docker", "pull=if-missing").code()).isNotZero();
+            load.awaitSeconds(1);
+            assertThat(load.end().failures()).isEmpty();
+        }
+
+        assertThat(Load.ids(cluster, "swapped")).isEqualTo(tasks);
+        // Each node still starts a task, and sees its end.
+        assertThat(cluster.manager().cli("service", "create", "--name", "after-swap", "--mode", "global-job", "--wait",
+                docker.image(), "true").code()).isZero();
+        cluster.osmia("service", "rm", "swapped", "after-swap");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.wire.swarmkit.JoinTokens;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,17 +17,19 @@ import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rule 5.10 on three machines, of which the first has the only manager. */
+/** Rule 5.10 on three machines, of which the first has the only manager. It measures times, and loads all CPUs. */
 @LongTest
-@ExtendWith(NodeLogs.class)
+@Isolated
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class DeadMachineIT {
 
     private static final String AVOIDED = "nodes that do not answer";
@@ -142,14 +145,14 @@ class DeadMachineIT {
                 .untilAsserted(() -> assertThat(cluster.on(1).logText()).doesNotContain("network-path-blocked"));
     }
 
-    /** On demand. {@code osmia.busy.prefix} is a command in front of the load, such as {@code nice}. */
+    /** {@code osmia.busy.prefix} is a command in front of the load, such as {@code nice}. */
     @Test
-    @EnabledIfSystemProperty(named = "osmia.busy.minutes", matches = "\\d+")
+    @Tag("soak")
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void busyProcessorsTakeNoTaskOut() throws Exception {
         List<String> before = avoidances();
         String loops = "for i in $(seq $(nproc)); do timeout %dm $0 sh -c 'while :; do :; done' & done; wait"
-                .formatted(Integer.getInteger("osmia.busy.minutes"));
+                .formatted(Integer.getInteger("osmia.soak.minutes", 1));
         new ProcessBuilder("sh", "-c", loops, System.getProperty("osmia.busy.prefix", "env")).start().waitFor();
 
         assertThat(avoidances()).isEqualTo(before);

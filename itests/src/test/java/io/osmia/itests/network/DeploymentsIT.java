@@ -10,6 +10,8 @@ import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Distribution.Result;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Deployments that go wrong, on three machines, while a user asks through Traefik. */
 @LongTest
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class DeploymentsIT {
 
@@ -93,7 +95,7 @@ class DeploymentsIT {
         osmia("network create edge");
         osmia("service create --name proxy --network edge --publish 8080:8000 --constraint node.role==manager"
                 + " --label osmia.docker-socket=viewer --bind /var/run/docker.sock:/var/run/docker.sock --bind "
-                + Path.of(System.getProperty("osmia.programs"), "traefik").toRealPath() + ":/traefik:ro"
+                + Prepared.traefik() + ":/traefik:ro"
                 + " localhost/loader /traefik --entrypoints.web.address=:8000 --global.checkNewVersion=false"
                 + " --global.sendAnonymousUsage=false --providers.swarm.exposedByDefault=false"
                 + " --providers.swarm.refreshSeconds=1 --providers.providersThrottleDuration=100ms");
@@ -103,7 +105,7 @@ class DeploymentsIT {
 
     @AfterAll
     static void end() {
-        Closing.all(OPEN);
+        Closing.drain(OPEN);
     }
 
     @BeforeEach

@@ -1,37 +1,47 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.OldReleaseTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Managers with default flags can fail over after an upgrade in any order. Level 4 stored the founder's raft address as 0.0.0.0. */
-@EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
 @ExtendWith(NodeLogs.class)
 class FailoverUpgradeIT {
+
+    private static final String LEVEL_4 = "level-4";
 
     @TempDir(factory = OnDisk.class)
     Path dir;
 
+    /** {@code MachinesIT} begins with the followers. */
     @Test
-    void theyUpgradeWithTheFounderFirst() throws Exception {
-        upgrade(1, 2, 3);
+    @LongTest
+    void theLastReleaseIsUpgradedWithTheFounderFirst() throws Exception {
+        upgrade(Release.last(), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "2, 1"})
+    @OldReleaseTest
+    void level4IsUpgradedWithTheFounderOrAFollowerFirst(int first, int second) throws Exception {
+        upgrade(Release.named(LEVEL_4), first, second, 3);
     }
 
     @Test
-    void theyUpgradeWithAFollowerFirst() throws Exception {
-        upgrade(2, 1, 3);
-    }
-
-    @Test
-    void theyUpgradeWhenTheFounderIsDead() throws Exception {
+    @OldReleaseTest
+    void level4IsUpgradedWhenTheFounderIsDead() throws Exception {
         try (DefaultManagers cluster = new DefaultManagers(dir)) {
-            startReleased(cluster);
+            start(cluster, Release.named(LEVEL_4));
             cluster.on(1).kill();
             cluster.upgrade(2);
             cluster.upgrade(3);
@@ -41,9 +51,9 @@ class FailoverUpgradeIT {
         }
     }
 
-    private void upgrade(int... order) throws Exception {
+    private void upgrade(Release release, int... order) throws Exception {
         try (DefaultManagers cluster = new DefaultManagers(dir)) {
-            startReleased(cluster);
+            start(cluster, release);
             for (int host : order) {
                 cluster.upgrade(host);
                 cluster.awaitManagers();
@@ -55,10 +65,10 @@ class FailoverUpgradeIT {
         }
     }
 
-    private static void startReleased(DefaultManagers cluster) throws IOException {
-        cluster.all().forEach(node -> node.of(Path.of(System.getProperty("osmia.released"))));
+    private static void start(DefaultManagers cluster, Release release) throws IOException {
+        cluster.all().forEach(node -> node.of(release.launcher()));
         cluster.start();
-        if (Boolean.getBoolean("osmia.released.level4")) {
+        if (release.name().equals(LEVEL_4)) {
             assertThat(DefaultManagers.storedMembers(cluster.on(2))).contains("0.0.0.0:4243");
         } else {
             cluster.awaitStoredAddresses();

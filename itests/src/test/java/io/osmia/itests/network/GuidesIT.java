@@ -3,9 +3,10 @@ package io.osmia.itests.network;
 import io.osmia.engines.BusyboxRoot;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
-import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.VendorProject;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.manual.ReadersTerminal;
@@ -23,8 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples of the guides on one machine with Docker, and compares their output. */
-@LongTest
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class GuidesIT {
 
     private static final String NGINX = """
@@ -69,10 +69,8 @@ class GuidesIT {
 
     @AfterEach
     void removeServices() {
-        Node node = cluster.manager();
-        node.cli("stack", "rm", "shop");
-        node.cli("service", "ls", "--quiet").lines().forEach(id -> node.cli("service", "rm", id));
-        HostCluster.await("no task is left", () -> node.tasks().isEmpty());
+        cluster.manager().cli("stack", "rm", "shop");
+        cluster.removeServices();
     }
 
     @AfterAll
@@ -83,26 +81,31 @@ class GuidesIT {
     }
 
     @Test
+    @LongTest
     void gettingStarted() throws Exception {
         play("getting-started.md");
     }
 
     @Test
+    @LongTest
     void compose() throws Exception {
         play("compose.md");
     }
 
     @Test
+    @LongTest
     void services() throws Exception {
         play("services.md");
     }
 
     @Test
+    @LongTest
     void updates() throws Exception {
         play("updates.md");
     }
 
     @Test
+    @LongTest
     void networks() throws Exception {
         Wanted.command("wg", "wireguard-tools");
         play("networks.md");
@@ -110,7 +113,7 @@ class GuidesIT {
 
     @Test
     void https() throws Exception {
-        Path traefik = Path.of(System.getProperty("osmia.programs"), "traefik").toRealPath();
+        Path traefik = Prepared.traefik();
         // Traefik needs the dynamic loader, which comes with env.
         Path archive = BusyboxRoot.archive(new Images(docker, dir).with("traefik", traefik.toString(), "env"));
         cluster.hosts().sh(1,
@@ -121,6 +124,7 @@ class GuidesIT {
     }
 
     @Test
+    @LongTest
     void plugins() throws Exception {
         Path project = VendorProject.buildArchetype(dir.resolve("vendor"), List.of("executor", "constraint"));
 

@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.osmia.ListProblemsRequest;
 import io.osmia.wire.osmia.ProblemsGrpc;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Blocked ports, and a dead node on a living machine (rules 3.13.6, 5.11, 8.4.10). The first of three machines has the manager. */
 @LongTest
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class HalfBrokenIT {
 
@@ -115,6 +116,8 @@ class HalfBrokenIT {
             cluster.manager().cli("node", "promote", "n3");
             assertThat(statusWith(OUTSIDE)).contains("n3 is not in the Raft group", "leader n1",
                     hosts.address(3) + ":4243");
+            cluster.osmia("node", "update", "--label-add", "leader=writes", "n1");
+            assertThat(Perl.ask(inTask, "web:80")).isNotEmpty();
         }
         await("the end of the problem", () -> !has(OUTSIDE));
         assertThat(cluster.manager().cli("node", "demote", "n3").code()).isZero();

@@ -308,6 +308,13 @@ public final class HostCluster implements AutoCloseable {
                         && each.getUpdateStatus().getMessage().startsWith(message)));
     }
 
+    /** Removes all services, and waits until their tasks are gone. */
+    public void removeServices() {
+        Node node = manager();
+        node.cli("service", "ls", "--quiet").lines().forEach(id -> node.cli("service", "rm", id));
+        await("no task is left", () -> node.tasks().isEmpty());
+    }
+
     public void awaitRunning(String service, int count) {
         await(count + " tasks of " + service + " run", () -> running(service).size() == count);
     }

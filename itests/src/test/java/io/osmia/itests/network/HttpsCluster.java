@@ -3,6 +3,7 @@ package io.osmia.itests.network;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivatePodman;
 import io.osmia.itests.harness.AskingAgain;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.JoinTokens;
 import java.io.IOException;
@@ -120,7 +121,7 @@ public final class HttpsCluster implements AutoCloseable {
         osmia("secret create tsig " + Files.writeString(dir.resolve("tsig"), "hmac-sha256:osmia:" + KEY + "\n"));
         osmia("plugin set routes directory.root=secret:ca binding.id=shop binding.key=secret:binding dns.server=10.0.0.2:5300"
                 + " dns.zones=dns.test dns.key=secret:tsig dns.delay=0");
-        Path traefik = Path.of(System.getProperty("osmia.programs"), "traefik").toRealPath();
+        Path traefik = Prepared.traefik();
         String stack = osmia("route stack").replaceFirst("image: nginx.*", "image: localhost/nginx")
                 .replaceFirst("image: traefik.*", "image: localhost/nginx\n    entrypoint: /traefik")
                 .replace("volumes: [", "volumes: ['" + traefik + ":/traefik:ro', ");

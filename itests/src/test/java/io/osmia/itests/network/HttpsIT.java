@@ -48,6 +48,7 @@ class HttpsIT {
     static void start() throws Exception {
         https = new HttpsCluster(dir);
         cluster = https.cluster;
+        cluster.hosts().addIpv6();
         https.start(Duration.ofMinutes(3));
         https.site("web",
                 "--replicas 2 --update-order blue-green --min-running 1 --route www.shop.test:80 --preview-route next.shop.test:80");
@@ -219,6 +220,45 @@ class HttpsIT {
         await("a new task runs",
                 () -> cluster.running("shop_db").stream().anyMatch(task -> !task.getId().equals(db.getId())));
         assertThat(dataOf(cluster.running("shop_db").getFirst())).hasContent("rows");
+    }
+
+    /** Comes last, because it turns a firewall on. */
+    @Test
+    @Order(6)
+    void aNameWithOnlyIpv6GetsItsCertificateAndTheRouteSeesTheVisitorsAddress() throws Exception {
+        Hosts hosts = cluster.hosts();
+        String curl = "curl -sS -m 10 --noproxy '*' --cacert roots.crt --connect-to '::[2001:db8::1]:' ";
+        String url = " https://six.shop.test 2>&1 || true";
+        String seen = "six 2001:db8::" + hosts.client();
+        https.sh("""
+                for step in 'zone-begin shop.test' 'zone-set shop.test six 1 AAAA 2001:db8::1' 'zone-commit shop.test'; do
+                    knotc -c knot.conf $step
+                done
+                echo 2001:db8::1 six.shop.test >>hosts
+                """);
+        https.site("six", "--route six.shop.test:80");
+        eventually(() -> assertThat(https.osmia("route ls")).contains("osmia cluster update --publish-ipv6"));
+
+        https.osmia("cluster update --publish-ipv6");
+
+        eventually(() -> assertThat(https.sh(curl + url)).isEqualTo(seen));
+        assertThat(https.get(1, "https://six.shop.test")).isEqualTo("six 10.0.0.2");
+        assertThat(https.sh(curl + "--haproxy-protocol" + url)).as("a visitor's own header").startsWith("curl: ");
+        assertThat(hosts.sh(1, https.curl(1).replace("10.0.5.1", "127.0.0.1") + "--haproxy-protocol" + url))
+                .as("the header of a program on the machine").doesNotContain("six 127.0.0.1");
+
+        // The stack as 1.0.0 has deployed it.
+        https.sh("sed -i /proxyProtocol/d routes.yml");
+        https.osmia("stack deploy --wait -c " + dir.resolve("routes.yml") + " routes");
+        eventually(() -> assertThat(https.sh(curl + url)).startsWith("six 240.110."));
+        eventually(() -> assertThat(https.status()).contains("does not see the addresses of IPv6 clients"));
+        https.osmia("route enable");
+        eventually(() -> assertThat(https.sh(curl + url)).isEqualTo(seen));
+
+        hosts.installUfw(1);
+        hosts.sh(1, "ufw allow from 10.0.5.0/24; ufw --force enable");
+        assertThat(cluster.doctor(1).out()).contains("no rule lets IPv6 clients reach port 443/tcp",
+                "ufw allow 80/tcp");
     }
 
     private static Path dataOf(Task task) {

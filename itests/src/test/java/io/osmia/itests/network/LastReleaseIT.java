@@ -5,11 +5,14 @@ import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.OldReleaseTest;
 import io.osmia.itests.cluster.PluginJars;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
 import io.osmia.itests.harness.VendorProject;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.ListServicesRequest;
@@ -22,14 +25,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The state, containers, plugins and backups of the last release, after its upgrade. On demand: it needs that build. */
-@EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
+/** The state, containers, plugins and backups of the last release, after its upgrade. */
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class LastReleaseIT {
@@ -48,28 +53,52 @@ class LastReleaseIT {
               word: {external: true}
             """;
 
-    private final Path launcher = Path.of(System.getProperty("osmia.released"));
-    private final Path released = launcher.getParent().getParent();
-
     @TempDir(factory = OnDisk.class)
     private Path dir;
 
     @Test
+    @LongTest
     void itsVendorProjectBuildsWithTheNewVersion() throws Exception {
-        assertThat(VendorProject.buildArchetype(dir, PLUGINS, released, Distribution.HOME)
-                .resolve("strategy/target/sample-strategy.jar")).exists();
+        buildVendorProject(Release.last());
     }
 
     @Test
+    @LongTest
+    @Tag("engine")
     void allOfItWorksAfterTheUpgradeAndNoTaskRestarts() throws Throwable {
-        Path project = VendorProject.buildArchetype(dir, PLUGINS, released, released);
+        upgrade(Release.last(), 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"level-4", "1.0.0"})
+    @OldReleaseTest
+    void theVendorProjectOfAnOlderReleaseBuildsToo(Release release) throws Exception {
+        buildVendorProject(release);
+    }
+
+    /** At level 4, each Docker task with a network had a pause container. */
+    @ParameterizedTest
+    @CsvSource({"level-4, 2", "1.0.0, 0"})
+    @OldReleaseTest
+    @Tag("engine")
+    void anOlderReleaseIsUpgradedAndKeepsItsPauseContainers(Release release, int pauses) throws Throwable {
+        upgrade(release, pauses);
+    }
+
+    private void buildVendorProject(Release release) throws Exception {
+        assertThat(VendorProject.buildArchetype(dir, PLUGINS, release.home(), Distribution.HOME)
+                .resolve("strategy/target/sample-strategy.jar")).exists();
+    }
+
+    private void upgrade(Release release, int formerPauses) throws Throwable {
+        Path project = VendorProject.buildArchetype(dir, PLUGINS, release.home(), release.home());
         Path backup = dir.resolve("backup");
         List<ServiceSpec> specs;
         try (HostCluster cluster = new HostCluster(dir, 1)) {
             PrivateDocker docker = cluster.own(PrivateDocker.startOn(cluster.hosts().node(1)));
             cluster.withoutPodman(1)
                     .with(1, "io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n")
-                    .of(launcher).start(JoinTokens::getWorker);
+                    .of(release.launcher()).start(JoinTokens::getWorker);
             Node node = cluster.on(1);
             for (String plugin : PLUGINS) {
                 osmia(node, "plugin install --all " + project.resolve(plugin + "/target/sample-" + plugin + ".jar"));
@@ -86,12 +115,12 @@ class LastReleaseIT {
             node.of(Path.of(Distribution.launcher()));
             cluster.whileStopped(1, () -> {});
             assertThat(specs(node)).hasSameElementsAs(specs);
-            assertThat(osmia(node, "node inspect n1")).contains(Distribution.version(Distribution.HOME),
+            assertThat(osmia(node, "node inspect n1")).contains(Distribution.version(Distribution.HOME).replace("-SNAPSHOT", ""),
                     Files.readString(Distribution.HOME.resolve("COMMIT")).strip());
             osmia(node, "service scale --wait demo=2");
             assertThat(node.cli("service create --name bad --label stage=production osmia/host true".split(" ")).err())
                     .contains("a version");
-            scaleOverSwapsAndAKill(cluster, docker);
+            scaleOverSwapsAndAKill(cluster, docker, formerPauses);
             assertThat(ids(node)).containsAll(tasks);
             assertThat(node.tasks()).as("no task has ended").hasSameSizeAs(node.running());
             osmia(node, "stack rm shop");
@@ -101,8 +130,8 @@ class LastReleaseIT {
         restore(backup, specs);
     }
 
-    /** With a new engine, the two tasks of a release of level 4 keep their pause containers, and all others have none. */
-    private void scaleOverSwapsAndAKill(HostCluster cluster, PrivateDocker docker) throws Throwable {
+    /** With a new engine, the tasks of the release keep their pause containers, and all others have none. */
+    private void scaleOverSwapsAndAKill(HostCluster cluster, PrivateDocker docker, int formerPauses) throws Throwable {
         Node node = cluster.on(1);
         osmia(node, "service scale shop_web=8");
         osmia(node, "plugin update " + Files.write(dir.resolve("docker.jar"),
@@ -114,7 +143,6 @@ class LastReleaseIT {
         cluster.awaitRunning("shop_web", 20);
         osmia(node, "plugin rollback docker");
 
-        int formerPauses = Boolean.getBoolean("osmia.released.level4") ? 2 : 0;
         assertThat(JsonParser.parseString(docker.get("/containers/json")).getAsJsonArray())
                 .hasSize(docker.hasCdi() ? 20 + formerPauses : 40);
         for (Task task : cluster.running("shop_web")) {

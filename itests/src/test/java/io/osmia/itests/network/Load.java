@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Timeout;
 
 /** Clients outside the cluster that connect to published ports at full speed, and a service for them. */
 public final class Load implements AutoCloseable {

@@ -1,6 +1,7 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Jcmd;
 import io.osmia.itests.harness.NodeLogs;
@@ -13,14 +14,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys the README's example again and again, with each manager in a control group of 512 MiB without swap. */
-@EnabledIfSystemProperty(named = "osmia.soak.minutes", matches = "\\d+")
+@LongTest
+@Tag("soak")
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 class MemorySoakIT {
@@ -56,7 +58,7 @@ class MemorySoakIT {
             https.start(Duration.ofDays(1));
             https.osmia("secret create db-password " + Files.writeString(dir.resolve("password"), "x"));
             Process manager = https.cluster.on(1).process();
-            Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("osmia.soak.minutes")));
+            Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("osmia.soak.minutes", 1)));
             for (int round = 1; Instant.now().isBefore(end); round++) {
                 Instant next = Instant.now().plus(ROUND);
                 deploy(https, round);

@@ -2,8 +2,10 @@ package io.osmia.itests.network;
 
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivatePodman;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.JoinTokens;
 import java.nio.file.Path;
@@ -11,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,8 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Networks on three machines with a typical setup: a LAN in 10.x, a firewall that denies by default, dnsmasq, and a
  * container engine with its own rules. The first has Docker, the second Docker with iptables-legacy, the third Podman.
  */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("engine")
 class NetworkIT {
 
     static final int MACHINES = 3;
@@ -115,7 +118,7 @@ class NetworkIT {
     }
 
     @Nested
-    @EnabledIfSystemProperty(named = "osmia.network.long", matches = "true", disabledReason = "takes long; README tells how")
+    @LongTest
     class ProxyExample extends ProxyExampleCase {
         ProxyExample() {
             super(cluster, new Images(docker, dir.resolve("images")));

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Servers and clients for tests, in Perl, which every Debian has. A "place" is the command prefix that runs a program

@@ -7,6 +7,7 @@ import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.AskingAgain;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.volumes.PostgresImage;
 import io.osmia.wire.osmia.ListProblemsRequest;
@@ -110,7 +111,7 @@ class SeveralPlacesIT {
 
     /** Traefik runs in the only image. Names below localhost need no server for challenges. */
     private static Task deployOnTheFounder() throws Exception {
-        Path traefik = Path.of(System.getProperty("osmia.programs"), "traefik").toRealPath();
+        Path traefik = Prepared.traefik();
         String stack = cluster.osmia("route", "stack").replace("replicas: 2", "replicas: 0")
                 .replace("osmia.min-running: \"1\"", "")
                 .replaceFirst("image: traefik.*", "image: " + PostgresImage.NAME + "\n    entrypoint: /traefik")

@@ -8,6 +8,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.secrets.SecretNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +116,7 @@ class TeamMistakesIT {
 
     private static void vault(String script) throws Exception {
         https.sh("export HOME=$PWD NO_PROXY='*' VAULT_ADDR=http://10.0.0.2:8200 VAULT_TOKEN=root PATH=$PATH:"
-                + System.getProperty("osmia.programs") + "\n" + script);
+                + Prepared.conda().resolve("bin") + "\n" + script);
     }
 
     /** The labels of an example in the manual. */

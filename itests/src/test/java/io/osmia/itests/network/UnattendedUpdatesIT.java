@@ -8,6 +8,8 @@ import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.problems.Operator;
 import io.osmia.itests.updates.GitServer;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A client asks a replicated route while a commit, a moved tag and a newer proxy are deployed. */
 @LongTest
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UnattendedUpdatesIT {
@@ -67,7 +69,7 @@ class UnattendedUpdatesIT {
         registry = PrivateRegistry.withPassword(dir.resolve("registry"));
         open.addFirst(registry);
         registry.serve(docker);
-        traefik = Path.of(System.getProperty("osmia.programs"), "traefik").toRealPath();
+        traefik = Prepared.traefik();
         Path root = Files.createDirectory(dir.resolve("root"));
         sh("cp -L --parents $(ldd /bin/sh | grep -o '/[^ ]*') " + root); // Traefik needs the dynamic loader
         busybox = Files.readAllBytes(BusyboxRoot.archive(root));
@@ -81,7 +83,7 @@ class UnattendedUpdatesIT {
 
     @AfterAll
     void stop() {
-        Closing.all(open);
+        Closing.drain(open);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Task;
@@ -20,8 +21,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Machines whose links have different MTUs, with and without WireGuard (rules 5.12 and 5.13). With {@code osmia.released}, the
- * cluster starts from that build and is upgraded under load.
+ * Machines whose links have different MTUs, with and without WireGuard (rules 5.12 and 5.13). The cluster starts
+ * with 1.0.0, which has no common MTU, and is upgraded under load.
  */
 @LongTest
 @ExtendWith(NodeLogs.class)
@@ -43,13 +44,12 @@ class UnequalMtuIT {
     @Test
     void largePacketsPassWhileLinksAndEncryptionChangeUnderRunningTasks() throws Throwable {
         Wanted.command("wg", "wireguard-tools");
-        String released = System.getProperty("osmia.released", "");
         try (HostCluster cluster = new HostCluster(dir, 3)) {
             Hosts hosts = cluster.hosts();
             link(hosts, 1, 1450);
             link(hosts, 2, 1450);
             link(hosts, 3, 1400);
-            cluster.of(Path.of(released.isEmpty() ? Distribution.launcher() : released)).start(JoinTokens::getWorker);
+            cluster.of(Release.named("1.0.0").launcher()).start(JoinTokens::getWorker);
             cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
             cluster.osmia("network", "create", "--opt", "encrypted", "safe");
             cluster.service("big", ECHO + Perl.DOWNLOAD, "--mode", "global", "--network", "safe", "--publish",
@@ -59,11 +59,13 @@ class UnequalMtuIT {
             cluster.awaitRunning("big", 3);
             List<Task> tasks = cluster.running("big");
 
-            for (int host : released.isEmpty() ? List.<Integer>of() : List.of(3, 1, 2)) {
+            for (int host : List.of(3, 1, 2)) {
                 cluster.on(host).of(Path.of(Distribution.launcher()));
                 losesNoRequest(hosts, () -> cluster.whileStopped(host, () -> {}));
             }
             losesNoRequest(hosts, () -> awaitMtus(tasks, "1350 1250"));
+            awaitMtus(List.of(cluster.task("later", 1, "sleep", "--network", "safe", "--publish", "8082:80")),
+                    "1350 1250");
             largePacketsPass(hosts, tasks);
             assertThat(isReadable(hosts)).isTrue();
 

@@ -4,11 +4,13 @@ import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Distribution.Result;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Task;
@@ -23,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,10 +32,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Walks the manual's pages on updates and plans with containers on three machines, once with flags and once with a
- * stack file. On demand; see the README.
+ * stack file.
  */
-@EnabledIfSystemProperty(named = "osmia.updates.long", matches = "true")
-@ExtendWith(NodeLogs.class)
+@LongTest
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class UpdatesOnHostsIT {
 
@@ -91,7 +92,7 @@ class UpdatesOnHostsIT {
 
     @AfterAll
     static void end() {
-        Closing.all(OPEN);
+        Closing.drain(OPEN);
     }
 
     @ParameterizedTest

@@ -3,9 +3,11 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.OldReleaseTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -15,14 +17,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The upgrade of a cluster with networks from a released build, node by node. On demand: it needs that build. */
-@EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
+/** The upgrade of a cluster with networks from a released build, node by node. */
+@OldReleaseTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class UpgradeIT {
@@ -30,12 +32,13 @@ class UpgradeIT {
     @TempDir(factory = OnDisk.class)
     private Path dir;
 
-    @Test
-    void nodesOfBothVersionsShareNetworksAndNoTaskRestarts() throws Throwable {
+    @ParameterizedTest
+    @ValueSource(strings = {"level-1", "level-3"})
+    void nodesOfBothVersionsShareNetworksAndNoTaskRestarts(Release release) throws Throwable {
         try (HostCluster cluster = new HostCluster(dir, 3)) {
             Hosts hosts = cluster.hosts();
             hosts.sh(1, "iptables -P FORWARD DROP");
-            cluster.of(Path.of(System.getProperty("osmia.released"))).start(JoinTokens::getWorker);
+            cluster.of(release.launcher()).start(JoinTokens::getWorker);
             // A long heartbeat period, so that no node becomes DOWN during a slow restart.
             cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
             cluster.osmia("network", "create", "--subnet", "10.7.0.0/24", "plain");

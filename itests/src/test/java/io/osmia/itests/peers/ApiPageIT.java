@@ -12,6 +12,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.manual.ReadersTerminal;
 import io.osmia.itests.manual.Transcript;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clients and the traps of {@code api.md}. The traps go to the second manager, which forwards calls to the leader. */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class ApiPageIT {
 
     private static final Metadata.Key<String> WARNING =

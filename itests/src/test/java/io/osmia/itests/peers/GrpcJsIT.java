@@ -8,15 +8,18 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
+import io.osmia.itests.harness.SharedCluster;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that share no code with Osmia, and know the protocol from the .proto files of the archive alone. */
+@ExtendWith(SharedCluster.class)
 class GrpcJsIT {
 
     private static final String[] STEPS = {"health", "cluster", "create", "list", "update", "remove"};

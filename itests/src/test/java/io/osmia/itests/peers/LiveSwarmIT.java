@@ -2,6 +2,7 @@ package io.osmia.itests.peers;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.docker.DockerHost;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Distribution;
@@ -18,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,9 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Moves one of two stacks from a running swarm to a cluster on the same two machines and engines, and back, as the manual
  * says. The swarm's own balancing needs IPVS, which a kernel may lack, so its services are reached without it.
  */
-@EnabledIfSystemProperty(named = "osmia.liveSwarm", matches = "true", disabledReason = "takes two minutes")
+@LongTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("engine")
 class LiveSwarmIT {
 
     /** The front on one machine relays to the store on the other, which counts its starts in a volume. */

@@ -5,6 +5,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Distribution.Result;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The files in {@code src/test/resources/stacks} give the same specs by {@code osmia stack deploy} and by {@code docker stack deploy}.
  * Equal task specs mean that no task is replaced. The node is paused, so no image is pulled.
  */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class StackFilesIT {
 
     private static final Path STACKS = Path.of("src/test/resources/stacks").toAbsolutePath();

@@ -24,14 +24,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The problems that components report to the leader, so that a new leader has to find each of them again. */
 @LongTest
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-@Tag("engine")
 class ReportedAlertsIT extends AlertScenario {
 
     private static final String COMPONENTS = """

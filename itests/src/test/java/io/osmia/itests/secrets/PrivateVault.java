@@ -3,7 +3,7 @@ package io.osmia.itests.secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Ports;
-import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.harness.Prepared;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +13,12 @@ import java.util.stream.Stream;
 /** A real Vault in development mode, with TLS, on the loopback interface. */
 final class PrivateVault implements AutoCloseable {
 
-    private final Path program = Path.of(System.getProperty("osmia.programs", ""), "vault");
+    private final Path program = Prepared.conda().resolve("bin/vault");
     private final String address = "127.0.0.1:" + Ports.free();
     private final Path home;
     private final Process server;
 
     PrivateVault(Path folder) throws IOException {
-        Wanted.that(Files.isExecutable(program), "install vault from conda-forge");
         home = Files.createDirectories(folder);
         ProcessBuilder builder =
                 new ProcessBuilder(program.toString(), "server", "-dev-tls", "-dev-tls-cert-dir=" + home,

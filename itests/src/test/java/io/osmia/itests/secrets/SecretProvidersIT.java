@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.SharedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +17,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scripted providers, and secrets in the variables of plain processes. */
+@ExtendWith(SharedCluster.class)
 class SecretProvidersIT {
 
     @TempDir

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A password that changes in a real Vault reaches nginx in Docker and in Podman, and an isolated process. */
 @LongTest
 @ExtendWith(NodeLogs.class)
-@Tag("engine")
 class VaultIT {
 
     private static final String NGINX = """

@@ -9,6 +9,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.model.Ownership;
 import io.osmia.wire.swarmkit.WatchActionKind;
 import io.osmia.wire.swarmkit.WatchGrpc;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Teams through the command line, gRPC, Docker's API, SSH and the dashboard. */
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 class TeamsIT {
 
     @TempDir(factory = OnDisk.class)

@@ -2,25 +2,29 @@ package io.osmia.itests.teams;
 
 import static io.osmia.itests.teams.TwoTeams.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.OldReleaseTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
 import io.osmia.itests.secrets.SecretNodes;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Teams beside a manager of a released build. On demand: it needs that build. */
-@EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
+/** Teams beside a manager of a released build. */
+@OldReleaseTest
 @ExtendWith(NodeLogs.class)
 class TeamsUpgradeIT {
 
-    @Test
-    void anOlderManagerPreventsTeamsAndRefusesTheirCertificates(@TempDir(factory = OnDisk.class) Path dir)
+    @ParameterizedTest
+    @ValueSource(strings = {"level-1", "level-3"})
+    void anOlderManagerPreventsTeamsAndRefusesTheirCertificates(Release release,
+            @TempDir(factory = OnDisk.class) Path dir)
             throws Exception {
         try (Cluster cluster = Cluster.inJvm(dir)) {
             Node current = cluster.found("current");
@@ -33,7 +37,7 @@ class TeamsUpgradeIT {
             succeed(current.cli("team", "rm", "shop")); // otherwise the older manager could not join
             SecretNodes.configure(dir.resolve("older"), "plain", dir.resolve("none"), dir.resolve("none"));
             Node older = cluster.newcomer("older", cluster.tokens().getManager()).inJvm(false)
-                    .of(Path.of(System.getProperty("osmia.released")));
+                    .of(release.launcher());
             older.launch();
             cluster.awaitManager(older);
             cluster.awaitAllReady();

@@ -6,6 +6,7 @@ import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.problems.Operator;
 import io.osmia.model.RegistryAuth;
 import io.osmia.wire.osmia.LoginRequest;
@@ -19,10 +20,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands, rights and limits of stacks that follow git. No task runs here: see {@link GitRolloutIT}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 class GitIT {
 
     private static final String WEB = "services:\n  web:\n    image: localhost/web\n    deploy: {replicas: 0}\n";
@@ -44,7 +47,7 @@ class GitIT {
 
     @AfterAll
     void stop() {
-        Closing.all(open);
+        Closing.drain(open);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.network.Hosts;
 import io.osmia.stack.Stack;
 import java.io.IOException;
@@ -24,7 +25,7 @@ record Checkout(Hosts hosts, int host, PrivateEngine engine, Path dir, Path fold
     private Map<String, String> environment() {
         return Map.of(
                 "PATH",
-                Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + System.getProperty("osmia.programs"),
+                Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + Prepared.compose().getParent(),
                 "DOCKER_HOST", "unix://" + engine.socket(),
                 "DOCKER_CONFIG", dir + "/docker",
                 "DOCKER_BUILDKIT", "0",

@@ -7,6 +7,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The third machine becomes a snapshot of the second, which has a database. With {@code osmia.released} both run that release. */
+/** The third machine becomes a snapshot of the second, which has a database. */
 @LongTest
 @ExtendWith(NodeLogs.class)
 class ClonedWorkerIT {
@@ -35,14 +36,24 @@ class ClonedWorkerIT {
 
     @AfterEach
     void end() {
-        hosts.close();
+        if (hosts != null) {
+            hosts.close();
+        }
     }
 
     @Test
     void theDatabaseStaysOnTheOriginalAndLosesNoRow() throws Exception {
+        cloneWorker(Path.of(Distribution.launcher()));
+    }
+
+    @Test
+    void theManagerAlsoTellsClonesOfFeatureLevel5Apart() throws Exception {
+        cloneWorker(Release.named("1.0.0").launcher());
+    }
+
+    private void cloneWorker(Path ofWorkers) throws Exception {
         hosts = new VolumeHosts(dir, 3, 0);
         Path build = Path.of(Distribution.launcher());
-        Path ofWorkers = Path.of(System.getProperty("osmia.released", build.toString()));
         hosts.cluster().of(ofWorkers);
         cluster = hosts.start();
         Node original = cluster.on(2);

@@ -6,6 +6,8 @@ import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What projects take for granted under Compose. They are deployed from the second machine, which has Docker; the first has Podman. */
 @LongTest
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ComposeBehaviourIT {
@@ -146,7 +148,7 @@ class ComposeBehaviourIT {
                 command: sh -c 'echo hello >/index.html; exec httpd -f -h /'
                 extra_hosts: ["machine:host-gateway"]
                 labels: [traefik.enable=true, "traefik.http.routers.web.rule=PathPrefix(`/`)"]
-            """.formatted(Path.of(System.getProperty("osmia.programs"), "traefik").toRealPath()));
+            """.formatted(Prepared.traefik()));
         project.write("Dockerfile", "FROM " + PrivateDocker.IMAGE + "\nCOPY root /\nEXPOSE 80");
         project.sh("mkdir root; cp -L --parents $(ldd /bin/sh | grep -o '/[^ ]*') root");
         assertThat(project.stack(UP)).contains("service web is pinned to n2");

@@ -5,6 +5,7 @@ import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.swarmkit.GetNodeRequest;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Copies in two engines and on two machines, and the data of a Compose project. The second machine begins with Podman. */
 @LongTest
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class DataCopiesIT {
 

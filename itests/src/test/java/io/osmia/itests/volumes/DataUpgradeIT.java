@@ -2,9 +2,11 @@ package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.model.TaskFacts;
@@ -17,12 +19,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two managers of the last release, with every kind of record of local data, are upgraded one after the other. */
-@EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
+/** Two managers of a release, with every kind of record of local data, are upgraded one after the other. */
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class DataUpgradeIT {
@@ -35,10 +35,20 @@ class DataUpgradeIT {
     private Path dir;
 
     @Test
-    void noTaskRestartsEachProblemIsKeptAndEachBackupRestores() throws Throwable {
+    void fromTheLastReleaseNoTaskRestartsEachProblemIsKeptAndEachBackupRestores() throws Throwable {
+        upgrade(Release.last());
+    }
+
+    @Test
+    @LongTest
+    void theRecordsOfStateFormat5AreConverted() throws Throwable {
+        upgrade(Release.named("1.0.0"));
+    }
+
+    private void upgrade(Release release) throws Throwable {
         Wanted.command("rsync", "rsync");
         try (VolumeHosts hosts = new VolumeHosts(dir, 2)) {
-            hosts.cluster().of(Path.of(System.getProperty("osmia.released")));
+            hosts.cluster().of(release.launcher());
             HostCluster cluster = hosts.start(JoinTokens::getManager);
             fill(hosts);
             List<String> tasks = taskIds(cluster);

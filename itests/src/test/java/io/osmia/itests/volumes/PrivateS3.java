@@ -1,7 +1,7 @@
 package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
-import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.network.Hosts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +19,7 @@ record PrivateS3(Hosts hosts, Process server) {
             """;
 
     static PrivateS3 start(Hosts hosts, Path dir) throws IOException {
-        Path weed = Path.of(System.getProperty("osmia.programs", ""), "weed");
-        Wanted.that(Files.isExecutable(weed), "no SeaweedFS: run 'itests/long programs'");
+        Path weed = Prepared.conda().resolve("bin/weed");
         Files.writeString(Files.createDirectories(dir).resolve("keys.json"), KEYS);
         String address = hosts.address(hosts.client());
         List<String> command = new ArrayList<>(hosts.node(hosts.client()));

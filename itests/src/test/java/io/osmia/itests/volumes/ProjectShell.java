@@ -2,6 +2,7 @@ package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.shell.Shell;
 import io.osmia.shell.Surroundings;
 import io.osmia.stack.Stack;
@@ -34,7 +35,7 @@ record ProjectShell(VolumeHosts hosts, int host, Path folder) {
     private Map<String, String> environment() {
         return Map.of(
                 "PATH",
-                Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + System.getProperty("osmia.programs"),
+                Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + Prepared.compose().getParent(),
                 "DOCKER_HOST", "unix://" + hosts.engine(host).socket(),
                 "DOCKER_CONFIG", folder.resolveSibling("docker").toString(),
                 "DOCKER_BUILDKIT", "0",

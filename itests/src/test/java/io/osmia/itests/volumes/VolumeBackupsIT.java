@@ -6,6 +6,7 @@ import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups that go wrong, and the manual's recipes, on one machine with an S3 server. */
 @LongTest
-@ExtendWith(NodeLogs.class)
+@ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VolumeBackupsIT {

@@ -17,15 +17,16 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Generated files give the same specs as the flat file that Compose or {@code docker stack config} makes of them. On demand: neither
- * program is in Debian 12. The files avoid the differences that the manual lists.
+ * Generated files give the same specs as the flat file that Compose or {@code docker stack config} makes of them. Both have to be
+ * on the PATH, in newer versions than those of Debian 12. The files avoid the differences that the manual lists.
  */
+@Tag("long")
 class ReferenceToolsPropertyTest {
 
     private static final int SERVICES = 30;
@@ -94,7 +95,7 @@ class ReferenceToolsPropertyTest {
 
     /** Lines for files of variables; {@code @} stands for a name. */
     private static final String VARIABLES = """
-            @=80 # note | @=a#b | @=http://${V0}/x | @=$V1$SET | @=${V2:-b c} | @="a # b" # c | @='$SET "a"' | @=a b\s\s | \
+            @=80 # note | @=a#b | @=http://${V0}/x | @=$V1$SET | @=${V2:-b c} | @="a # b" # c | @='$SET "a"' | @=a b   | \
             export @=x | @ = y | @: z | @= | @ | # @=1 | @="a\\n\\t\\"\\\\ \\$SET" | @="two\nlines" | @=a$$b | @=it's | @=a\\nb | \
             @=a=b | @=022 | @=ä | @=crlf\r | @=a\t#b | @= # note | @='a\\'b' | @=5$ | @="a\\qb" | SET=file | \
             @=${V3:+set}""";
@@ -133,7 +134,6 @@ class ReferenceToolsPropertyTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    @EnabledIfSystemProperty(named = "osmia.compose", matches = ".+")
     void extensionsAreReadAsComposeReadsThem(long seed) throws Exception {
         Random random = new Random(seed);
         String choices = FOR_BOTH + FOR_COMPOSE;
@@ -144,25 +144,23 @@ class ReferenceToolsPropertyTest {
         Path file = file("a.yml", services(random, choices, "b", "extends: {file: common/base.yml, service: a#}")
                 + services(random, thirdLevel, "c", "extends: b#"));
 
-        compare(seed, folder.read(file), run(System.getProperty("osmia.compose"), "-p", "s", "-f", "a.yml", "config"),
+        compare(seed, folder.read(file), run("docker-compose", "-p", "s", "-f", "a.yml", "config"),
                 base, file);
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    @EnabledIfSystemProperty(named = "osmia.docker.command", matches = ".+")
     void severalFilesAreReadAsDockerReadsThem(long seed) throws Exception {
         Random random = new Random(seed);
         Path first = file("a.yml", services(random, FOR_BOTH + FOR_DOCKER, "a", "image: app"));
         Path second = file("b.yml", services(random, FOR_BOTH + FOR_DOCKER, "a", "image: app:2"));
 
-        String flat = run(System.getProperty("osmia.docker.command"), "stack", "config", "-c", "a.yml", "-c", "b.yml");
+        String flat = run("docker", "stack", "config", "-c", "a.yml", "-c", "b.yml");
         compare(seed, folder.read(first, second), flat.replace("$", "$$"), first, second);
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    @EnabledIfSystemProperty(named = "osmia.compose", matches = ".+")
     void aProjectIsReadAsComposeReadsIt(long seed) throws Exception {
         Random random = new Random(seed);
         folder.compose = true;
@@ -177,7 +175,7 @@ class ReferenceToolsPropertyTest {
         Path first = file("compose.yaml", services(random, plain, "a", "image: app") + "include: [common/part.yml]\n");
         Path second = file("compose.override.yml", services(random, plain + FOR_COMPOSE, "a", "image: app:2"));
 
-        compare(seed, folder.read(first, second), run(System.getProperty("osmia.compose"), "-p", "s", "config"), first,
+        compare(seed, folder.read(first, second), run("docker-compose", "-p", "s", "config"), first,
                 second);
     }
 

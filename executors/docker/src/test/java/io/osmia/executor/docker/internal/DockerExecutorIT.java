@@ -40,11 +40,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests with a real engine that the TCK does not contain. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("engine")
 class DockerExecutorIT {
 
     private static PrivateDocker engine;

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** The TCK with a real engine. */
+@Tag("engine")
 class DockerTckIT extends ExecutorTck {
 
     private static PrivateDocker engine;

@@ -11,8 +11,10 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** The TCK with a real Podman. */
+@Tag("engine")
 class PodmanTckIT extends ExecutorTck {
 
     private static @Nullable PrivatePodman podman;

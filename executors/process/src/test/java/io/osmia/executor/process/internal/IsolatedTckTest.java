@@ -6,7 +6,6 @@ import io.osmia.tck.ExecutorTck;
 import io.osmia.tck.Feature;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,14 +35,10 @@ class IsolatedTckTest extends ExecutorTck {
 
     @Override
     protected Map<Feature, String> leftOut() {
-        Map<Feature, String> reasons = new EnumMap<>(Map.of(
+        return Map.of(
                 Feature.PORTS, "an isolated process has the network of its machine",
                 Feature.FORMER_HANDLES, "version 1 is the first",
-                Feature.BACKEND_AWAY, "its machine does not go away without it"));
-        if (!Boolean.getBoolean("osmia.tck.all")) {
-            reasons.put(Feature.HEALTH, "the checks of plain processes, which take long; -Dosmia.tck.all=true");
-        }
-        return reasons;
+                Feature.BACKEND_AWAY, "its machine does not go away without it");
     }
 
     /** Number of concurrent tasks. With a hundred the test takes half a minute: {@code -Dosmia.tck.many=100}. */

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The native calls of networks, for the step {@code arm64} of the long run. Needs root. */
-@EnabledIfSystemProperty(named = "osmia.long", matches = "true")
+/** The native calls of networks, for the step {@code arm64} of {@code itests/long}. Needs root. */
+@Tag("long")
 class EchoSocketTest {
 
     private static final String ADDRESS = "127.0.0.1";

@@ -4,9 +4,8 @@ import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Node;
-import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
-import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
@@ -19,17 +18,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data stay with their tasks, on two machines with Docker and one with Podman. */
-@LongTest
-@ExtendWith(NodeLogs.class)
-class LocalVolumesIT {
+/** Data stay with their tasks over moves, drains and outages. */
+abstract class MoveCases {
 
     /** Counts in a file, and notes its end. The file "hold" delays that end. */
     private static final String WRITER =
@@ -41,23 +34,18 @@ class LocalVolumesIT {
                     + " md5sum tree/large";
 
     @TempDir(factory = OnDisk.class)
-    private static Path dir;
+    private Path dir;
 
-    private static VolumeHosts hosts;
-    private static HostCluster cluster;
+    private final VolumeHosts hosts;
+    private final HostCluster cluster;
 
-    @BeforeAll
-    static void threeMachines() throws Exception {
-        Wanted.command("rsync", "rsync");
-        hosts = new VolumeHosts(dir, 3);
-        cluster = hosts.start();
-        hosts.osmia("cluster update --heartbeat-period 40s");
-        startTraefik();
+    MoveCases(VolumeHosts hosts) {
+        this.hosts = hosts;
+        this.cluster = hosts.cluster();
     }
 
-    private static void startTraefik() throws Exception {
-        hosts.osmia("network create front");
-        Path traefik = Path.of(System.getProperty("osmia.programs", ""), "traefik").toRealPath();
+    private void startTraefik() throws Exception {
+        Path traefik = Prepared.traefik();
         Images images = new Images(hosts.engine(1), dir);
         images.build("localhost/loader", images.with("loader", "rsync"), "sh"); // Traefik needs a dynamic loader
         hosts.osmia("service create --no-resolve-image --name edge"
@@ -68,20 +56,8 @@ class LocalVolumesIT {
                 + " --providers.swarm.exposedByDefault=false --providers.swarm.refreshSeconds=1");
     }
 
-    @AfterEach
-    void activateNodes() throws Exception {
-        for (String node : List.of("n2", "n3")) {
-            cluster.manager().cli("node", "activate", node);
-        }
-    }
-
-    @AfterAll
-    static void end() {
-        hosts.close();
-    }
-
     /** Makes a volume by hand, as a former swarm would have, and waits until its node has reported it. */
-    private static void volume(int host, String name) throws Exception {
+    private void volume(int host, String name) throws Exception {
         hosts.engine(host).post("/volumes/create", "{\"Name\": \"" + name + "\"}");
         hosts.in(host, name, "echo " + name + " > note");
         await("volume " + name + " is known",
@@ -89,7 +65,7 @@ class LocalVolumesIT {
                         .toString().contains("val: \"" + name + "\""));
     }
 
-    private static Task writer(int host, String name, String flags) throws Exception {
+    private Task writer(int host, String name, String flags) throws Exception {
         volume(host, name);
         assertThat(hosts.create(name, "--stop-grace-period 5m --volume " + name + ":/data" + flags, WRITER)
                 .contains("osmia.volumes=stay"))
@@ -125,11 +101,12 @@ class LocalVolumesIT {
         hosts.osmia("volume discard moved.1");
         assertThat(hosts.engine(3).get("/volumes")).doesNotContain("moved");
         assertThat(hosts.in(1, "moved", "ls")).isEqualTo("foreign");
-        hosts.osmia("service rm moved");
     }
 
     @Test
+    @LongTest
     void aMoveWhoseSourceTargetOrLeaderIsKilledLeavesTheTaskOnWholeData() throws Throwable {
+        startTraefik();
         Task task = writer(2, "killed", " --volume-policy stay" + route("killed"));
         cluster.hosts().sh(cluster.hosts().client(),
                 "cd " + dir + "; touch counts; (until [ -e stop ]; do curl -fs -m 1 --noproxy '*' -o answer http://"
@@ -163,12 +140,29 @@ class LocalVolumesIT {
         Files.createFile(dir.resolve("stop"));
         assertThat(Files.readAllLines(dir.resolve("counts"))).as("the client never gets older data")
                 .map(Integer::valueOf).isSorted();
-        hosts.osmia("service rm killed");
     }
 
-    private static void awaitNextAnswer() throws IOException {
+    private void awaitNextAnswer() throws IOException {
         long before = Files.size(dir.resolve("counts"));
         await("the client gets an answer", () -> Files.size(dir.resolve("counts")) > before);
+    }
+
+    @Test
+    void aTaskThatStaysWaitsOverAnOutageOfItsMachineAndFindsItsData() throws Throwable {
+        Task before = writer(2, "waits", " --volume-policy stay");
+        hosts.in(2, "waits", "echo confirmed >row");
+        hosts.osmia("cluster update --heartbeat-period 5s");
+        cluster.whileStopped(2, () -> {}); // a new session has the new period at once
+
+        cluster.whileStopped(2, () -> {
+            hosts.engine(2).post("/containers/" + before.getStatus().getContainer().getContainerId() + "/kill", "");
+            hosts.awaitOutput("status", "tasks are on nodes that are down: n2");
+            hosts.osmia("cluster update --heartbeat-period " + VolumesIT.HEARTBEAT);
+        });
+
+        assertThat(cluster.hostOf(hosts.task("waits", before))).isEqualTo(2);
+        assertThat(hosts.osmia("task exec waits.1 cat /data/row")).isEqualTo("confirmed\n");
+        assertThat(hosts.engine(1).get("/volumes") + hosts.engine(3).get("/volumes")).doesNotContain("waits");
     }
 
     @Test
@@ -191,11 +185,12 @@ class LocalVolumesIT {
         hosts.osmia("volume return loose.1");
         assertThat(cluster.hostOf(hosts.task("loose", empty))).isEqualTo(2);
         await("the end of the problem", () -> !status().contains("without its data"));
-        hosts.osmia("service rm loose bound");
     }
 
     @Test
+    @LongTest
     void afterAPowerCutOfAllMachinesTheDataAreThere() throws Exception {
+        startTraefik();
         List<Task> tasks = List.of(writer(2, "db2", route("db2")), writer(3, "db3", route("db3")), hosts.task("edge"));
         for (int host = 1; host <= 3; host++) {
             cluster.on(host).kill();
@@ -219,7 +214,6 @@ class LocalVolumesIT {
                     .get("http://" + cluster.hosts().address(1) + ":8080/note?db=db" + host)
                     .equals("db" + host + "\n"));
         }
-        hosts.osmia("service rm db2 db3");
     }
 
     private static String route(String name) {
@@ -227,15 +221,15 @@ class LocalVolumesIT {
                 + " --label traefik.http.services.%1$s.loadbalancer.server.port=80").formatted(name);
     }
 
-    private static String status() throws Exception {
+    private String status() throws Exception {
         return cluster.manager().cli("status").out().replaceAll("\\s+", " ");
     }
 
-    private static LocalVolumesGrpc.LocalVolumesBlockingStub api() {
+    private LocalVolumesGrpc.LocalVolumesBlockingStub api() {
         return LocalVolumesGrpc.newBlockingStub(cluster.manager().channel());
     }
 
-    private static VolumeOperation operation(SlotVolumesRequest move) {
+    private VolumeOperation operation(SlotVolumesRequest move) {
         return api().listSlotVolumes(ListSlotVolumesRequest.newBuilder().setServiceId(move.getServiceId()).build())
                 .getSlots(0).getOperation();
     }

@@ -6,9 +6,7 @@ import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
-import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
-import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.model.TaskFacts;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
@@ -21,20 +19,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Data have one writer and one place, on two machines with Docker and one with Podman. */
-@LongTest
-@ExtendWith(NodeLogs.class)
+/** Data have one writer and one place. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-class DataSafetyIT {
+abstract class DataSafetyCases {
 
     private static final String WRITER =
             "trap 'sleep 1; echo end >> /data/log; exit' TERM; echo begin >> /data/log; sleep 9999 & wait";
@@ -42,22 +35,14 @@ class DataSafetyIT {
     private static final String STAY = "--volume-policy stay ";
 
     @TempDir(factory = OnDisk.class)
-    private static Path dir;
-    private static VolumeHosts hosts;
-    private static HostCluster cluster;
+    private Path dir;
 
-    @BeforeAll
-    static void threeMachines() throws Exception {
-        Wanted.command("rsync", "rsync");
-        Wanted.command("restic", "restic");
-        Wanted.command("age-keygen", "age");
-        hosts = new VolumeHosts(dir, 3);
-        cluster = hosts.start();
-    }
+    private final VolumeHosts hosts;
+    private final HostCluster cluster;
 
-    @AfterAll
-    static void end() {
-        hosts.close();
+    DataSafetyCases(VolumeHosts hosts) {
+        this.hosts = hosts;
+        this.cluster = hosts.cluster();
     }
 
     @ParameterizedTest
@@ -122,12 +107,6 @@ class DataSafetyIT {
     @Test
     void aFolderIsSavedAndRestored() throws Exception {
         Path folder = Files.createDirectory(dir.resolve("folder"));
-        Path variables = Files.writeString(dir.resolve("restic.env"),
-                "RESTIC_REPOSITORY=" + Files.createDirectory(dir.resolve("repository"))
-                        + "\nRESTIC_PASSWORD=test\nRESTIC_CACHE_DIR=" + dir.resolve("cache") + "\n");
-        hosts.osmia("secret create backups " + variables);
-        hosts.osmia("cluster update --backup-restic backups --backup-age "
-                + cluster.hosts().sh(1, "age-keygen 2>/dev/null | age-keygen -y").strip());
         hosts.create("site",
                 STAY + "--bind " + folder + ":/data --bind " + Files.createFile(dir.resolve("single"))
                         + ":/single --bind "
@@ -153,6 +132,7 @@ class DataSafetyIT {
     }
 
     @Test
+    @LongTest
     void filesInAVolumeOfTheImageAreAProblem() throws Exception {
         hosts.engine(1).post("/containers/create?name=model",
                 "{\"Image\": \"" + PrivateDocker.IMAGE + "\", \"Cmd\": [\"sh\"]}");
@@ -166,17 +146,17 @@ class DataSafetyIT {
         await("its end", () -> !cluster.manager().cli("problem", "ls").out().contains("extra has files in /extra"));
     }
 
-    private static Stream<LocalData> records(String name) {
+    private Stream<LocalData> records(String name) {
         return LocalVolumesGrpc.newBlockingStub(cluster.manager().channel())
                 .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance())
                 .getDataList().stream().filter(data -> data.getName().equals(name));
     }
 
-    private static Stream<Task> tasks() {
+    private Stream<Task> tasks() {
         return cluster.manager().control().listTasks(ListTasksRequest.getDefaultInstance()).getTasksList().stream();
     }
 
-    private static void awaitReason(String text) {
+    private void awaitReason(String text) {
         await(text,
                 () -> tasks().anyMatch(task -> TaskFacts.isAlive(task) && task.getStatus().getErr().contains(text)));
     }

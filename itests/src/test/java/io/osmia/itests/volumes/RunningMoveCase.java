@@ -2,8 +2,6 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.itests.LongTest;
-import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.network.Hosts;
 import java.io.IOException;
@@ -17,15 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A project with PostgreSQL, and with uploads in its image's own volume, moves into a cluster and back while a client writes. */
-@LongTest
-@ExtendWith(NodeLogs.class)
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-class RunningMoveIT {
+abstract class RunningMoveCase {
 
     private static final int SERVER = 2;
     private static final String MOVE = "osmia stack up --yes";
@@ -70,36 +65,37 @@ class RunningMoveIT {
     @TempDir(factory = OnDisk.class)
     private Path dir;
 
-    private VolumeHosts hosts;
+    private final VolumeHosts hosts;
     private ProjectShell user;
+
+    RunningMoveCase(VolumeHosts hosts) {
+        this.hosts = hosts;
+    }
 
     @Test
     void noConfirmedRowOrUploadIsLost() throws Throwable {
-        try (VolumeHosts machines = new VolumeHosts(dir, 2)) {
-            hosts = machines;
-            machines.start();
-            user = new ProjectShell(hosts, SERVER, Files.createDirectory(dir.resolve("shop")));
-            for (Map.Entry<String, String> file : FILES.entrySet()) {
-                Files.writeString(user.folder().resolve(file.getKey()), file.getValue());
-            }
-            PostgresImage.build(hosts.engine(SERVER), dir);
-            user.sh("chmod +x order; docker build -qt localhost/web .; docker-compose up -d");
-            user.sh("docker save localhost/postgres localhost/web | docker -H unix://" + hosts.engine(1).socket()
-                    + " load");
-            Process client = startClient();
-            try {
-                measure("compose down and up", () -> user.sh("docker-compose down; docker-compose up -d"));
-                confirmed.clear(); // Compose has given up the uploads
-                refusalsStopNothing();
-                inAndBack();
-                aFailedMoveGoesBack();
-                aKilledMoveIsFinished();
-                backAfterAVolumeHasMoved();
-            } finally {
-                client.descendants().forEach(ProcessHandle::destroyForcibly);
-                client.destroyForcibly();
-            }
+        user = new ProjectShell(hosts, SERVER, Files.createDirectory(dir.resolve("cafe")));
+        for (Map.Entry<String, String> file : FILES.entrySet()) {
+            Files.writeString(user.folder().resolve(file.getKey()), file.getValue());
         }
+        PostgresImage.build(hosts.engine(SERVER), dir);
+        user.sh("chmod +x order; docker build -qt localhost/web .; docker-compose up -d");
+        user.sh("docker save localhost/postgres localhost/web | docker -H unix://" + hosts.engine(1).socket()
+                + " load");
+        Process client = startClient();
+        try {
+            measure("compose down and up", () -> user.sh("docker-compose down; docker-compose up -d"));
+            confirmed.clear(); // Compose has given up the uploads
+            refusalsStopNothing();
+            inAndBack();
+            aFailedMoveGoesBack();
+            aKilledMoveIsFinished();
+            backAfterAVolumeHasMoved();
+        } finally {
+            client.descendants().forEach(ProcessHandle::destroyForcibly);
+            client.destroyForcibly();
+        }
+        user.sh("docker-compose down");
     }
 
     private Process startClient() throws IOException {
@@ -115,21 +111,21 @@ class RunningMoveIT {
     }
 
     private void refusalsStopNothing() throws Exception {
-        assertThat(user.stack(1, "", "up")).contains("volume shop_data at /var/lib/postgresql/data stays on n2",
-                "at /uploads stays on n2", "port 8080/tcp of shop_web also opens on n1", "give --yes");
+        assertThat(user.stack(1, "", "up")).contains("volume cafe_data at /var/lib/postgresql/data stays on n2",
+                "at /uploads stays on n2", "port 8080/tcp of cafe_web also opens on n1", "give --yes");
         assertThat(user.stack(1, "", "up --yes -f ./compose.yaml -f ./elsewhere.yaml"))
-                .contains("service shop_db would");
+                .contains("service cafe_db would");
         assertThat(user.stack(1, "", "run --rm web true")).contains("moves only as a whole");
         hasAllOrders("docker-compose");
     }
 
     private void inAndBack() throws Throwable {
-        String image = user.sh("docker inspect -f {{.Image}} shop-web-1");
+        String image = user.sh("docker inspect -f {{.Image}} cafe-web-1");
         user.sh("docker tag localhost/web localhost/former; docker tag localhost/postgres localhost/web");
         measure("the move", () -> user.stack("up --yes"));
         hasAllOrders("osmia stack");
         assertThat(user.sh(
-                "docker inspect -f {{.Image}} " + hosts.task("shop_web").getStatus().getContainer().getContainerId()))
+                "docker inspect -f {{.Image}} " + hosts.task("cafe_web").getStatus().getContainer().getContainerId()))
                 .isEqualTo(image);
         assertThat(policy()).isEqualTo("unless-stopped");
         user.sh("docker tag localhost/former localhost/web");
@@ -147,23 +143,23 @@ class RunningMoveIT {
                 .contains("runs under Compose again");
         hasAllOrders("docker-compose");
         assertThat(policy()).isEqualTo("always");
-        assertThat(hosts.osmia("service ls")).doesNotContain("shop");
+        assertThat(hosts.osmia("service ls")).doesNotContain("cafe");
     }
 
     private void aKilledMoveIsFinished() throws Throwable {
-        user.endAfter("container shop-web-1 stopped", true, MOVE);
-        user.endAfter("service shop_db created", true, MOVE);
+        user.endAfter("container cafe-web-1 stopped", true, MOVE);
+        user.endAfter("service cafe_db created", true, MOVE);
         user.stack("up --yes");
         hasAllOrders("osmia stack");
         back();
 
-        measure("a move that gets SIGTERM", () -> user.endAfter("container shop-web-1 stopped", false, MOVE));
+        measure("a move that gets SIGTERM", () -> user.endAfter("container cafe-web-1 stopped", false, MOVE));
         hasAllOrders("osmia stack");
     }
 
     private void backAfterAVolumeHasMoved() throws Exception {
         for (String node : List.of("n1", "n2")) {
-            hosts.osmia("volume move shop_web.1 " + node);
+            hosts.osmia("volume move cafe_web.1 " + node);
             hasAllOrders("osmia stack");
         }
         back();
@@ -176,7 +172,7 @@ class RunningMoveIT {
     }
 
     private String policy() throws Exception {
-        return user.sh("docker inspect -f {{.HostConfig.RestartPolicy.Name}} shop-db-1");
+        return user.sh("docker inspect -f {{.HostConfig.RestartPolicy.Name}} cafe-db-1");
     }
 
     private void awaitOrders() {

@@ -3,10 +3,9 @@ package io.osmia.itests.volumes;
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
-import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
-import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
@@ -19,14 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application runs under Docker Compose on the second of three machines, and moves into their cluster by the manual's steps. */
-@LongTest
-@ExtendWith(NodeLogs.class)
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
-class ComposeMoveIT {
+abstract class ComposeMoveCase {
 
     private static final int SERVER = 2;
     private static final int LAPTOP = 4;
@@ -35,27 +31,27 @@ class ComposeMoveIT {
     @TempDir(factory = OnDisk.class)
     private Path dir;
 
-    private VolumeHosts hosts;
-    private HostCluster cluster;
+    private final VolumeHosts hosts;
+    private final HostCluster cluster;
+
+    ComposeMoveCase(VolumeHosts hosts) {
+        this.hosts = hosts;
+        this.cluster = hosts.cluster();
+    }
 
     @Test
     void theRowsOutlastTheMoveACrashAnUpdateARollbackAndARestore() throws Exception {
         Wanted.command("nginx", "nginx-light");
-        Wanted.command("restic", "restic");
-        try (VolumeHosts machines = new VolumeHosts(dir, 3)) {
-            hosts = machines;
-            cluster = machines.allowing("/dev/zero").start();
-            prepareMachines();
-            underCompose();
-            move();
-            crash();
-            updateFromTheLaptop();
-            rollBack();
-            filesTravelToBothEngines();
-            composeAtTheSocketFindsAMountedFile();
-            restore();
-            removeAndDeployAgain();
-        }
+        prepareMachines();
+        underCompose();
+        move();
+        crash();
+        updateFromTheLaptop();
+        rollBack();
+        filesTravelToBothEngines();
+        composeAtTheSocketFindsAMountedFile();
+        restore();
+        removeAndDeployAgain();
     }
 
     private void prepareMachines() throws Exception {
@@ -71,12 +67,6 @@ class ComposeMoveIT {
             cluster.hosts().sh(host, "cp -r %s %s; chmod 755 %2$s/scripts/migrate".formatted(project, folder(host)));
         }
         hosts.osmia("cluster certificate --role operator admin " + dir.resolve("me"));
-        Files.writeString(dir.resolve("restic.env"),
-                "RESTIC_REPOSITORY=" + Files.createDirectory(dir.resolve("repository"))
-                        + "\nRESTIC_PASSWORD=shop\nRESTIC_CACHE_DIR=" + dir.resolve("cache") + "\n");
-        hosts.osmia("secret create backups " + dir.resolve("restic.env"));
-        hosts.osmia("cluster update --backup-restic backups --backup-age "
-                + sh(LAPTOP, "age-keygen -o ../key 2>/dev/null; age-keygen -y ../key"));
     }
 
     private void underCompose() throws Exception {
@@ -170,12 +160,13 @@ class ComposeMoveIT {
                   reader: {image: "%s", scale: 4, network_mode: none, command: cat /a, volumes: ["./nginx.conf:/a"]}
                 """.formatted(PrivateDocker.IMAGE));
         String compose = "DOCKER_HOST=unix://%s docker-compose --project-directory . -f %s "
-                .formatted(dir.resolve("n1/docker.sock"), dir.resolve("single.yaml"));
+                .formatted(cluster.on(1).stateDir().resolve("docker.sock"), dir.resolve("single.yaml"));
 
         sh(SERVER, compose + "up -d");
         await("each container has read the file",
                 () -> sh(SERVER, compose + "logs").lines().filter(line -> line.contains("daemon off")).count() == 4);
         assertThat(sh(LAPTOP, "! " + compose + "up -d")).contains("no running node has the mounted file");
+        sh(SERVER, compose + "rm --stop --force");
     }
 
     private void restore() throws Exception {
@@ -225,7 +216,7 @@ class ComposeMoveIT {
         shell.environment().putAll(Map.of(
                 "PATH",
                 Path.of(Distribution.launcher()).getParent() + ":" + System.getenv("PATH") + ":"
-                        + System.getProperty("osmia.programs"),
+                        + Prepared.compose().getParent(),
                 "DOCKER_HOST", "unix://" + hosts.engine(SERVER).socket(),
                 "DOCKER_CONFIG", dir.resolve("docker").toString(),
                 "DOCKER_BUILDKIT", "0",

@@ -3,8 +3,6 @@ package io.osmia.itests.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import io.osmia.engines.PrivateDocker;
-import io.osmia.itests.LongTest;
-import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
@@ -12,14 +10,11 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The daily commands in the folder of a project, on one machine with Docker and one with Podman. */
-@LongTest
-@ExtendWith(NodeLogs.class)
+/** The daily commands in the folder of a project, with Docker and with Podman. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-class ComposeCommandsIT {
+abstract class ComposeCommandsCase {
 
     private static final String PROJECT = """
             x-box: &box
@@ -57,28 +52,28 @@ class ComposeCommandsIT {
     @TempDir(factory = OnDisk.class)
     private Path dir;
 
-    private VolumeHosts hosts;
+    private final VolumeHosts hosts;
     private ProjectShell user;
+
+    ComposeCommandsCase(VolumeHosts hosts) {
+        this.hosts = hosts;
+    }
 
     @Test
     void theOwnerOfAProjectKeepsTheirHabits() throws Exception {
-        try (VolumeHosts machines = new VolumeHosts(dir, 2, 2)) {
-            hosts = machines;
-            machines.start();
-            user = new ProjectShell(hosts, 1, Files.createDirectory(dir.resolve("shop")));
-            Files.writeString(user.folder().resolve("compose.yaml"), PROJECT);
-            user.sh("echo secret >token; echo one >site.conf");
-            assertAll(this::up, () -> runOn("n1"), () -> runOn("n2"), this::run, this::stopAndStart, this::atATerminal,
-                    this::asDeployer, this::down);
-        }
+        user = new ProjectShell(hosts, 1, Files.createDirectory(dir.resolve("blog")));
+        Files.writeString(user.folder().resolve("compose.yaml"), PROJECT);
+        user.sh("echo secret >token; echo one >site.conf");
+        assertAll(this::up, () -> runOn("n1"), () -> runOn("n3"), this::run, this::stopAndStart, this::atATerminal,
+                this::asDeployer, this::down);
     }
 
     private void up() throws Exception {
         assertThat(user.stack(2, "", "up -d db")).contains("stack up --service db", "stack up -p db");
-        assertThat(user.stack("up -d --service db")).contains("shop_db created").doesNotContain("service shop_web");
+        assertThat(user.stack("up -d --service db")).contains("blog_db created").doesNotContain("service blog_web");
         user.stack("--profile agents up --build --pull never --wait");
         assertThat(user.stack("-f ./compose.yaml up -d --remove-orphans db")).contains("up to date");
-        assertThat(user.sh("osmia stack ps")).contains("shop_db", "shop_web", "shop_agent");
+        assertThat(user.sh("osmia stack ps")).contains("blog_db", "blog_web", "blog_agent");
         assertThat(user.stack("ps db") + user.stack("logs db")).contains("db is up").doesNotContain("web");
     }
 
@@ -99,31 +94,31 @@ class ComposeCommandsIT {
     }
 
     private void run() throws Exception {
-        String history = hosts.osmia("stack history --format json shop");
-        Task web = hosts.task("shop_web");
+        String history = hosts.osmia("stack history --format json blog");
+        Task web = hosts.task("blog_web");
         user.stack("COLOUR=blue run --rm -e SIZE=9 web sh -c 'echo $COLOUR $SIZE >/files/a'");
         assertThat(user.stack(4, "in\n", "exec web sh -c 'cat - /files/a; exit 4'")).isEqualTo("in\nblue 9");
 
         assertThat(hosts.osmia("service ls") + hosts.osmia("volume local")).doesNotContain("-run-");
-        assertThat(hosts.osmia("stack history --format json shop")).isEqualTo(history);
-        assertThat(hosts.task("shop_web").getId()).isEqualTo(web.getId());
+        assertThat(hosts.osmia("stack history --format json blog")).isEqualTo(history);
+        assertThat(hosts.task("blog_web").getId()).isEqualTo(web.getId());
     }
 
     private void asDeployer() throws Exception {
-        hosts.osmia("team create shop");
-        hosts.osmia("cluster certificate --team shop --role deployer ci " + dir.resolve("ci"));
+        hosts.osmia("team create blog");
+        hosts.osmia("cluster certificate --team blog --role deployer ci " + dir.resolve("ci"));
         assertThat(user.sh("osmia --host " + hosts.cluster().hosts().address(1)
                 + ":4242 --certificates ../ci stack run --rm web cat /run/secrets/token")).endsWith("secret");
     }
 
     private void stopAndStart() throws Exception {
-        String history = hosts.osmia("stack history --format json shop");
-        assertThat(user.stack("stop")).containsSubsequence("shop_web stopped", "shop_db stopped");
-        assertThat(hosts.osmia("stack ps shop")).doesNotContain("RUNNING");
-        assertThat(user.stack("start web").lines()).containsExactly("service shop_db started",
-                "service shop_web started");
-        assertThat(user.stack("start")).isEqualTo("service shop_agent started");
-        assertThat(hosts.osmia("stack history --format json shop")).isEqualTo(history);
+        String history = hosts.osmia("stack history --format json blog");
+        assertThat(user.stack("stop")).containsSubsequence("blog_web stopped", "blog_db stopped");
+        assertThat(hosts.osmia("stack ps blog")).doesNotContain("RUNNING");
+        assertThat(user.stack("start web").lines()).containsExactly("service blog_db started",
+                "service blog_web started");
+        assertThat(user.stack("start")).isEqualTo("service blog_agent started");
+        assertThat(hosts.osmia("stack history --format json blog")).isEqualTo(history);
 
         user.sh("echo two >site.conf");
         user.stack("COLOUR=blue restart web");
@@ -134,9 +129,9 @@ class ComposeCommandsIT {
 
     private void down() throws Exception {
         assertThat(user.stack("run tool true")).contains("the job stays");
-        assertThat(user.stack(2, "", "down web")).contains("stack down -p shop web", "stack rm web");
-        assertThat(user.stack("down -p shop web")).endsWith("service shop_web removed");
+        assertThat(user.stack(2, "", "down web")).contains("stack down -p blog web", "stack rm web");
+        assertThat(user.stack("down -p blog web")).endsWith("service blog_web removed");
         user.stack("down --remove-orphans");
-        assertThat(hosts.osmia("service ls") + hosts.osmia("network ls")).doesNotContain("shop");
+        assertThat(hosts.osmia("service ls") + hosts.osmia("network ls")).doesNotContain("blog");
     }
 }
