@@ -115,7 +115,8 @@ class LastReleaseIT {
             node.of(Path.of(Distribution.launcher()));
             cluster.whileStopped(1, () -> {});
             assertThat(specs(node)).hasSameElementsAs(specs);
-            assertThat(osmia(node, "node inspect n1")).contains(Distribution.version(Distribution.HOME).replace("-SNAPSHOT", ""),
+            assertThat(osmia(node, "node inspect n1")).contains(
+                    Distribution.version(Distribution.HOME).replace("-SNAPSHOT", ""),
                     Files.readString(Distribution.HOME.resolve("COMMIT")).strip());
             osmia(node, "service scale --wait demo=2");
             assertThat(node.cli("service create --name bad --label stage=production osmia/host true".split(" ")).err())
