@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The TCK with isolated processes. */
+@Tag("slow")
 class IsolatedTckTest extends ExecutorTck {
 
     @TempDir
