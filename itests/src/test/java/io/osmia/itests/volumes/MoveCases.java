@@ -2,12 +2,14 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
+import io.osmia.store.ReportedVolumes;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.osmia.SlotVolumesRequest;
@@ -60,9 +62,13 @@ abstract class MoveCases {
     private void volume(int host, String name) throws Exception {
         hosts.engine(host).post("/volumes/create", "{\"Name\": \"" + name + "\"}");
         hosts.in(host, name, "echo " + name + " > note");
+        String nodeId = cluster.on(host).id().orElseThrow();
         await("volume " + name + " is known",
                 () -> cluster.manager().control().listResources(ListResourcesRequest.getDefaultInstance())
-                        .toString().contains("val: \"" + name + "\""));
+                        .getResourcesList().stream()
+                        .filter(resource -> resource.getKind().equals(ReportedVolumes.REPORTS.kind()))
+                        .map(Object::toString)
+                        .anyMatch(report -> report.contains(nodeId) && report.contains("val: \"" + name + "\"")));
     }
 
     private Task writer(int host, String name, String flags) throws Exception {
@@ -88,8 +94,7 @@ abstract class MoveCases {
         assertThat(cluster.hostOf(hosts.task("moved"))).isEqualTo(3);
         assertThat(hosts.in(3, "moved", LISTING)).isEqualTo(listing);
         assertThat(hosts.in(3, "moved", "cat ends count")).startsWith("end\n" + hosts.in(2, "moved", "cat count"));
-        hosts.engine(1).post("/volumes/create", "{\"Name\": \"moved\"}");
-        hosts.in(1, "moved", "touch foreign");
+        volume(1, "moved");
         assertThat(hosts.refusal("volume move moved.1 n1")).contains("has files there");
         assertThat(hosts.refusal("volume move moved.2 n1")).contains("slot moved.2 not found");
 
@@ -100,7 +105,7 @@ abstract class MoveCases {
         assertThat(hosts.in(2, "moved", LISTING + "; cat ends")).isEqualTo(listing + "\nend\nend");
         hosts.osmia("volume discard moved.1");
         assertThat(hosts.engine(3).get("/volumes")).doesNotContain("moved");
-        assertThat(hosts.in(1, "moved", "ls")).isEqualTo("foreign");
+        assertThat(hosts.in(1, "moved", "ls")).isEqualTo("note");
     }
 
     @Test
