@@ -2,7 +2,6 @@ package io.osmia.itests.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.gson.JsonObject;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.itests.LongTest;

@@ -2,7 +2,6 @@ package io.osmia.itests.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.InParallel;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivatePodman;

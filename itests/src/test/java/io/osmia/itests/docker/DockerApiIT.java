@@ -1,7 +1,6 @@
 package io.osmia.itests.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.engines.PrivatePodman;

@@ -2,7 +2,6 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonParser;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.osmia.client.engine.ImageCopy;

@@ -1,7 +1,6 @@
 package io.osmia.itests.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.network.HostCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;

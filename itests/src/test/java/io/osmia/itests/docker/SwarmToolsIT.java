@@ -2,7 +2,6 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;

@@ -2,7 +2,6 @@ package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.itests.harness.Node;

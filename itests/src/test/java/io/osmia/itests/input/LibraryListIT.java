@@ -1,7 +1,6 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;

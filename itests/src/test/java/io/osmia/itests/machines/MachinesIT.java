@@ -2,7 +2,6 @@ package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import io.osmia.itests.harness.OnDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;

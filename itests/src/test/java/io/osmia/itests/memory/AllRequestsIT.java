@@ -4,7 +4,6 @@ import static io.osmia.itests.memory.FullManager.atOnce;
 import static io.osmia.itests.memory.LargeRequests.LONGEST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Descriptors.Descriptor;

@@ -1,7 +1,6 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grpc.StatusRuntimeException;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.AskingAgain;

@@ -4,7 +4,6 @@ import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.cluster.PluginJars;

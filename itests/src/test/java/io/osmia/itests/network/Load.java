@@ -1,7 +1,6 @@
 package io.osmia.itests.network;
 
 import static io.osmia.itests.network.HostCluster.await;
-
 import com.google.protobuf.util.Durations;
 import io.osmia.itests.harness.Services;
 import io.osmia.wire.swarmkit.CreateServiceRequest;

@@ -3,7 +3,6 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HttpsCluster.MACHINES;
 import static io.osmia.itests.network.HttpsCluster.NAMED;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;

@@ -1,7 +1,6 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.BusyboxRoot;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateRegistry;

@@ -2,7 +2,6 @@ package io.osmia.itests.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Context;

@@ -1,7 +1,6 @@
 package io.osmia.itests.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Distribution.Result;
 import io.osmia.itests.harness.NodeLogs;

@@ -2,7 +2,6 @@ package io.osmia.itests.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-
 import io.osmia.itests.harness.Distribution.Result;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;

@@ -1,7 +1,6 @@
 package io.osmia.itests.secrets;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Ports;
 import io.osmia.itests.harness.Prepared;

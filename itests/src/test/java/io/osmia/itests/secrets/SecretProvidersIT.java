@@ -6,7 +6,6 @@ import static io.osmia.itests.secrets.SecretNodes.run;
 import static io.osmia.itests.secrets.SecretNodes.runningIds;
 import static io.osmia.itests.secrets.SecretNodes.write;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;

@@ -4,7 +4,6 @@ import static io.osmia.itests.secrets.SecretNodes.eventually;
 import static io.osmia.itests.secrets.SecretNodes.run;
 import static io.osmia.itests.secrets.SecretNodes.runningIds;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivatePodman;
 import io.osmia.itests.LongTest;

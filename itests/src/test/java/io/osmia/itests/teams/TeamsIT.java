@@ -3,7 +3,6 @@ package io.osmia.itests.teams;
 import static io.osmia.itests.teams.TwoTeams.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.client.OsmiaClient;
 import io.osmia.itests.dashboard.PageSocket;
 import io.osmia.itests.harness.Distribution;

@@ -2,7 +2,6 @@ package io.osmia.itests.teams;
 
 import static io.osmia.itests.teams.TwoTeams.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.OldReleaseTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;

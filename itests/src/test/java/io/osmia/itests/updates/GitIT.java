@@ -1,7 +1,6 @@
 package io.osmia.itests.updates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Closing;

@@ -1,7 +1,6 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;

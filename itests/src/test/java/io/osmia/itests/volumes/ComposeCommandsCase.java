@@ -2,7 +2,6 @@ package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
-
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.wire.swarmkit.Task;

@@ -2,7 +2,6 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;

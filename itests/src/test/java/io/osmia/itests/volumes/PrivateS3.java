@@ -1,7 +1,6 @@
 package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
-
 import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.network.Hosts;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Prepared;
 import io.osmia.shell.Shell;
