@@ -73,7 +73,10 @@ public final class NodeLogs
 
     @Override
     public void afterAll(ExtensionContext context) {
-        NODES.clear();
+        // The nodes of a shared cluster outlive its nested classes.
+        if (context.getEnclosingTestClasses().isEmpty()) {
+            NODES.clear();
+        }
     }
 
     private static void print(String test) throws IOException {
