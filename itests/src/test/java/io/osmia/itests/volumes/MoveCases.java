@@ -61,13 +61,12 @@ abstract class MoveCases {
     private void volume(int host, String name) throws Exception {
         hosts.engine(host).post("/volumes/create", "{\"Name\": \"" + name + "\"}");
         hosts.in(host, name, "echo " + name + " > note");
-        String nodeId = cluster.on(host).id().orElseThrow();
+        String reportId = ReportedVolumes.REPORTS.kind() + "." + cluster.on(host).id().orElseThrow();
         await("volume " + name + " is known",
                 () -> cluster.manager().control().listResources(ListResourcesRequest.getDefaultInstance())
-                        .getResourcesList().stream()
-                        .filter(resource -> resource.getKind().equals(ReportedVolumes.REPORTS.kind()))
-                        .map(Object::toString)
-                        .anyMatch(report -> report.contains(nodeId) && report.contains("val: \"" + name + "\"")));
+                        .getResourcesList().stream().filter(resource -> resource.getId().equals(reportId))
+                        .flatMap(report -> report.getAnnotations().getIndicesList().stream())
+                        .anyMatch(index -> index.getVal().equals(name)));
     }
 
     private Task writer(int host, String name, String flags) throws Exception {
