@@ -203,6 +203,19 @@ class ControllersAndCommandsIT {
     }
 
     @Test
+    void problemsOutlastNewSettingsUntilTheControllerReportsAgain() {
+        out("plugin", "set", "scripted", "mode=before");
+        soon(() -> assertThat(out("problem", "ls")).contains("the script says before"));
+
+        out("plugin", "set", "scripted", "mode=throw");
+
+        soon(() -> assertThat(out("problem", "ls")).contains("controller-failed"));
+        assertThat(out("problem", "ls")).contains("the script says before");
+        out("plugin", "set", "scripted", "mode=");
+        soon(() -> assertThat(out("problem", "ls")).doesNotContain("the script says before", "controller-failed"));
+    }
+
+    @Test
     void aControllerThatThrowsIsNamedUntilItWorks() {
         out("plugin", "set", "scripted", "mode=throw");
         soon(() -> assertThat(out("plugin", "ls")).contains("NoClassDefFoundError: on purpose"));

@@ -18,6 +18,7 @@ import io.osmia.store.View;
 import io.osmia.transport.Endpoints;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,9 @@ public final class Controllers {
     private static final String LABEL = "label:";
     private static final Duration TIME_TO_END = Duration.ofSeconds(5);
 
+    /** New settings and updates take a controller away for a moment. Its problems stay for this long, so that they do not begin again. */
+    private static final Duration TIME_TO_RETURN = Duration.ofSeconds(5);
+
     private final BundleContext context;
     private final Store store;
     private final Endpoints endpoints;
@@ -64,6 +68,9 @@ public final class Controllers {
 
     /** Runs that have not ended in time. Only the thread uses the list. */
     private final List<ControllerRun> abandoned = new ArrayList<>();
+
+    /** By source, the {@link System#nanoTime} at which the problems of an ended run expire. Only the thread uses the map. */
+    private final Map<String, Long> expiries = new HashMap<>();
     private volatile boolean closed;
 
     @Activate
@@ -115,7 +122,7 @@ public final class Controllers {
         List<InstalledPlugin<Controller>> wanted = host.loaded().stream().filter(this::isNeeded).toList();
         for (ControllerRun run : runs.values()) {
             if (!wanted.contains(run.plugin())) {
-                end(run, wanted);
+                end(run, host.loaded().contains(run.plugin()) ? Duration.ZERO : TIME_TO_RETURN);
             }
         }
         if (!closed) {
@@ -123,19 +130,29 @@ public final class Controllers {
                     id -> new ControllerRun(plugin, new ControllerAccess(context, endpoints, store, plugin.name()),
                             reports,
                             configuration)));
+            endExpiredProblems();
             report(host);
         }
     }
 
-    private void end(ControllerRun run, List<InstalledPlugin<Controller>> wanted) throws InterruptedException {
+    private void end(ControllerRun run, Duration keepProblems) throws InterruptedException {
         run.end();
         runs.remove(run.plugin().serviceId());
         if (!run.hasEnded(TIME_TO_END)) {
             abandoned.add(run);
         }
-        if (!closed && wanted.stream().noneMatch(next -> next.name().equals(run.plugin().name()))) {
-            reports.report(run.source(), List.of());
-        }
+        expiries.put(run.source(), System.nanoTime() + keepProblems.toNanos());
+    }
+
+    /** A successor replaces the problems with its own report. */
+    private void endExpiredProblems() {
+        runs.values().forEach(run -> expiries.remove(run.source()));
+        Map.copyOf(expiries).forEach((source, expiry) -> {
+            if (System.nanoTime() - expiry >= 0) {
+                expiries.remove(source);
+                reports.report(source, List.of());
+            }
+        });
     }
 
     private void report(PluginHost<Controller> host) throws InterruptedException {
