@@ -208,10 +208,14 @@ class ControllersAndCommandsIT {
         soon(() -> assertThat(out("problem", "ls")).contains("the script says before"));
 
         out("plugin", "set", "scripted", "mode=throw");
+        // The leader does not notice each absence of the controller.
+        for (int round = 0; round < 20; round++) {
+            out("plugin", "set", "scripted", "count=" + (1 + round % 2));
+        }
 
         soon(() -> assertThat(out("problem", "ls")).contains("controller-failed"));
         assertThat(out("problem", "ls")).contains("the script says before");
-        out("plugin", "set", "scripted", "mode=");
+        out("plugin", "set", "scripted", "mode=", "count=");
         soon(() -> assertThat(out("problem", "ls")).doesNotContain("the script says before", "controller-failed"));
     }
 

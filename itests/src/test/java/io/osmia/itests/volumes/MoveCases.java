@@ -96,6 +96,9 @@ abstract class MoveCases {
         assertThat(hosts.refusal("volume move moved.1 n1")).contains("has files there");
         assertThat(hosts.refusal("volume move moved.2 n1")).contains("slot moved.2 not found");
 
+        // The drain avoids the files on n1, although that node has fewer tasks.
+        hosts.create("busy", "--stop-signal KILL --constraint node.hostname==n2", "sleep 9999");
+        hosts.task("busy");
         assertThat(hosts.osmia("node drain --move-volumes n3")).contains("moved.1 has moved to n2")
                 .doesNotContain("warning");
 
