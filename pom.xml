@@ -45,6 +45,7 @@
     <module>bundles/manager/control</module>
     <module>bundles/manager/overview</module>
     <module>bundles/manager/plans</module>
+    <module>bundles/manager/deployments</module>
     <module>bundles/manager/dispatcher</module>
     <module>bundles/manager/containers</module>
     <module>bundles/manager/localdata</module>

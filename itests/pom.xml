@@ -52,6 +52,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-deployments</artifactId><scope>test</scope></dependency>
     <!-- Not used as a library: the tests run the assembled distribution. -->
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-distribution</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId><scope>test</scope></dependency>

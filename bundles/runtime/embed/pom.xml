@@ -38,6 +38,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-deployments</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugins</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-proxy</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId></dependency>

@@ -28,6 +28,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-deployments</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>

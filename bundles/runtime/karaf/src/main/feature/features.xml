@@ -64,6 +64,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-orchestrator/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-overview/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-plans/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-deployments/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-plugins/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-proxy/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-raft/${project.version}</bundle>

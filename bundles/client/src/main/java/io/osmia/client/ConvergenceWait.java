@@ -1,18 +1,12 @@
 package io.osmia.client;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.model.ServiceDefaults;
-import io.osmia.settings.ConvergenceRules;
-import io.osmia.wire.Times;
+import io.osmia.settings.UpdateTimes;
+import io.osmia.settings.UpdateVerdict;
 import io.osmia.wire.osmia.ServiceConvergence;
-import io.osmia.wire.osmia.ServiceConvergence.State;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.UpdateConfig;
-import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +16,6 @@ import org.jspecify.annotations.Nullable;
  * For one thread.
  */
 public final class ConvergenceWait {
-
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
-
-    /** A program that fails at once is RUNNING for a moment, too. */
-    private static final Duration SHORTEST_MONITOR = Duration.ofSeconds(1);
-
-    /** Longer than the orchestrator takes to replace a task that has ended. */
-    private static final Duration ENDED_FOR_GOOD = Duration.ofSeconds(2);
 
     /** How often the timers are checked while the state does not change. This causes no call. */
     private static final Duration TICK = Duration.ofMillis(100);
@@ -53,7 +39,9 @@ public final class ConvergenceWait {
 
     private final OsmiaClient client;
     private final String serviceId;
+    private final Duration startTime;
     private Duration stableFor;
+    private Duration observation;
     private @Nullable Duration timeout;
     private boolean rollbackExpected;
     private Consumer<ServiceConvergence> progress = state -> {};
@@ -61,31 +49,32 @@ public final class ConvergenceWait {
     ConvergenceWait(OsmiaClient client, Service service) {
         this.client = client;
         this.serviceId = service.getId();
-        UpdateConfig update = service.getSpec().getUpdate();
-        Duration monitor = update.hasMonitor() ? Times.of(update.getMonitor()) : ServiceDefaults.MONITOR;
-        this.stableFor = ConvergenceRules.isJob(service)
-                ? Duration.ZERO
-                : Collections.max(List.of(monitor, SHORTEST_MONITOR));
+        UpdateTimes times = new UpdateTimes(service.getSpec(), false);
+        this.stableFor = times.monitor();
+        this.observation = times.observation();
+        this.startTime = UpdateTimes.COMMAND_TIMEOUT.plus(times.deadline().orElse(Duration.ZERO)
+                .multipliedBy(Math.clamp(service.getSpec().getReplicated().getReplicas(), 1, 1000)));
     }
 
-    /** How long the same tasks have to run. Default: the monitor period of the service's updates, at least 1 s; 0 for a job. */
+    /** How long the same tasks have to run. Default: the monitor period of the service's updates, at least 1 s, and its observation; 0 for a job. */
     public ConvergenceWait stableFor(Duration time) {
         stableFor = time;
+        observation = Duration.ZERO;
         return this;
     }
 
     public Duration stableFor() {
-        return stableFor;
+        return rollbackExpected ? stableFor : stableFor.plus(observation);
     }
 
-    /** The limit of the whole wait. Default: 5 minutes more than {@link #stableFor()}. */
+    /** The limit of the whole wait. Default: 5 minutes more than {@link #stableFor()}, and the service's deadline for each replica. */
     public ConvergenceWait timeout(Duration time) {
         timeout = time;
         return this;
     }
 
     public Duration timeout() {
-        return timeout == null ? DEFAULT_TIMEOUT.plus(stableFor) : timeout;
+        return timeout == null ? startTime.plus(stableFor()) : timeout;
     }
 
     /** For a caller that has requested a rollback: the wait then goes on until the rollback has converged. */
@@ -125,27 +114,14 @@ public final class ConvergenceWait {
     }
 
     private Optional<Outcome> outcome(ServiceConvergence state, StabilityTimer timer) {
-        Duration unchanged = timer.unchangedFor(state, client.now());
-        if (state.getState() == State.PAUSED) {
-            return Optional.of(Outcome.PAUSED);
-        }
-        if (!rollbackExpected && isRolledBack(state)) {
-            return Optional.of(Outcome.ROLLED_BACK);
-        }
-        if (state.getState() == State.CONVERGED && unchanged.compareTo(stableFor) >= 0) {
-            return Optional.of(Outcome.CONVERGED);
-        }
-        if (state.getState() == State.AWAITING_PROMOTION && unchanged.compareTo(stableFor) >= 0) {
-            return Optional.of(Outcome.AWAITING_PROMOTION);
-        }
-        return state.getState() == State.ENDED && unchanged.compareTo(ENDED_FOR_GOOD) >= 0
-                ? Optional.of(Outcome.ENDED)
-                : Optional.empty();
-    }
-
-    private static boolean isRolledBack(ServiceConvergence state) {
-        UpdateStatus.UpdateState update = state.getUpdateStatus().getState();
-        return !state.getJob() && (update == UpdateStatus.UpdateState.ROLLBACK_STARTED
-                || update == UpdateStatus.UpdateState.ROLLBACK_COMPLETED);
+        return switch (UpdateVerdict.of(state, timer.unchangedFor(state, client.now()), stableFor(),
+                rollbackExpected)) {
+            case PENDING -> Optional.empty();
+            case READY -> Optional.of(Outcome.CONVERGED);
+            case PROMOTABLE -> Optional.of(Outcome.AWAITING_PROMOTION);
+            case PAUSED -> Optional.of(Outcome.PAUSED);
+            case ROLLED_BACK -> Optional.of(Outcome.ROLLED_BACK);
+            case ENDED -> Optional.of(Outcome.ENDED);
+        };
     }
 }

@@ -158,6 +158,11 @@ public final class OsmiaClient implements AutoCloseable {
         return new Catalog<>(this, client -> new TaskCatalog(client).calls());
     }
 
+    /** {@return the deployments of stacks} */
+    public DeploymentCatalog deployments() {
+        return new DeploymentCatalog(this);
+    }
+
     /** {@return the nodes} */
     public NodeCatalog nodes() {
         return new NodeCatalog(this);

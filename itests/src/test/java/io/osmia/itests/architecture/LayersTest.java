@@ -65,6 +65,7 @@ class LayersTest {
             // It asks orchestrator which tasks are up to date, and ca for the root after a changed configuration.
             // Requests to engines meet their node as those of exec do in dispatcher.
             uses("control", "ca", "dispatcher", "secrets", "orchestrator", "scheduler"),
+            uses("deployments", "control", "localdata", "orchestrator", "scheduler"),
             uses("plans", "allocator", "control", "secrets", "orchestrator", "scheduler"),
             uses("overview", "control", "orchestrator", "scheduler"),
             uses("containers", "control", "scheduler"),

@@ -9,14 +9,19 @@ public final class OneShots {
 
     private OneShots() {}
 
-    /** A task with a port, a route or a health check is a server, whose end is never a success. */
+    /** The end of a server is never a success. */
     public static boolean hasSucceeded(Task task) {
         return task.getStatus().getState() == TaskState.COMPLETE
                 && task.getServiceAnnotations().containsLabels(ServiceSettings.COMPOSE.key())
                 && task.getSpec().hasRestart()
                 && task.getSpec().getRestart().getCondition() != RestartPolicy.RestartCondition.ANY
-                && task.getEndpoint().getPortsCount() == 0
-                && !task.getServiceAnnotations().containsLabels(ServiceSettings.ROUTE.key())
-                && task.getSpec().getContainer().getHealthcheck().getTestCount() < 2;
+                && !isServer(task);
+    }
+
+    /** Whether the task has a port, a route or a health check. */
+    public static boolean isServer(Task task) {
+        return task.getEndpoint().getPortsCount() > 0
+                || task.getServiceAnnotations().containsLabels(ServiceSettings.ROUTE.key())
+                || task.getSpec().getContainer().getHealthcheck().getTestCount() > 1;
     }
 }

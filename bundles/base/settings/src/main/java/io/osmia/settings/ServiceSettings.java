@@ -69,6 +69,15 @@ public final class ServiceSettings {
             .flag("--update-keep-old").byDefault("10m").needs(ORDER)
             .describe("How long the old tasks of a blue-green update run on after the promotion.", "1h"));
 
+    /** Rule 3.18.4; {@link UpdateTimes} has the defaults of this label and the next. */
+    public static final Setting<Duration> DEADLINE = add(label(UPDATES, "osmia.update.deadline", TIME)
+            .flag("--update-deadline").level(7, "a deadline for updates")
+            .describe("An update fails if no further task gets ready in this time. 0: no limit."
+                    + " Default for git and automatic updates: 10m.", "30m"));
+    public static final Setting<Duration> OBSERVE = add(label(UPDATES, "osmia.update.observe", TIME)
+            .flag("--update-observe").modes(Modes.NO_JOBS).level(7, "an observation of updates")
+            .describe("A deployment fails if a task crashes in this time after all services were ready."
+                    + " Default for git and automatic updates: 5m.", "1m"));
     /** The API takes it out of a promotion before the checks. */
     public static final Setting<String> PROMOTE = add(label(UPDATES, "osmia.promote", text(StagingLabels.NOW))
             .modes(Modes.NO_JOBS).level(3)

@@ -33,6 +33,11 @@ public final class DeploymentId {
                 : handler.startCall(call, headers);
     }
 
+    /** The context for the writes that the leader makes itself. */
+    public static Context in(Context context, String id) {
+        return context.withValue(CURRENT, id);
+    }
+
     /** Empty if the call has none. */
     public static String current() {
         return CURRENT.get();

@@ -12,6 +12,7 @@ import io.osmia.wire.osmia.CommandsProto;
 import io.osmia.wire.osmia.ContainersProto;
 import io.osmia.wire.osmia.ConvergenceProto;
 import io.osmia.wire.osmia.DashboardProto;
+import io.osmia.wire.osmia.DeploymentsProto;
 import io.osmia.wire.osmia.EnginesProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.JobsProto;
@@ -79,6 +80,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             RebalanceProto.getDescriptor(),
             PlanProto.getDescriptor(),
             RevisionsProto.getDescriptor(),
+            DeploymentsProto.getDescriptor(),
             ProblemsProto.getDescriptor(),
             PromotionsProto.getDescriptor(),
             AccessProto.getDescriptor(),

@@ -2,10 +2,12 @@ package io.osmia.client.plugin;
 
 import io.osmia.client.ConvergenceWatch;
 import io.osmia.client.OsmiaClient;
+import io.osmia.settings.UpdateVerdict;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.WaitingTask;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -33,19 +35,20 @@ public sealed interface UpdateOutcome {
     }
 
     private static UpdateOutcome of(ServiceConvergence state, Instant changed, Instant now) {
-        if (state.getUpdateStatus().getState().name().startsWith("ROLLBACK_")) {
-            return new Failed("its update was rolled back");
-        }
-        boolean lasting = Times.of(state.getSince()).plusSeconds(5).isBefore(now);
+        Duration stableFor = Duration.ofSeconds(5);
+        Duration unchanged = Times.of(state.getSince()).plus(stableFor).isBefore(now) ? stableFor : Duration.ZERO;
         String error = taskError(state);
         // A job without errors may run for any time.
-        boolean overdue = changed.plus(Duration.ofMinutes(5)).isBefore(now) && !(state.getJob() && error.isEmpty());
-        return switch (state.getState()) {
-            case CONVERGED -> lasting ? new Succeeded() : new Pending();
-            case PAUSED -> new Failed("its new tasks have failed" + error);
-            case ENDED -> lasting ? new Failed("its tasks have ended" + error) : new Pending();
-            case WAITING -> overdue ? new Failed("its tasks do not run after five minutes" + error) : new Pending();
-            case UPDATING, AWAITING_PROMOTION, UNRECOGNIZED -> new Pending();
+        boolean overdue = state.getState() == ServiceConvergence.State.WAITING
+                && changed.plus(Duration.ofMinutes(5)).isBefore(now) && !(state.getJob() && error.isEmpty());
+        return switch (UpdateVerdict.of(state, unchanged, stableFor, false)) {
+            case READY -> new Succeeded();
+            case PAUSED, ROLLED_BACK -> new Failed(state.getUpdateStatus().getState() == UpdateStatus.UpdateState.PAUSED
+                    ? "its new tasks have failed" + error
+                    : "its update was rolled back");
+            case ENDED -> new Failed("its tasks have ended" + error);
+            case PENDING, PROMOTABLE ->
+                overdue ? new Failed("its tasks do not run after five minutes" + error) : new Pending();
         };
     }
 

@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import io.osmia.client.OsmiaClient;
 import io.osmia.stack.internal.deploy.CreatedIds;
 import io.osmia.wire.osmia.PlanChange;
+import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.util.Locale;
 
 /**
@@ -14,7 +16,7 @@ import java.util.Locale;
  * @param name of the object in the cluster
  * @param origin file and line of the object; empty for a removal
  * @param request it refers to objects that earlier changes create by their {@link #provisionalId}
- * @param former for the update of a service, the spec that it replaces; else the default instance
+ * @param former for the update or removal of a service, its present spec; else the default instance
  */
 public record StackChange(String name, String origin, TrialRequest request, ServiceSpec former) {
 
@@ -35,6 +37,16 @@ public record StackChange(String name, String origin, TrialRequest request, Serv
     /** The new spec of a service; the default instance for any other change. */
     public ServiceSpec spec() {
         return request.hasCreateService() ? request.getCreateService().getSpec() : request.getUpdateService().getSpec();
+    }
+
+    /** The change of a service, as a part of a deployment. */
+    public ServiceWrite write() {
+        ServiceWrite.Builder write = ServiceWrite.newBuilder()
+                .setRollback(request.getUpdateService().getRollback() == UpdateServiceRequest.Rollback.PREVIOUS);
+        if (!request.hasCreateService()) {
+            write.setBefore(former);
+        }
+        return (request.hasRemoveService() ? write : write.setAfter(spec())).build();
     }
 
     /** Stands for the id of a created object until that is known. */

@@ -1,8 +1,12 @@
 package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
+import io.osmia.stack.internal.deploy.Submission;
 import io.osmia.stack.internal.deploy.Writer;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -35,7 +39,21 @@ public record StackChanges(List<StackChange> changes, List<String> mounts, Runna
     }
 
     /**
-     * Makes the changes. It outlasts a change of the leader. Another failure ends it; a new deployment then has the changes that are left.
+     * Makes the changes as a deployment, which the leader finishes and judges. Does not wait for tasks. An atomic deployment whose
+     * write is refused is returned with its failure; otherwise the refusal is thrown.
+     *
+     * @param settings a request without writes and mounts
+     * @param done told of each change that was made, on this thread
+     * @return empty if there is no service to write or to watch, or if this client has made all writes itself (rule 3.18.9)
+     */
+    public Optional<Deployment> deploy(OsmiaClient client, SubmitDeploymentRequest settings,
+            Consumer<StackChange> done) {
+        supplyImages();
+        return new Submission(client, settings.toBuilder().addAllMounts(mounts).build(), done).run(changes);
+    }
+
+    /**
+     * Makes changes that are no deployment, such as a removal. It outlasts a change of the leader. Another failure ends it; a new deployment then has the changes that are left.
      *
      * @param done told after each change, on this thread; after a failure, a few later services may have been created too
      */

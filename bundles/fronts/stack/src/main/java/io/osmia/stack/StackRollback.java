@@ -2,7 +2,7 @@ package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.model.FormerSpecs;
-import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.ServiceWrites;
 import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Namespace;
@@ -13,11 +13,9 @@ import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
-import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,29 +92,11 @@ public final class StackRollback {
                 changes.add(update(present, spec));
             }
         });
-        Map<String, Integer> order = new HashMap<>();
-        for (List<String> wave : StartOrder.waves(List.copyOf(wanted.values()))) {
-            int earlier = order.size();
-            wave.forEach(name -> order.put(name, earlier));
-        }
-        // Otherwise a restored job could complete first, and release the update that its failure has held back.
-        changes.stream().filter(this::endsHeldUpdate).forEach(change -> order.put(change.name(), -1));
-        changes.sort(Comparator.comparing((StackChange change) -> !releasesPorts(change))
-                .thenComparing(change -> order.getOrDefault(change.name(), Integer.MIN_VALUE)));
+        changes.sort(Comparator.comparing(StackChange::write,
+                ServiceWrites.rollbackOrder(changes.stream().map(StackChange::write).toList(),
+                        List.copyOf(wanted.values()),
+                        name -> client.services().handle(name).tasks())));
         return StackDiff.checked(client, changes, new Findings(warnings));
-    }
-
-    /** Whether a service with dependencies returns to the container that all its tasks still run. */
-    private boolean endsHeldUpdate(StackChange change) {
-        ServiceSpec spec = withoutCredentials(change.request().getUpdateService().getSpec());
-        List<String> dependencies = ServiceSettings.DEPENDS_ON.of(spec);
-        if (dependencies.isEmpty() || !dependencies.equals(ServiceSettings.DEPENDS_ON.of(change.former()))) {
-            return false;
-        }
-        return client.services().handle(change.name()).tasks().stream()
-                .filter(task -> task.getDesiredState() == TaskState.RUNNING)
-                .map(task -> task.getSpec().getContainer().toBuilder().clearPullOptions().build())
-                .distinct().toList().equals(List.of(spec.getTask().getContainer()));
     }
 
     private Map<String, Service> services() {
@@ -163,10 +143,5 @@ public final class StackRollback {
             rest.getTaskBuilder().getContainerBuilder().clearPullOptions();
         }
         return rest.build();
-    }
-
-    private static boolean releasesPorts(StackChange change) {
-        return change.request().hasRemoveService()
-                || StackDiff.releases(change.former(), change.request().getUpdateService().getSpec());
     }
 }

@@ -27,6 +27,9 @@ import java.util.zip.CRC32C;
  */
 public final class SpecHistory {
 
+    /** The author of a rollback by the failure action of an update. */
+    public static final String AUTOMATIC_ROLLBACK = "automatic rollback";
+
     private static final int LENGTH = 10;
 
     /** A larger spec is not copied, so that its update still fits into a transaction. */
@@ -71,6 +74,13 @@ public final class SpecHistory {
                     : FORMER_SPECS.get(view, key(service.getId(), revision.getNumber()));
             return spec.hasTask() ? revision.toBuilder().setSpec(spec).build() : revision;
         }).toList();
+    }
+
+    /** Whether the last change of the service was the automatic rollback of the spec with this checksum. */
+    public static boolean hasRolledBack(View view, Service service, int checksum) {
+        List<ServiceRevision> index = index(view, service);
+        return index.size() > 1 && index.getLast().getAuthor().equals(AUTOMATIC_ROLLBACK)
+                && index.get(index.size() - 2).getChecksum() == checksum;
     }
 
     /** The kept spec with this checksum. */
@@ -139,7 +149,8 @@ public final class SpecHistory {
         return NonNullable.fill(comparable(spec));
     }
 
-    static int checksum(ServiceSpec spec) {
+    /** Identifies a spec apart from 'stack stop', replicas, credentials and empty parts. */
+    public static int checksum(ServiceSpec spec) {
         return crc(filled(spec));
     }
 

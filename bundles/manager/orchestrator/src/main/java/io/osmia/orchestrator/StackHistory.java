@@ -82,6 +82,17 @@ public record StackHistory(String author, String deployment) {
         RECORDS.putIfRoom(tx, key(stack), bounded(history));
     }
 
+    /** Keeps rollbacks of the stack away from the revision of this deployment, even if its tasks run at times. */
+    public void markFailed(Tx tx, String stack) {
+        StackRevisions.Builder history = RECORDS.get(tx, key(stack)).toBuilder();
+        for (StackRevision.Builder revision : history.getRevisionsBuilderList()) {
+            if (revision.getDeployment().equals(deployment)) {
+                revision.setFailed(true);
+                RECORDS.putIfRoom(tx, key(stack), history.build());
+            }
+        }
+    }
+
     private static StackServiceChange change(String name, @Nullable ServiceSpec before, @Nullable ServiceSpec after) {
         StackServiceChange.Builder change = StackServiceChange.newBuilder().setService(name);
         if (after != null) {
@@ -103,7 +114,7 @@ public record StackHistory(String author, String deployment) {
             if (continues(tx, last.build(), service)) {
                 return last;
             }
-            last.setFailed(hasFailed(tx, stack, history.getRevisionsList()));
+            last.setFailed(last.getFailed() || hasFailed(tx, stack, history.getRevisionsList()));
             number = last.getNumber() + 1;
         }
         return history.addRevisionsBuilder().setNumber(number).setAuthor(author).setDeployment(deployment);
@@ -180,7 +191,7 @@ public record StackHistory(String author, String deployment) {
     }
 
     /** Names of stacks may differ in case alone; names of resources may not. */
-    private static String key(String stack) {
+    public static String key(String stack) {
         return UUID.nameUUIDFromBytes(stack.getBytes(StandardCharsets.UTF_8)).toString();
     }
 

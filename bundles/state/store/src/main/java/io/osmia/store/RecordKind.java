@@ -3,6 +3,7 @@ package io.osmia.store;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.osmia.model.PrivateResources;
 import io.osmia.settings.Autoscale;
 import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.osmia.PluginValues;
@@ -25,8 +26,9 @@ import java.util.TreeMap;
  *
  * @param kind name and id of the extension
  * @param empty the record of a key that has none
+ * @param sealed whether viewers must not read the records, and no client may change them
  */
-public record RecordKind<T extends Message>(String kind, String description, T empty) {
+public record RecordKind<T extends Message>(String kind, String description, T empty, boolean sealed) {
 
     public static final RecordKind<JobRuns> JOB_RUNS =
             new RecordKind<>("osmia.job-runs", "runs of periodic jobs", JobRuns.getDefaultInstance());
@@ -51,6 +53,18 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     /** Its keys are the names of the issuers. */
     public static final RecordKind<TrustedIssuer> ISSUERS =
             new RecordKind<>("osmia.issuer", "issuers of tokens for logins", TrustedIssuer.getDefaultInstance());
+
+    private static final String SEALED = "sealed";
+
+    public RecordKind(String kind, String description, T empty) {
+        this(kind, description, empty, false);
+    }
+
+    /** Whether the resource is a record of a {@link #sealed} kind. The id of a client's resource never has its kind. */
+    public static boolean isSealed(Resource resource) {
+        return resource.getId().startsWith(resource.getKind() + ".")
+                && resource.getAnnotations().getLabelsOrDefault(PrivateResources.LABEL, "").equals(SEALED);
+    }
 
     /** The record with this key, or the empty one. */
     public T get(View view, String key) {
@@ -105,6 +119,9 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     void put(Tx tx, String key, T record, List<String> terms) {
         Annotations.Builder annotations = Annotations.newBuilder().setName(id(key));
         terms.forEach(term -> annotations.addIndicesBuilder().setKey(kind).setVal(term));
+        if (sealed) {
+            annotations.putLabels(PrivateResources.LABEL, SEALED);
+        }
         Any payload = Any.pack(record);
         Resource stored = tx.get(Table.RESOURCES, id(key));
         if (stored == null) {
@@ -123,8 +140,17 @@ public record RecordKind<T extends Message>(String kind, String description, T e
 
     /** The records that were stored with this term, by key. */
     SortedMap<String, T> withTerm(View view, String term) {
+        return find(view, new By.Custom(kind, term));
+    }
+
+    /** The records whose keys begin with the prefix, by key. */
+    public SortedMap<String, T> withPrefix(View view, String prefix) {
+        return find(view, By.namePrefix(id(prefix)));
+    }
+
+    private SortedMap<String, T> find(View view, By query) {
         SortedMap<String, T> found = new TreeMap<>();
-        view.find(Table.RESOURCES, new By.Custom(kind, term))
+        view.find(Table.RESOURCES, query)
                 .forEach(resource -> key(resource).ifPresent(key -> found.put(key, read(resource.getPayload()))));
         return found;
     }

@@ -2,6 +2,7 @@ package io.osmia.control.calls;
 
 import io.osmia.control.Refusal;
 import io.osmia.store.By;
+import io.osmia.store.RecordKind;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -91,7 +92,7 @@ public final class ResourceCalls {
             throw Refusal.invalid("must include ID and version").exception();
         }
         Resource updated = store.write(tx -> {
-            Resource stored = StoreAccess.existing(tx, Table.RESOURCES, request.getResourceId());
+            Resource stored = unsealed(StoreAccess.existing(tx, Table.RESOURCES, request.getResourceId()));
             return tx.update(Table.RESOURCES, changed(stored, request));
         });
         return UpdateResourceResponse.newBuilder().setResource(updated).build();
@@ -119,9 +120,18 @@ public final class ResourceCalls {
     public RemoveResourceResponse remove(RemoveResourceRequest request) {
         store.write(tx -> {
             Resource resource = StoreAccess.existing(tx, Table.RESOURCES, request.getResourceId(), NO_ID);
-            tx.delete(Table.RESOURCES, resource.getId());
+            tx.delete(Table.RESOURCES, unsealed(resource).getId());
             return resource;
         });
         return RemoveResourceResponse.getDefaultInstance();
+    }
+
+    private static Resource unsealed(Resource resource) {
+        if (RecordKind.isSealed(resource)) {
+            throw Refusal
+                    .precondition("resource " + resource.getId() + " is a record of the leader, which alone changes it")
+                    .exception();
+        }
+        return resource;
     }
 }

@@ -48,6 +48,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import io.osmia.wire.swarmkit.UpdateServiceResponse;
 import io.osmia.wire.swarmkit.Version;
+import java.util.function.Consumer;
 
 /** Calls about services (rules 1.3 and 1.4). */
 public final class ServiceCalls {
@@ -55,12 +56,19 @@ public final class ServiceCalls {
     private final StoreAccess store;
     private final PlacementRules placement;
     private final Admission admission;
+    private final Consumer<Tx> withEachWrite;
 
     public ServiceCalls(StoreAccess store, PlacementRules placement) {
         this(store, placement, Admission.NONE);
     }
 
     public ServiceCalls(StoreAccess store, PlacementRules placement, Admission admission) {
+        this(store, placement, admission, _ -> {});
+    }
+
+    /** @param withEachWrite runs in the transaction that creates, updates or removes a service */
+    public ServiceCalls(StoreAccess store, PlacementRules placement, Admission admission, Consumer<Tx> withEachWrite) {
+        this.withEachWrite = withEachWrite;
         this.store = store;
         this.placement = placement;
         this.admission = admission;
@@ -128,6 +136,7 @@ public final class ServiceCalls {
                     Service stored = create(tx, JobIteration.first(service, store.now()));
                     TeamQuotas.check(tx, Service.getDefaultInstance(), StagedUpdate.getDefaultInstance(), stored);
                     SpecHistory.begin(tx, stored, history.author());
+                    withEachWrite.accept(tx);
                     return stored;
                 });
         admission.noteWriters(store.store().view(), ServiceSpec.getDefaultInstance(), created.getSpec());
@@ -193,6 +202,7 @@ public final class ServiceCalls {
         Refusal.raise(DependencyRules.circle(tx, updated.getSpec()));
         TeamQuotas.check(tx, stored, formerStaging, updated);
         SpecHistory.add(tx, stored, updated.getSpec(), history.author());
+        withEachWrite.accept(tx);
         return updated;
     }
 
@@ -201,7 +211,8 @@ public final class ServiceCalls {
         return new StackHistory(author(), DeploymentId.current());
     }
 
-    private String author() {
+    /** The caller of the current call, as histories name it. */
+    public String author() {
         Caller caller = Caller.KEY.get();
         if (caller == null) {
             return "";
@@ -259,6 +270,7 @@ public final class ServiceCalls {
             tx.delete(Table.SERVICES, stored.getId());
             SpecHistory.remove(tx, stored.getId());
             STAGED_UPDATE.remove(tx, stored.getId());
+            withEachWrite.accept(tx);
             return stored;
         });
         return RemoveServiceResponse.getDefaultInstance();

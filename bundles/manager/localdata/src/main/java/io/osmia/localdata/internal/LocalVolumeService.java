@@ -7,6 +7,7 @@ import io.osmia.api.notification.ProblemReports;
 import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.localdata.SlotBackups;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.settings.NamedVolumes;
@@ -60,8 +61,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** {@code osmia.v1.LocalVolumes} and the {@link DataTracker}, on the leader. */
-@Component(service = BindableService.class, immediate = true)
-public final class LocalVolumeService extends UnaryService {
+@Component(service = {BindableService.class, SlotBackups.class}, immediate = true)
+public final class LocalVolumeService extends UnaryService implements SlotBackups {
 
     private final VolumeNodes orders;
     private final StoreAccess access;
@@ -115,6 +116,16 @@ public final class LocalVolumeService extends UnaryService {
         }, orders::tell);
         loop = new StoreLoop("volume-homes", access.store(), access.clock(),
                 new Reconciliation(access.store(), access.term(), tracker)).start();
+    }
+
+    @Override
+    public List<SlotVolumes> slots(String serviceId) {
+        return list(ListSlotVolumesRequest.newBuilder().setServiceId(serviceId).build()).getSlotsList();
+    }
+
+    @Override
+    public void begin(SlotVolumes slot) {
+        backUp(SlotVolumesRequest.newBuilder().setServiceId(slot.getServiceId()).setSlot(slot.getSlot()).build());
     }
 
     private static VolumeSlot slot(SlotVolumesRequest request) {

@@ -1,28 +1,20 @@
 package io.osmia.overview.internal;
 
 import io.grpc.Status;
-import io.osmia.model.TaskRole;
-import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.orchestrator.ServiceView;
 import io.osmia.scheduler.PlacementRules;
-import io.osmia.settings.ConvergenceRules;
-import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.PinnedTasks;
-import io.osmia.store.RecordKind;
 import io.osmia.store.Store;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.ServiceConvergence;
-import io.osmia.wire.osmia.StagedUpdate;
-import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -36,7 +28,6 @@ final class ConvergenceSource implements FeedLoop.Source<ConvergenceSource.Round
 
     private final Store store;
     private final PlacementRules placement;
-    private final DirtyCheck dirtyCheck;
 
     // since the last round
     private Set<String> touched = new HashSet<>();
@@ -45,7 +36,6 @@ final class ConvergenceSource implements FeedLoop.Source<ConvergenceSource.Round
     ConvergenceSource(Store store, PlacementRules placement, Subscription commits) {
         this.store = store;
         this.placement = placement;
-        this.dirtyCheck = DirtyCheck.of(placement);
         commits.wakeFor(Set.of(Table.SERVICES, Table.TASKS, Table.NODES));
     }
 
@@ -85,16 +75,6 @@ final class ConvergenceSource implements FeedLoop.Source<ConvergenceSource.Round
         if (service == null) {
             throw Status.NOT_FOUND.withDescription("service " + serviceId + " not found").asRuntimeException();
         }
-        StagedUpdate staged = RecordKind.STAGED_UPDATE.get(view, serviceId);
-        return ConvergenceRules.evaluate(
-                service,
-                view.find(Table.TASKS, By.service(serviceId)).stream()
-                        .filter(task -> staged.getPhase() != Phase.STANDBY
-                                || TaskRole.of(staged, task) == TaskRole.LIVE)
-                        .map(task -> PinnedTasks.asCounted(view, task))
-                        .toList(),
-                task -> !dirtyCheck.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId())),
-                ConvergenceRules.needsNodes(service) ? view.find(Table.NODES, By.ALL) : List.of(),
-                node -> placement.matches(service.getSpec().getTask().getPlacement(), node));
+        return new ServiceView(view, service, placement).convergence();
     }
 }

@@ -3,13 +3,19 @@ package io.osmia.listener.audit;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.osmia.model.ContainerTasks;
+import io.osmia.settings.ServiceWrites;
+import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.AuditRecord;
 import io.osmia.wire.osmia.EngineRequest;
+import io.osmia.wire.osmia.ServiceWrite;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -24,7 +30,7 @@ final class AuditedObject {
     private static final Set<String> PARTS =
             Set.of("spec", "team", "annotations", "start", "rollback", "remove", "rollout");
 
-    private static final Set<String> NAMES = Set.of("name", "symbolic_name");
+    private static final Set<String> NAMES = Set.of("name", "symbolic_name", "stack");
 
     /** The id of a container in its engine, of which users know the first twelve digits. */
     private static final Pattern ENGINE_ID = Pattern.compile("(\\p{XDigit}{12})\\p{XDigit}{52}");
@@ -53,6 +59,24 @@ final class AuditedObject {
                         .ifPresent(record::setObject);
             }
         }
+    }
+
+    /** Method and object of each write that the leader makes for the caller, so that a search for a service finds its deployments. */
+    static List<AuditRecord> writes(SubmitDeploymentRequest deployment, Optional<Store> store) {
+        List<AuditRecord> records = new ArrayList<>();
+        for (ServiceWrite write : deployment.getWritesList()) {
+            String name = ServiceWrites.name(write);
+            AuditRecord.Builder record = AuditRecord.newBuilder().setObject(name);
+            record.setMethod(switch (ServiceWrites.action(write)) {
+                case CREATE -> "Control.CreateService";
+                case REMOVE -> "Control.RemoveService";
+                case UPDATE, UNRECOGNIZED -> "Control.UpdateService";
+            });
+            store.ifPresent(present -> present.view().find(Table.SERVICES, By.name(name))
+                    .forEach(service -> record.setObjectId(service.getId())));
+            records.add(record.build());
+        }
+        return records;
     }
 
     private static String text(Message message, FieldDescriptor field) {

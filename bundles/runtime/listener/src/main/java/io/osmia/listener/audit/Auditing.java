@@ -24,7 +24,9 @@ import io.osmia.wire.osmia.ExchangeTokenResponse;
 import io.osmia.wire.osmia.IssuedCertificate;
 import io.osmia.wire.osmia.LoginsGrpc;
 import io.osmia.wire.osmia.PluginOrder;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.io.ByteArrayInputStream;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,7 @@ public final class Auditing implements ServerInterceptor {
 
         // guarded by this
         private final AuditRecord.Builder record = AuditRecord.newBuilder();
+        private List<AuditRecord> parts = List.of();
         private boolean change;
         private boolean received;
         private boolean ended;
@@ -106,6 +109,9 @@ public final class Auditing implements ServerInterceptor {
             received = true;
             Optional<Message> request = parsed(message);
             request.ifPresent(parsed -> AuditedObject.describe(parsed, services.store(), record));
+            if (request.orElse(null) instanceof SubmitDeploymentRequest deployment) {
+                parts = AuditedObject.writes(deployment, services.store());
+            }
             change = !(request.orElse(null) instanceof PluginOrder order && order.hasList());
             if (change && getMethodDescriptor().getType() != MethodDescriptor.MethodType.UNARY) {
                 write("STARTED", rankAtStart == Rank.VIEWER);
@@ -172,6 +178,8 @@ public final class Auditing implements ServerInterceptor {
             Rank rank = rankAtStart == null ? authorization.rank(getAttributes()) : rankAtStart;
             if (refused) {
                 log.refusal(rank, whole);
+            } else if (!parts.isEmpty() && result.equals(Status.Code.OK.name())) {
+                parts.forEach(part -> log.change(rank, whole.toBuilder().mergeFrom(part).build()));
             } else {
                 log.change(rank, whole);
             }

@@ -21,6 +21,7 @@ import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.osmia.RebalanceRequest;
 import io.osmia.wire.osmia.SetTeamRequest;
 import io.osmia.wire.osmia.SlotVolumesRequest;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrustedIssuer;
 import io.osmia.wire.swarmkit.Cluster;
@@ -49,7 +50,7 @@ public final class FeatureGate {
             Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "CreateContainer", "Login",
                     "Rebalance", "SetPluginSettings", "SetIssuer", "CreateResource", "UpdateResource", "MoveVolumes",
                     "CreateSecret", "AddAlert", "BackUpVolumes", "RestoreVolumes",
-                    "SetTeam", "IssueClientCertificate", "Run");
+                    "SetTeam", "IssueClientCertificate", "Run", "SubmitDeployment");
 
     private FeatureGate() {}
 
@@ -92,6 +93,8 @@ public final class FeatureGate {
             case CreateServiceRequest create -> Feature.of(create.getSpec()).stream();
             case CreateSecretRequest create -> Feature.of(create.getSpec()).stream();
             case CreateVolumeRequest create -> Feature.of(create.getSpec()).stream();
+            case SubmitDeploymentRequest deployment -> deployment.getWritesList().stream()
+                    .flatMap(write -> without(Feature.of(write.getAfter()), Feature.of(write.getBefore())));
             case TrialRequest trial -> trial.getAllFields().values().stream().flatMap(change -> added(change, view));
             case UpdateServiceRequest update -> {
                 Service stored = view.get(Table.SERVICES, update.getServiceId());

@@ -12,6 +12,7 @@ import io.osmia.wire.osmia.ContainerNetworksGrpc;
 import io.osmia.wire.osmia.ContainersGrpc;
 import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.DashboardsGrpc;
+import io.osmia.wire.osmia.DeploymentsGrpc;
 import io.osmia.wire.osmia.EnginesGrpc;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
@@ -96,6 +97,7 @@ public record KnownService(
             led(StatisticsGrpc.SERVICE_NAME, StatisticsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(AutoscalingGrpc.SERVICE_NAME, AutoscalingGrpc::getServiceDescriptor, KnownService::unavailable),
             led(PromotionsGrpc.SERVICE_NAME, PromotionsGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(DeploymentsGrpc.SERVICE_NAME, DeploymentsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(RevisionsGrpc.SERVICE_NAME, RevisionsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(VolumesGrpc.SERVICE_NAME, VolumesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(RegistriesGrpc.SERVICE_NAME, RegistriesGrpc::getServiceDescriptor, KnownService::unavailable),

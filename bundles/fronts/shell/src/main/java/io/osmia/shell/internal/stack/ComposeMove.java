@@ -3,6 +3,7 @@ package io.osmia.shell.internal.stack;
 import io.grpc.StatusRuntimeException;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.StartOrder;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Prompt;
@@ -12,8 +13,8 @@ import io.osmia.stack.Stack;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.Stacks;
-import io.osmia.stack.StartOrder;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -102,7 +103,7 @@ final class ComposeMove {
     }
 
     /** @param await fails unless the services come up */
-    void run(StackChanges deployment, Runnable await) {
+    void run(StackChanges deployment, SubmitDeploymentRequest.Builder settings, Runnable await) {
         // Images, networks and files come first, which keeps them out of the downtime.
         Predicate<StackChange> ofService = change -> change.kind().equals("service");
         steps.apply(deployment.only(ofService.negate()), "the containers run on");
@@ -110,7 +111,7 @@ final class ComposeMove {
                 .map(change -> change.withStoredIds(session.client())).toList());
         despiteSignals(() -> orBack(services, () -> {
             stopContainers();
-            steps.apply(services, "going back");
+            steps.deploy(services, settings.addAllMounts(deployment.mounts()), "going back");
             project.recordMove(project.of(names(specs)));
         }));
         orBack(services, await);

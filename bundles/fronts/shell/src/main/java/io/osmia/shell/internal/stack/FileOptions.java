@@ -12,6 +12,7 @@ import io.osmia.stack.StackException;
 import io.osmia.stack.Stacks;
 import io.osmia.text.VisibleText;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -25,6 +26,13 @@ final class FileOptions extends ProjectOptions.WithShortFile {
 
     @Option(names = "--compose", description = "Read the files as Docker Compose does. The stack remembers that, until --compose=false. Default without -c.")
     private @Nullable Boolean compose;
+
+    private final List<String> warnings = new ArrayList<>();
+
+    /** The warnings that were printed while the files were read. */
+    List<String> warnings() {
+        return warnings;
+    }
 
     @Override
     List<Path> files() {
@@ -63,7 +71,10 @@ final class FileOptions extends ProjectOptions.WithShortFile {
         if (files().isEmpty() && (files != null || session.isInNode())) {
             throw Failure.usage("--compose-file needs the name of a file");
         }
-        return read(session, stack, asCompose, choice, warning -> Warning.print(session, warning));
+        return read(session, stack, asCompose, choice, warning -> {
+            warnings.add(warning);
+            Warning.print(session, warning);
+        });
     }
 
     /** Prints the other problems, each in its own line. */

@@ -1,11 +1,7 @@
 package io.osmia.shell.internal.stack;
 
-import io.grpc.StatusRuntimeException;
-import io.osmia.client.ConvergenceWait;
-import io.osmia.client.OsmiaClient;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.service.progress.WaitOptions;
@@ -17,19 +13,16 @@ import io.osmia.stack.ServiceChoice;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
-import io.osmia.stack.StackRollback;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,7 +65,7 @@ final class StackDeploy extends SessionCommand {
     @Option(names = {"-q", "--quiet"}, description = "No progress of builds and of --wait.")
     private boolean quiet;
 
-    @Option(names = "--atomic", description = "Wait, and take all services back if one of them fails.")
+    @Option(names = "--atomic", description = "Wait. If a service fails, the cluster takes all back, also after Ctrl-C.")
     private boolean atomic;
 
     @Mixin
@@ -81,6 +74,7 @@ final class StackDeploy extends SessionCommand {
     @Mixin
     private final PlanOptions preview = new PlanOptions();
 
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
     private String name = "";
 
     StackDeploy(NodeConnection session) {
@@ -118,8 +112,11 @@ final class StackDeploy extends SessionCommand {
         StackChanges deployment = preparation.get();
         move.ifPresent(project -> project.confirm(deployment, agreed));
         images.forEach(builds::copyToNodes);
-        move.ifPresentOrElse(project -> project.run(deployment, () -> await(stack, deployment, true)),
-                () -> deploy(stack, deployment));
+        StackRollout rollout = new StackRollout(steps(), stack, deployment, wait, progress());
+        SubmitDeploymentRequest.Builder settings = SubmitDeploymentRequest.newBuilder().setSource("command")
+                .addAllWarnings(files.warnings()).addAllWarnings(warnings);
+        move.ifPresentOrElse(project -> project.run(deployment, settings, () -> rollout.awaitServices(true)),
+                () -> rollout.run(settings.setAtomic(atomic)));
     }
 
     /** A single argument has always named the stack. */
@@ -142,43 +139,6 @@ final class StackDeploy extends SessionCommand {
         return stack;
     }
 
-    private void deploy(Stack stack, StackChanges deployment) {
-        if (deployment.changes().isEmpty()) {
-            session.out().println("stack " + name + " is up to date");
-        }
-        deployment.changes()
-                .forEach(change -> Prompt.forSecondWriter(session, change.former(), change.spec()));
-        long before = atomic ? steps().history().current() : 0;
-        try {
-            steps().apply(deployment, "deploy again to make them");
-            if (wait.isAsked()) {
-                await(stack, deployment, atomic);
-            }
-        } catch (Failure | StatusRuntimeException e) {
-            if (!atomic) {
-                throw e;
-            }
-            takeBack(before, e instanceof StatusRuntimeException call ? Failure.of(call) : (Failure) e);
-        }
-    }
-
-    private void takeBack(long revision, Failure cause) {
-        StackRollback history = session.client().retryingFor(OsmiaClient.RETRY_TIME).retry(steps()::history);
-        if (history.current() == revision) {
-            throw cause;
-        }
-        if (history.current() != revision + 1) {
-            throw Failure.refused(cause.getMessage()
-                    + "; the stack was not taken back, because somebody else has changed it meanwhile; see 'osmia stack history "
-                    + name + "'");
-        }
-        steps().warn(cause.getMessage() + "; taking the deployment back");
-        steps().rollBack(steps().prepare(() -> history.to(revision, steps()::warn)), revision);
-        StackWait.await(session, steps().services(), service -> wait.waitFor(session, service).expectRollback(),
-                progress(), false);
-        throw Failure.notUpdated("the deployment of stack " + name + " was taken back");
-    }
-
     private StackRun steps() {
         return new StackRun(session, name);
     }
@@ -187,26 +147,8 @@ final class StackDeploy extends SessionCommand {
         return quiet ? new PrintStream(OutputStream.nullOutputStream()) : session.err();
     }
 
-    private void await(Stack stack, StackChanges deployment, boolean endsAtFirstFailure) {
-        Set<String> declared = stack.services().stream().map(StackDeploy::name).collect(Collectors.toSet());
-        Set<String> changed = deployment.changes().stream().filter(change -> change.kind().equals("service"))
-                .map(StackChange::name).collect(Collectors.toSet());
-        List<Service> services = steps().services().stream()
-                .filter(service -> declared.contains(name(service.getSpec()))).toList();
-        StackWait.await(session, services, service -> {
-            // An unchanged service may have got the spec of the files by an earlier rollback.
-            ConvergenceWait waiting = wait.waitFor(session, service);
-            boolean rolledBack = service.getUpdateStatus().getState().name().startsWith("ROLLBACK_");
-            return rolledBack && !changed.contains(name(service.getSpec())) ? waiting.expectRollback() : waiting;
-        }, progress(), endsAtFirstFailure);
-    }
-
-    private static String name(ServiceSpec spec) {
-        return spec.getAnnotations().getName();
-    }
-
     private StackChanges deployment(Stack stack, DeployOptions options) {
-        StackChanges changes = steps().prepare(() -> stack.changes(session.client(), options, steps()::warn));
+        StackChanges changes = steps().prepare(() -> stack.changes(session.client(), options, this::warn));
         changes.mounts().stream().map(VisibleText::line).forEach(report()::println);
         session.out().flush();
         return changes;
@@ -214,5 +156,10 @@ final class StackDeploy extends SessionCommand {
 
     private PrintStream report() {
         return preview.isJson() ? session.err() : session.out();
+    }
+
+    private void warn(String warning) {
+        warnings.add(warning);
+        steps().warn(warning);
     }
 }

@@ -8,7 +8,7 @@ import io.osmia.stack.Stack;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.Stacks;
-import io.osmia.stack.StartOrder;
+import io.osmia.settings.StartOrder;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.time.Instant;

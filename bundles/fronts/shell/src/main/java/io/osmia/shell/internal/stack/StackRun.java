@@ -12,6 +12,8 @@ import io.osmia.stack.StackException;
 import io.osmia.stack.StackRollback;
 import io.osmia.stack.Stacks;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
@@ -19,6 +21,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -79,22 +84,37 @@ record StackRun(NodeConnection session, String name) {
 
     /** @param remedy the advice if it stops halfway */
     void apply(StackChanges changes, String remedy) {
+        printing(changes, remedy, done -> {
+            changes.apply(session.client(), done);
+            return Optional.empty();
+        });
+    }
+
+    /** As {@link #apply}, for {@link StackChanges#deploy}. */
+    Optional<Deployment> deploy(StackChanges changes, SubmitDeploymentRequest.Builder settings, String remedy) {
+        return printing(changes, remedy,
+                done -> changes.deploy(session.client(), settings.setStack(name).build(), done));
+    }
+
+    private Optional<Deployment> printing(StackChanges changes, String remedy,
+            Function<Consumer<StackChange>, Optional<Deployment>> writes) {
         changes.supplyImages();
         Deque<StackChange> left = new ArrayDeque<>(changes.changes());
         try {
-            changes.apply(session.client(), change -> {
+            return writes.apply(change -> {
                 left.remove(change);
                 print(session, change);
             });
         } catch (StatusRuntimeException e) {
-            warn("stopped at '" + left.element() + "' with " + left.size() + " of " + changes.changes().size()
+            warn("stopped at '" + left.peek() + "' with " + left.size() + " of " + changes.changes().size()
                     + " changes left; " + remedy);
             throw e;
         }
     }
 
     void rollBack(StackChanges changes, long revision) {
-        apply(changes, "'osmia stack rollback " + name + " --to " + revision + "' makes them");
+        deploy(changes, SubmitDeploymentRequest.newBuilder().setSource("rollback to revision " + revision),
+                "'osmia stack rollback " + name + " --to " + revision + "' makes them");
     }
 
     static void print(NodeConnection session, StackChange change) {

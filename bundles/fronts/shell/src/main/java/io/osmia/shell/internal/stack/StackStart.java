@@ -9,7 +9,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.stack.Stacks;
-import io.osmia.stack.StartOrder;
+import io.osmia.settings.StartOrder;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;

@@ -11,8 +11,8 @@ import io.osmia.model.SpecReferences;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.DockerUpdate;
 import io.osmia.settings.OneOffJobs;
-import io.osmia.settings.RouteLabels;
 import io.osmia.settings.Schedule;
+import io.osmia.settings.ServiceWrites;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.stack.DeployOptions;
 import io.osmia.stack.StackChange;
@@ -84,7 +84,8 @@ public final class StackDiff {
     public static StackChange removal(Service service) {
         return new StackChange(service.getSpec().getAnnotations().getName(), "",
                 TrialRequest.newBuilder()
-                        .setRemoveService(RemoveServiceRequest.newBuilder().setServiceId(service.getId())));
+                        .setRemoveService(RemoveServiceRequest.newBuilder().setServiceId(service.getId())).build(),
+                service.getSpec());
     }
 
     public StackChanges changes() {
@@ -196,7 +197,7 @@ public final class StackDiff {
             ServiceSpec.Builder spec = wanted.get(i);
             Service present = stored.remove(declared.name());
             boolean namesReplicas = declared.source().get("deploy").has("replicas");
-            boolean releases = present != null && releases(present.getSpec(), spec.build());
+            boolean releases = present != null && ServiceWrites.releases(present.getSpec(), spec.build());
             Optional<TrialRequest> request =
                     present == null ? Optional.of(create(spec)) : update(spec, namesReplicas, present);
             ServiceSpec former = present == null ? ServiceSpec.getDefaultInstance() : present.getSpec();
@@ -211,12 +212,6 @@ public final class StackDiff {
         }
         changes.addAll(releasing);
         changes.addAll(CreationOrder.of(others));
-    }
-
-    /** Whether the update gives up a port or a route. */
-    public static boolean releases(ServiceSpec former, ServiceSpec spec) {
-        return !spec.getEndpoint().getPortsList().containsAll(former.getEndpoint().getPortsList())
-                || !RouteLabels.of(spec).containsAll(RouteLabels.of(former));
     }
 
     private ServiceSpec.Builder withReferences(ServiceSpec named) {

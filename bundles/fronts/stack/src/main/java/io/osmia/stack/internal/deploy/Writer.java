@@ -67,6 +67,11 @@ public final class Writer {
         }
     }
 
+    /** The change with the ids of the objects that this writer has created. */
+    StackChange withIds(StackChange change) {
+        return new StackChange(change.name(), change.origin(), ids.request(change), change.former());
+    }
+
     /** The leader puts writes that arrive together into one entry of its log. */
     private void writeTogether(List<StackChange> group, Consumer<StackChange> done) {
         List<Future<String>> results;

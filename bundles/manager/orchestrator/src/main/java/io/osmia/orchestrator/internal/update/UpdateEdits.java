@@ -66,7 +66,7 @@ public final class UpdateEdits {
             }
             tx.update(Table.SERVICES, former.build());
             Staging.rolledBack(tx, serviceId);
-            SpecHistory.add(tx, service, former.getSpec(), "automatic rollback");
+            SpecHistory.add(tx, service, former.getSpec(), SpecHistory.AUTOMATIC_ROLLBACK);
         });
     }
 }

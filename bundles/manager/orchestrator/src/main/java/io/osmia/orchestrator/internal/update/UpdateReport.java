@@ -31,7 +31,11 @@ public final class UpdateReport {
 
     /** Pauses or rolls back a failed update. A failed rollback is paused, never rolled back itself. */
     public static Edit failed(Service service, UpdateRules rules, String task) {
-        String reason = " due to failure or early termination of task " + task;
+        return abandoned(service, rules, " due to failure or early termination of task " + task);
+    }
+
+    /** @param reason follows words such as "update paused" */
+    public static Edit abandoned(Service service, UpdateRules rules, String reason) {
         if (Rebalance.isUnderWay(service)) {
             // The spec is not at fault, and a paused update would give new slots the previous spec (rule 3.17.3).
             return progress(service, UpdateCodes.set(UpdateStatus.newBuilder().setState(UpdateState.COMPLETED),

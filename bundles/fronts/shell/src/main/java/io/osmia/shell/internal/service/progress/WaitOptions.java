@@ -9,6 +9,7 @@ import io.osmia.wire.swarmkit.Service;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -75,6 +76,11 @@ public final class WaitOptions {
     /** Valid after {@link #check()}. */
     public boolean isAsked() {
         return wait;
+    }
+
+    /** Empty for the default. */
+    public Optional<Duration> timeout() {
+        return Optional.ofNullable(timeout);
     }
 
     /** Fails at once if the service's image exists nowhere. */

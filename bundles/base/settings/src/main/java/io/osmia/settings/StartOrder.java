@@ -1,6 +1,5 @@
-package io.osmia.stack;
+package io.osmia.settings;
 
-import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Collections;

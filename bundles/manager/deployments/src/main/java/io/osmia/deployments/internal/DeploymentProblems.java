@@ -1,0 +1,64 @@
+package io.osmia.deployments.internal;
+
+import io.osmia.api.notification.Problem;
+import io.osmia.store.View;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.ServiceConvergence;
+import io.osmia.wire.osmia.StoredDeployment;
+import java.util.Optional;
+
+/** The problems of deployments that have ended badly (rule 3.18.8). */
+final class DeploymentProblems {
+
+    /** Problem: an atomic or unattended deployment has failed, and nobody was waiting for it. */
+    private static final String DEPLOYMENT_FAILED = "deployment-failed";
+    /** Problem: a deployment has failed, and the former version of a service does not run either. */
+    private static final String ROLLBACK_FAILED = "rollback-failed";
+
+    private DeploymentProblems() {}
+
+    static Optional<Problem> of(StoredDeployment stored) {
+        Deployment deployment = stored.getDeployment();
+        if (!deployment.hasEnded() || !deployment.hasFailure() || deployment.getState() == Deployment.State.SUPERSEDED
+                || stored.getServicesCount() == 0) {
+            return Optional.empty();
+        }
+        String service = stored.getServices(0).getName();
+        String kind = deployment.getStack().isEmpty() ? "service" : "stack";
+        String name = deployment.getStack().isEmpty() ? service : deployment.getStack();
+        String cause = "The deployment by " + deployment.getAuthor()
+                + (deployment.getState() == Deployment.State.ROLLED_BACK ? " was rolled back: " : " has failed: ")
+                + deployment.getFailure().getReason();
+        if (deployment.getState() == Deployment.State.ROLLBACK_FAILED) {
+            return Optional.of(Problem
+                    .critical(ROLLBACK_FAILED, kind, name, name, cause + "; " + deployment.getReason())
+                    .next("The new version may have changed the data. Deploy a version that works, or restore a backup.",
+                            "osmia service logs " + service));
+        }
+        // The problems of its services tell of any other deployment.
+        return stored.getReported() || !(deployment.getAtomic() || deployment.getUnattended()) ? Optional.empty()
+                : Optional.of(Problem.warning(DEPLOYMENT_FAILED, kind, name, name, cause)
+                        .next("Deploy a version that works, or acknowledge this.",
+                                "osmia " + kind + " history " + name));
+    }
+
+    /** A problem ends when one of its services is changed. It also ends when the rollback works after all, or with the next deployment. */
+    static boolean lasts(DeploymentParts parts, StoredDeployment stored) {
+        View view = parts.view();
+        Deployment deployment = stored.getDeployment();
+        if (of(stored).isEmpty() || !stored.getServicesList().stream()
+                .allMatch(service -> Specs.isExpected(view, service.getName(), service.getSpec()))) {
+            return false;
+        }
+        if (deployment.getState() == Deployment.State.ROLLBACK_FAILED && deployment.getChangesLeft() == 0) {
+            return Specs.service(view, stored.getServices(0).getName())
+                    .filter(service -> parts.tasks(view, service).convergence()
+                            .getState() != ServiceConvergence.State.CONVERGED)
+                    .isPresent();
+        }
+        return DeploymentRecords.ofStack(view, deployment.getStack()).stream()
+                .noneMatch(other -> Times.of(other.getDeployment().getSubmitted())
+                        .isAfter(Times.of(deployment.getEnded())));
+    }
+}

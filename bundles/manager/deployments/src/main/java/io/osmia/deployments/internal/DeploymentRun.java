@@ -1,0 +1,249 @@
+package io.osmia.deployments.internal;
+
+import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.StackHistory;
+import io.osmia.settings.ServiceWrites;
+import io.osmia.store.View;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.Deployment.State;
+import io.osmia.wire.osmia.DeploymentFailure;
+import io.osmia.wire.osmia.DeploymentFailure.Cause;
+import io.osmia.wire.osmia.ServiceProgress;
+import io.osmia.wire.osmia.ServiceWrite;
+import io.osmia.wire.osmia.StoredDeployment;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.UpdateConfig;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The states of one deployment (rule 3.18). A new state is stored before the work that follows it. Timers are stored now and then,
+ * so a new leader continues with nearly the same times.
+ */
+final class DeploymentRun {
+
+    private static final Duration SAVE_TIMERS = Duration.ofSeconds(15);
+
+    private final DeploymentParts parts;
+    private final DeploymentRecords records;
+    private final BackupStep backups;
+    private final StoredDeployment.Builder stored;
+    private final List<Task> ended = new ArrayList<>();
+    private StoredDeployment saved;
+    private long sinceSave;
+
+    DeploymentRun(DeploymentParts parts, StoredDeployment saved) {
+        this.parts = parts;
+        this.records = DeploymentRecords.of(saved);
+        this.backups = new BackupStep(parts);
+        this.stored = saved.toBuilder();
+        this.saved = saved;
+    }
+
+    /** With the timers, which may be newer than the stored ones. */
+    StoredDeployment present() {
+        return stored.build();
+    }
+
+    void taskEnded(Task task) {
+        ended.add(task);
+    }
+
+    /** @param passed milliseconds since the last call */
+    void advance(long passed) {
+        sinceSave += passed;
+        if (deployment().hasEnded()) {
+            if (!DeploymentProblems.lasts(parts, present())) {
+                stored.clearServices();
+            }
+        } else {
+            changedByOthers().ifPresentOrElse(
+                    name -> end(State.SUPERSEDED, "service " + name + " was changed meanwhile"), () -> step(passed));
+        }
+        ended.clear();
+        save();
+    }
+
+    /** The failure of a deployment that somebody has cancelled, or has seen fail, needs no problem. */
+    void cancel(String reason) {
+        stored.setReported(true);
+        advance(0);
+        if (!deployment().hasEnded() && !deployment().hasFailure()) {
+            fail(new Finding.Failed(Cause.CANCELLED, "", "", reason).failure());
+            save();
+        }
+    }
+
+    private void step(long passed) {
+        if (isTimed()) {
+            stored.setElapsed(stored.getElapsed() + passed);
+        }
+        if (stored.getBackUp()) {
+            follow(backups.advance(deployment().build()), () -> stored.clearBackUp().clearElapsed());
+        }
+        if (stored.getBackUp()) {
+            return;
+        }
+        if (deployment().getChangesLeft() > 0) {
+            save();
+            WriteStep writes = new WriteStep(parts, present());
+            Finding finding = writes.advance();
+            deployment().setChangesLeft(writes.pending(parts.view()).size());
+            follow(finding, stored::clearElapsed);
+        } else {
+            follow(judge(passed), this::finishStep);
+        }
+    }
+
+    /** Whether any limit depends on the time in the present step. */
+    private boolean isTimed() {
+        boolean awaited = stored.hasTimeout() || (deployment().getAtomic() && !deployment().getUnattended());
+        return deployment().getChangesLeft() > 0 || deployment().getState() == State.OBSERVING
+                || (awaited && !stored.getStaged() && !deployment().hasFailure());
+    }
+
+    /** The first service that has neither the expected spec, nor the one that its own failure action has restored. */
+    private Optional<String> changedByOthers() {
+        View view = parts.view();
+        Map<String, Long> expected = new LinkedHashMap<>();
+        stored.getServicesList().forEach(service -> expected.put(service.getName(), service.getSpec()));
+        new WriteStep(parts, present()).pending(view).values()
+                .forEach(write -> expected.put(ServiceWrites.name(write), Specs.fingerprint(write.getBefore())));
+        expected.entrySet().removeIf(entry -> Specs.isExpected(view, entry.getKey(), entry.getValue()));
+        return expected.keySet().stream().findFirst();
+    }
+
+    private Finding judge(long passed) {
+        View view = parts.view();
+        StoredDeployment before = present();
+        List<Finding> findings = new ArrayList<>();
+        for (ServiceProgress.Builder progress : stored.getServicesBuilderList()) {
+            if (!Specs.isExpected(view, progress.getName(), progress.getSpec())) {
+                return Finding.BUSY; // the next step ends the deployment as superseded
+            }
+            Specs.service(view, progress.getName()).ifPresent(service -> findings
+                    .add(new ServiceJudge(before, progress, parts.tasks(view, service)).judge(passed, ended,
+                            parts.access().now())));
+        }
+        return Finding.of(findings);
+    }
+
+    private void follow(Finding finding, Runnable whenDone) {
+        deployment().clearReason().clearPromotable();
+        if (deployment().getState() == State.WAITING) {
+            deployment().setState(State.RUNNING);
+        }
+        switch (finding) {
+            case Finding.Done _ -> whenDone.run();
+            case Finding.Failed(var failure) -> fail(failure);
+            case Finding.Busy(String reason) -> deployment().setReason(reason);
+            case Finding.Held _ -> deployment().setReason("a service waits for its dependencies");
+            case Finding.Waiting(String reason, boolean promotable) -> {
+                deployment().setReason(reason);
+                if (deployment().getState() == State.RUNNING) {
+                    deployment().setState(State.WAITING).setPromotable(promotable);
+                    stored.setStaged(stored.getStaged() || promotable);
+                }
+            }
+        }
+    }
+
+    private void finishStep() {
+        switch (deployment().getState()) {
+            case ROLLING_BACK -> end(State.ROLLED_BACK, "");
+            case OBSERVING -> end(State.SUCCEEDED, "");
+            default -> {
+                deployment().setState(State.OBSERVING).setReady(parts.access().now());
+                stored.clearElapsed();
+                follow(judge(0), this::finishStep);
+            }
+        }
+    }
+
+    private void fail(DeploymentFailure failure) {
+        if (deployment().getState() == State.ROLLING_BACK) {
+            watchOnly(List.of(failure.getService()));
+            end(State.ROLLBACK_FAILED, "the rollback has failed: " + failure.getReason());
+            return;
+        }
+        deployment().setFailure(failure).clearReason().clearPromotable();
+        Collection<ServiceWrite> undo = records.writes(parts.view(), DeploymentRecords.Queue.UNDO).values();
+        boolean takesBack = !undo.isEmpty() && deployment().getChangesLeft() < deployment().getChangesCount();
+        if (takesBack || failure.getCause() == Cause.CRASHED) {
+            parts.write(tx -> new StackHistory(deployment().getAuthor(), deployment().getId()).markFailed(tx,
+                    deployment().getStack()));
+        }
+        if (takesBack) {
+            beginRollback(undo);
+        } else {
+            applyFailureAction(failure);
+            end(State.FAILED, "");
+        }
+    }
+
+    private void beginRollback(Collection<ServiceWrite> undo) {
+        View view = parts.view();
+        List<ServiceWrite> writes = Rollback.writes(view, undo);
+        parts.writeAll(records.filling(view, DeploymentRecords.Queue.BACKWARD, writes));
+        stored.clearServices().clearElapsed();
+        undo.forEach(write -> stored.addServices(Specs.expecting(ServiceWrites.name(write), write.getAfter())));
+        deployment().setState(State.ROLLING_BACK).addAllTakenBack(Specs.summary(writes)).setChangesLeft(writes.size());
+        step(0);
+    }
+
+    /** The orchestrator does not see these two failures, so a service that asks for rollbacks gets one from here. */
+    private void applyFailureAction(DeploymentFailure failure) {
+        if ((failure.getCause() != Cause.CRASHED && failure.getCause() != Cause.NOT_READY)
+                || deployment().getChangesList().stream()
+                        .noneMatch(change -> change.getName().equals(failure.getService()))) {
+            return;
+        }
+        View view = parts.view();
+        Specs.service(view, failure.getService())
+                .filter(service -> service.getSpec().getUpdate()
+                        .getFailureAction() == UpdateConfig.FailureAction.ROLLBACK
+                        && service.hasPreviousSpec()
+                        && !Revision.sameTasks(service.getSpec(), service.getPreviousSpec())
+                        && !service.getUpdateStatus().getState().name().startsWith("ROLLBACK_"))
+                .ifPresent(service -> parts.write(parts.tasks(view, service).failUpdate(failure.getReason())::apply));
+    }
+
+    private void end(State state, String reason) {
+        deployment().setState(state).setReason(reason).clearPromotable().setEnded(parts.access().now());
+        watchOnly(DeploymentProblems.of(present()).isEmpty() ? List.of()
+                : stored.getServicesList().stream().map(ServiceProgress::getName).toList());
+    }
+
+    private void watchOnly(List<String> names) {
+        stored.clearServices();
+        names.forEach(name -> stored.addServices(Specs.expecting(name, Specs.present(parts.view(), name))));
+    }
+
+    private void save() {
+        StoredDeployment next = present();
+        boolean onlyTimers =
+                next.getServicesCount() == saved.getServicesCount() && withoutTimers(next).equals(withoutTimers(saved));
+        if (next.equals(saved) || (onlyTimers && sinceSave < SAVE_TIMERS.toMillis())) {
+            return;
+        }
+        parts.write(tx -> DeploymentRecords.DEPLOYMENTS.put(tx, records.key(), next));
+        saved = next;
+        sinceSave = 0;
+        if (next.getDeployment().hasEnded()) {
+            parts.writeAll(records.clearing(parts.view()));
+        }
+    }
+
+    private static StoredDeployment withoutTimers(StoredDeployment stored) {
+        return stored.toBuilder().clearElapsed().clearServices().build();
+    }
+
+    private Deployment.Builder deployment() {
+        return stored.getDeploymentBuilder();
+    }
+}

@@ -1,0 +1,101 @@
+package io.osmia.deployments.internal;
+
+import io.osmia.orchestrator.Staging;
+import io.osmia.settings.ServiceWrites;
+import io.osmia.store.By;
+import io.osmia.store.RecordKind;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.ServiceProgress;
+import io.osmia.wire.osmia.ServiceWrite;
+import io.osmia.wire.osmia.StoredDeployment;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The writes that take an atomic deployment back (rule 3.18.6). */
+final class Rollback {
+
+    private Rollback() {}
+
+    /**
+     * The inverse writes of a new deployment. If it supersedes an atomic one that was never ready, they lead back to the specs before
+     * that one: its own specs may be as bad.
+     */
+    static List<ServiceWrite> prepare(View view, SubmitDeploymentRequest request) {
+        SortedMap<String, ServiceWrite> undo = new TreeMap<>();
+        Set<String> changed = new TreeSet<>();
+        for (ServiceWrite write : request.getWritesList()) {
+            String name = ServiceWrites.name(write);
+            ServiceSpec present = Specs.present(view, name);
+            undo.put(name, write(Specs.target(write, present), present));
+            if (!Specs.same(present, write.getAfter())) {
+                changed.add(name);
+            }
+        }
+        for (StoredDeployment earlier : DeploymentRecords.ofStack(view, request.getStack())) {
+            Deployment state = earlier.getDeployment();
+            if (!state.hasEnded() && !state.hasReady() && !state.hasFailure() && !earlier.getBackUp()
+                    && earlier.getServicesList().stream().map(ServiceProgress::getName).anyMatch(changed::contains)) {
+                DeploymentRecords.of(earlier).writes(view, DeploymentRecords.Queue.UNDO).values()
+                        .forEach(inherited -> undo
+                                .merge(ServiceWrites.name(inherited), inherited,
+                                        (own, _) -> write(own.getBefore(), inherited.getAfter())));
+            }
+        }
+        return undo.values().stream().filter(Rollback::changesSomething).toList();
+    }
+
+    /** The writes that are needed now, in their order. A service may not have been written yet, or have rolled back by itself. */
+    static List<ServiceWrite> writes(View view, Collection<ServiceWrite> undo) {
+        List<ServiceWrite> writes = new ArrayList<>();
+        for (ServiceWrite planned : undo) {
+            ServiceSpec present = Specs.present(view, ServiceWrites.name(planned));
+            writes.add(write(present, Specs.target(planned, present)));
+        }
+        List<ServiceSpec> wanted = writes.stream().filter(ServiceWrite::hasAfter).map(ServiceWrite::getAfter).toList();
+        writes.removeIf(write -> !changesSomething(write));
+        writes.sort(ServiceWrites.rollbackOrder(writes, wanted, name -> Specs.service(view, name)
+                .map(service -> view.find(Table.TASKS, By.service(service.getId()))).orElse(List.of())));
+        return writes;
+    }
+
+    /**
+     * Scaling or a second deployment may have replaced the service's previous spec. This puts the wanted one there, so that the write
+     * is a rollback, which waits neither for a promotion nor for a job. The previous spec of a staged update belongs to its old tasks.
+     */
+    static void restorePreviousSpec(Tx tx, ServiceWrite write) {
+        if (write.hasAfter() && Specs.service(tx, ServiceWrites.name(write)).orElse(null) instanceof Service service
+                && Specs.same(service.getSpec(), write.getBefore()) && service.hasPreviousSpec()
+                && !Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(tx, service.getId()))) {
+            ServiceSpec wanted = Specs.target(write, service.getSpec());
+            if (!wanted.equals(service.getPreviousSpec())) {
+                tx.update(Table.SERVICES, service.toBuilder().setPreviousSpec(wanted)
+                        .setPreviousSpecVersion(service.getMeta().getVersion()).build());
+            }
+        }
+    }
+
+    private static boolean changesSomething(ServiceWrite write) {
+        return !Specs.same(write.getBefore(), write.getAfter())
+                || !write.getBefore().getReplicated().equals(write.getAfter().getReplicated());
+    }
+
+    /** An empty spec stands for no service. */
+    private static ServiceWrite write(ServiceSpec before, ServiceSpec after) {
+        ServiceWrite.Builder write = ServiceWrite.newBuilder().setRollback(true);
+        if (before.hasAnnotations()) {
+            write.setBefore(before);
+        }
+        return (after.hasAnnotations() ? write.setAfter(after) : write).build();
+    }
+}

@@ -1,0 +1,209 @@
+package io.osmia.deployments.internal;
+
+import com.google.protobuf.Timestamp;
+import io.osmia.model.ServiceDefaults;
+import io.osmia.model.TaskFacts;
+import io.osmia.orchestrator.ServiceView;
+import io.osmia.settings.Dependencies;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.UpdateTimes;
+import io.osmia.settings.UpdateVerdict;
+import io.osmia.settings.WaitingTasks;
+import io.osmia.wire.Times;
+import io.osmia.wire.UpdateCodes;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.DeploymentFailure.Cause;
+import io.osmia.wire.osmia.ServiceConvergence;
+import io.osmia.wire.osmia.ServiceProgress;
+import io.osmia.wire.osmia.StoredDeployment;
+import io.osmia.wire.osmia.UpdateCode;
+import io.osmia.wire.osmia.WaitingTask;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.UpdateStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Judges one service of a deployment in one state of the store (rules 3.18.3 to 3.18.5), and advances its timers. */
+final class ServiceJudge {
+
+    private final StoredDeployment stored;
+    private final ServiceProgress.Builder progress;
+    private final ServiceView tasks;
+    private final Service service;
+    private final ServiceConvergence state;
+    private final UpdateTimes times;
+    private final boolean rollsBack;
+
+    ServiceJudge(StoredDeployment stored, ServiceProgress.Builder progress, ServiceView tasks) {
+        this.stored = stored;
+        this.progress = progress;
+        this.tasks = tasks;
+        this.service = tasks.service();
+        this.state = tasks.convergence();
+        this.rollsBack = stored.getDeployment().getState() == Deployment.State.ROLLING_BACK;
+        this.times = new UpdateTimes(service.getSpec(), stored.getDeployment().getUnattended() || rollsBack);
+    }
+
+    /**
+     * @param passed milliseconds since the last call
+     * @param ended tasks that have ended since then; a short task history may have dropped them from the store
+     */
+    Finding judge(long passed, Collection<Task> ended, Timestamp now) {
+        if (Specs.fingerprint(service.getSpec()) != progress.getSpec()) {
+            return failedUpdate("its update was rolled back");
+        }
+        List<Task> crashed = crashed(ended);
+        if (stored.getDeployment().getState() == Deployment.State.OBSERVING) {
+            return observe(crashed);
+        }
+        if (!crashed.isEmpty()) {
+            progress.clearReady(); // other services are still starting, and it may need them
+        }
+        if (progress.hasReady()) {
+            return Finding.DONE;
+        }
+        return switch (UpdateVerdict.of(state, unchanged(passed), stableFor(), true)) {
+            case READY -> {
+                progress.setReady(now);
+                yield Finding.DONE;
+            }
+            case PROMOTABLE -> {
+                progress.clearWaited();
+                yield new Finding.Waiting("service " + progress.getName() + " waits for its promotion", true);
+            }
+            case PAUSED, ROLLED_BACK -> failedUpdate("its new tasks have failed");
+            case ENDED -> failed(Cause.ENDED, state.getJob() ? "the job has not completed" : "its tasks have ended");
+            case PENDING -> timedOut().orElseGet(() -> pending(passed));
+        };
+    }
+
+    /** An observation follows an unattended update, so the time that the update has monitored its tasks counts. */
+    private Duration stableFor() {
+        if (!stored.getDeployment().getUnattended() || state.getJob()) {
+            return times.monitor();
+        }
+        boolean monitored = service.getUpdateStatus().getState() == UpdateStatus.UpdateState.COMPLETED;
+        return monitored ? ServiceDefaults.MONITOR.minus(times.monitor()) : ServiceDefaults.MONITOR;
+    }
+
+    /** Stops counting where no verdict depends on it, so that a deployment that waits for days writes nothing. */
+    private Duration unchanged(long passed) {
+        long digest = state.getTasksDigest() + state.getStateValue() + 1;
+        long enough = Math.max(stableFor().toMillis(), UpdateVerdict.ENDED_FOR_GOOD.toMillis());
+        progress.setUnchanged(digest == progress.getDigest() ? Math.min(enough, progress.getUnchanged() + passed) : 0)
+                .setDigest(digest);
+        return Duration.ofMillis(progress.getUnchanged());
+    }
+
+    private Finding observe(List<Task> crashed) {
+        if (stored.getElapsed() >= times.observation().toMillis()) {
+            return Finding.DONE;
+        }
+        float slots = crashed.stream().map(task -> TaskFacts.name(task, service)).distinct().count();
+        if (slots / Math.max(1, state.getDesired()) <= service.getSpec().getUpdate().getMaxFailureRatio()
+                || crashed.isEmpty()) {
+            return Finding.BUSY;
+        }
+        Task task = crashed.getFirst();
+        return new Finding.Failed(Cause.CRASHED, progress.getName(), task.getId(),
+                "task " + TaskFacts.name(task, service) + " has ended during the observation"
+                        + suffix(task.getStatus().getErr()));
+    }
+
+    /** The tasks that have crashed since the service was ready. */
+    private List<Task> crashed(Collection<Task> ended) {
+        if (!progress.hasReady() || rollsBack || times.observation().isZero()) {
+            return List.of();
+        }
+        return Stream
+                .concat(ended.stream().filter(task -> task.getServiceId().equals(service.getId())),
+                        tasks.counted().stream())
+                .filter(task -> tasks.hasCrashed(task, Times.of(progress.getReady()))).toList();
+    }
+
+    /** The limit of a person or program that waits. Unlike the deadline, it does not rest. */
+    private Optional<Finding> timedOut() {
+        boolean byDefault = stored.getDeployment().getAtomic() && !times.unattended()
+                && !ServiceSettings.DEADLINE.isSet(service.getSpec());
+        Duration limit =
+                stored.hasTimeout() ? Times.of(stored.getTimeout()) : UpdateTimes.COMMAND_TIMEOUT.plus(times.monitor());
+        boolean applies = (stored.hasTimeout() || byDefault) && !stored.getStaged() && !rollsBack;
+        return applies && Duration.ofMillis(stored.getElapsed()).compareTo(limit) >= 0
+                ? Optional.of(failed(Cause.NOT_READY, "it was not ready within " + Lines.of(limit)))
+                : Optional.empty();
+    }
+
+    private Finding pending(long passed) {
+        if (state.getDone() > progress.getDone()) {
+            progress.setDone(state.getDone()).clearWaited();
+        }
+        Optional<Finding> excuse = excuse();
+        if (excuse.isPresent() || !(times.deadline().orElse(null) instanceof Duration deadline)) {
+            return excuse.orElse(Finding.BUSY);
+        }
+        progress.setWaited(progress.getWaited() + passed);
+        return progress.getWaited() < deadline.plus(times.pauses()).toMillis() ? Finding.BUSY
+                : failed(Cause.NOT_READY, "it was not ready within " + Lines.of(deadline));
+    }
+
+    /** The finding while the deadline rests. */
+    private Optional<Finding> excuse() {
+        UpdateCode code = UpdateCodes.of(service.getUpdateStatus());
+        if (code == UpdateCode.PROMOTABLE || isWorkingJob()) {
+            return Optional.of(Finding.BUSY);
+        }
+        List<String> awaited = new ArrayList<>();
+        if (code == UpdateCode.AWAITING_DEPENDENCY || tasks.counted().stream().anyMatch(Dependencies::isHeld)) {
+            awaited.addAll(ServiceSettings.DEPENDS_ON.of(service.getSpec()));
+        } else if (state.getWaitingTotal() > 0
+                && state.getWaitingList().stream().allMatch(task -> task.getPreviousErr().isEmpty())) {
+            awaited.add(progress.getName());
+        }
+        if (stored.getServicesList().stream().anyMatch(other -> !other.hasReady() && other.getSpec() != 0
+                && !other.getName().equals(progress.getName()) && awaited.contains(other.getName()))) {
+            return Optional.of(new Finding.Held());
+        }
+        return awaited.stream().flatMap(name -> Specs.service(tasks.view(), name).stream())
+                .flatMap(needed -> LostNodes.awaitedBy(tasks.view(), needed).stream()).findFirst()
+                .map(node -> new Finding.Waiting("service " + progress.getName() + " waits for node " + node, false));
+    }
+
+    /** A migration may take any time, and must not be stopped halfway, unless its own label asks for that. */
+    private boolean isWorkingJob() {
+        return state.getJob() && !ServiceSettings.DEADLINE.isSet(service.getSpec())
+                && state.getWaitingList().stream()
+                        .anyMatch(task -> task.getState() == TaskState.RUNNING && task.getPreviousErr().isEmpty());
+    }
+
+    private Finding failedUpdate(String why) {
+        String message = service.getUpdateStatus().getMessage();
+        Optional<Task> named = tasks.counted().stream().filter(task -> message.contains(task.getId())).findFirst();
+        String error = named.map(task -> task.getStatus().getErr()).filter(text -> !text.isEmpty()).orElse(message);
+        return UpdateDeadlines.reason(service)
+                .map(late -> new Finding.Failed(Cause.NOT_READY, progress.getName(), named.map(Task::getId).orElse(""),
+                        late))
+                .orElseGet(() -> new Finding.Failed(Cause.UPDATE_FAILED, progress.getName(),
+                        named.map(Task::getId).orElse(""), why + suffix(error)));
+    }
+
+    private Finding failed(Cause cause, String why) {
+        Optional<WaitingTask> example = state.getWaitingList().stream().filter(task -> !task.getOutdated())
+                .max(Comparator.comparing(WaitingTasks::hasReason));
+        String detail = example.map(task -> task.getName() + " is " + task.getState()
+                + suffix(task.getErr().isEmpty() ? task.getPreviousErr() : task.getErr()))
+                .orElse(service.getUpdateStatus().getMessage());
+        return new Finding.Failed(cause, progress.getName(), example.map(WaitingTask::getTaskId).orElse(""),
+                why + suffix(detail));
+    }
+
+    private static String suffix(String detail) {
+        return detail.isEmpty() ? "" : ": " + detail;
+    }
+}

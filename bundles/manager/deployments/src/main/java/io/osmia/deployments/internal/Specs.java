@@ -1,0 +1,72 @@
+package io.osmia.deployments.internal;
+
+import io.osmia.orchestrator.SpecHistory;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.ServiceWrites;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.osmia.DeployedService;
+import io.osmia.wire.osmia.ServiceProgress;
+import io.osmia.wire.osmia.ServiceWrite;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells whether somebody has changed a service. Scaling and new credentials do not count; {@code stack stop} does. */
+final class Specs {
+
+    private static final long EXISTS = 1L << Integer.SIZE;
+    private static final long STOPPED = EXISTS << 1;
+
+    private Specs() {}
+
+    static Optional<Service> service(View view, String name) {
+        return view.find(Table.SERVICES, By.name(name)).stream().findFirst();
+    }
+
+    /** The empty spec if there is no such service. */
+    static ServiceSpec present(View view, String name) {
+        return service(view, name).orElse(Service.getDefaultInstance()).getSpec();
+    }
+
+    /** 0 for the empty spec. The lower half is the checksum in the history of the service. */
+    static long fingerprint(ServiceSpec spec) {
+        if (spec.getAnnotations().getName().isEmpty()) {
+            return 0;
+        }
+        return Integer.toUnsignedLong(SpecHistory.checksum(spec)) | EXISTS
+                | (ServiceSettings.STOPPED.isSet(spec) ? STOPPED : 0);
+    }
+
+    static boolean same(ServiceSpec one, ServiceSpec other) {
+        return fingerprint(one) == fingerprint(other);
+    }
+
+    /** Whether the service has the spec with this fingerprint, or its own failure action has replaced that spec. */
+    static boolean isExpected(View view, String name, long fingerprint) {
+        return fingerprint(present(view, name)) == fingerprint || service(view, name)
+                .filter(service -> !ServiceSettings.STOPPED.isSet(service.getSpec())
+                        && SpecHistory.hasRolledBack(view, service, (int) fingerprint))
+                .isPresent();
+    }
+
+    /** The new spec of an update. The service may have been scaled since the write was planned. */
+    static ServiceSpec target(ServiceWrite write, ServiceSpec present) {
+        ServiceSpec after = write.getAfter();
+        return after.hasReplicated() && present.hasReplicated()
+                && after.getReplicated().equals(write.getBefore().getReplicated())
+                        ? after.toBuilder().setReplicated(present.getReplicated()).build()
+                        : after;
+    }
+
+    static ServiceProgress expecting(String name, ServiceSpec spec) {
+        return ServiceProgress.newBuilder().setName(name).setSpec(fingerprint(spec)).build();
+    }
+
+    static List<DeployedService> summary(List<ServiceWrite> writes) {
+        return writes.stream().map(write -> DeployedService.newBuilder().setName(ServiceWrites.name(write))
+                .setAction(ServiceWrites.action(write)).build()).toList();
+    }
+}

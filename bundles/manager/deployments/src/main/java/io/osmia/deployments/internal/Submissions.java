@@ -1,0 +1,158 @@
+package io.osmia.deployments.internal;
+
+import io.grpc.Status;
+import io.osmia.control.Refusal;
+import io.osmia.control.calls.ServiceCalls;
+import io.osmia.model.FeatureLevel;
+import io.osmia.model.Ownership;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.ServiceWrites;
+import io.osmia.store.By;
+import io.osmia.store.Feature;
+import io.osmia.store.StoreException;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.transport.Caller;
+import io.osmia.wire.osmia.ServiceProgress;
+import io.osmia.wire.osmia.ServiceWrite;
+import io.osmia.wire.osmia.StoredDeployment;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** Checks and stores a new deployment (rule 3.18.1), as the current caller. */
+record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
+
+    private static final int KEPT = 20;
+    /** All services outside of stacks share one list. */
+    private static final int KEPT_WITHOUT_STACK = 200;
+    private static final int MOST_SERVICES = 2000;
+
+    /** Does nothing if the deployment is stored already. */
+    DeploymentRecords store() {
+        check();
+        String id = request.getId().isEmpty() ? parts.access().ids().next() : request.getId();
+        DeploymentRecords records = DeploymentRecords.of(request.getStack(), id);
+        if (records.read(parts.view()).isPresent()) {
+            return records;
+        }
+        requireLevel();
+        ServiceWriter.tryAll(parts, request.getWritesList());
+
+        View view = parts.view();
+        List<ServiceWrite> undo = request.getAtomic() ? Rollback.prepare(view, request) : List.of();
+        List<Consumer<Tx>> writes = records.filling(view, DeploymentRecords.Queue.FORWARD, request.getWritesList());
+        writes.addAll(records.filling(view, DeploymentRecords.Queue.UNDO, undo));
+        StoredDeployment stored = record(view, id, undo);
+        try {
+            parts.writeAll(writes);
+            parts.write(tx -> DeploymentRecords.DEPLOYMENTS.put(tx, records.key(), stored));
+        } catch (StoreException e) {
+            if (e.reason() == StoreException.Reason.FULL || e.reason() == StoreException.Reason.NO_SPACE) {
+                parts.writeAll(records.clearing(parts.view()));
+            }
+            throw e;
+        }
+        removeOldest();
+        return records;
+    }
+
+    private void check() {
+        if (!parts.access().scope().hasStack(request.getStack())) {
+            throw Refusal.denied("stack '" + Lines.cut(request.getStack()) + "' belongs to none of your teams")
+                    .exception();
+        }
+        require(request.getId().matches("[a-z0-9-]{0,64}"),
+                "the id has up to 64 lower-case letters, digits and hyphens");
+        require(request.getWritesCount() + request.getWatchedCount() > 0,
+                "a deployment needs a write, or a service to watch");
+        require(request.getTimeout().getSeconds() >= 0 && request.getTimeout().getNanos() >= 0,
+                "the timeout is negative");
+        if (Math.max(request.getWritesCount(), request.getWatchedCount()) > MOST_SERVICES) {
+            throw new Refusal(Status.Code.RESOURCE_EXHAUSTED, "a deployment has at most " + MOST_SERVICES + " services")
+                    .exception();
+        }
+        Set<String> names = new TreeSet<>();
+        for (ServiceWrite write : request.getWritesList()) {
+            String name = Lines.cut(ServiceWrites.name(write));
+            require(!name.isEmpty(), "each write needs a spec with a name");
+            require(names.add(name), "service " + name + " has two writes");
+            require((!write.hasBefore() || isInStack(write.getBefore()))
+                    && (!write.hasAfter() || isInStack(write.getAfter())),
+                    "service " + name + " is not in the stack of the deployment; see its label "
+                            + Ownership.STACK_LABEL);
+            require(!ServiceSettings.PROMOTE.isSet(write.getAfter()),
+                    "service " + name + ": a promotion is no deployment; call PromoteService");
+        }
+    }
+
+    private boolean isInStack(ServiceSpec spec) {
+        return Ownership.stack(spec.getAnnotations()).equals(request.getStack());
+    }
+
+    private static void require(boolean valid, String text) {
+        Refusal.raise(Refusal.when(!valid, text));
+    }
+
+    /** An older leader would leave the deployment as it is, so a client that waits has to make the writes itself (rule 3.18.9). */
+    private void requireLevel() {
+        if (!request.getUnattended() && parts.view().find(Table.NODES, By.ALL).stream()
+                .anyMatch(node -> Feature.mayLead(node) && FeatureLevel.isBelow(node, Feature.DEPLOYMENTS.level()))) {
+            throw Refusal.unimplemented(Feature.DEPLOYMENTS.requirement() + " on all managers; see 'osmia node ls'")
+                    .exception();
+        }
+    }
+
+    private StoredDeployment record(View view, String id, List<ServiceWrite> undo) {
+        Caller caller = Caller.current();
+        StoredDeployment.Builder stored = StoredDeployment.newBuilder().setSequence(view.version())
+                .setCaller(caller.nodeId()).setRole(caller.role())
+                .setBackUp(request.getBackUp()).setReported(request.getReportsFailure())
+                .addAllServices(services(view, undo));
+        if (request.hasTimeout()) {
+            stored.setTimeout(request.getTimeout());
+        }
+        stored.getDeploymentBuilder().setStack(request.getStack()).setId(id)
+                .setAuthor(new ServiceCalls(parts.access(), parts.placement()).author())
+                .setSource(Lines.cut(request.getSource()))
+                .setSubmitted(parts.access().now()).setAtomic(request.getAtomic())
+                .setUnattended(request.getUnattended())
+                .addAllChanges(Specs.summary(request.getWritesList())).setChangesLeft(request.getWritesCount())
+                .addAllWarnings(Lines.cut(request.getWarningsList())).addAllMounts(Lines.cut(request.getMountsList()));
+        return stored.build();
+    }
+
+    private Collection<ServiceProgress> services(View view, List<ServiceWrite> undo) {
+        Map<String, ServiceProgress> services = new LinkedHashMap<>();
+        request.getWritesList().forEach(write -> services.put(ServiceWrites.name(write),
+                Specs.expecting(ServiceWrites.name(write), write.getAfter())));
+        for (String watched : request.getWatchedList()) {
+            services.computeIfAbsent(watched,
+                    name -> Specs.expecting(name,
+                            Specs.service(view, name).map(Service::getSpec).filter(this::isInStack)
+                                    .orElseThrow(() -> Refusal.notFound("service", Lines.cut(name)).exception())));
+        }
+        undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
+                name -> Specs.expecting(name, Specs.present(view, name))));
+        return services.values();
+    }
+
+    /** Deployments that have ended go first. */
+    private void removeOldest() {
+        View view = parts.view();
+        List<StoredDeployment> all = DeploymentRecords.ofStack(view, request.getStack());
+        int surplus = all.size() - (request.getStack().isEmpty() ? KEPT_WITHOUT_STACK : KEPT);
+        all.stream().sorted(Comparator.comparing(stored -> !stored.getDeployment().hasEnded()))
+                .limit(Math.max(0, surplus))
+                .forEach(stored -> parts.writeAll(DeploymentRecords.of(stored).removal(view)));
+    }
+}

@@ -1,0 +1,57 @@
+package io.osmia.orchestrator;
+
+import io.osmia.model.TaskRole;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.orchestrator.internal.update.UpdateReport;
+import io.osmia.orchestrator.internal.update.UpdateRules;
+import io.osmia.scheduler.PlacementRules;
+import io.osmia.settings.ConvergenceRules;
+import io.osmia.settings.OneShots;
+import io.osmia.store.By;
+import io.osmia.store.PinnedTasks;
+import io.osmia.store.RecordKind;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.osmia.ServiceConvergence;
+import io.osmia.wire.osmia.StagedUpdate;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Instant;
+import java.util.List;
+
+/** The tasks of one service in one state of the store, for those who judge its update. */
+public record ServiceView(View view, Service service, PlacementRules placement) {
+
+    public ServiceConvergence convergence() {
+        return ConvergenceRules.evaluate(service, counted(), this::isUpToDate,
+                ConvergenceRules.needsNodes(service) ? view.find(Table.NODES, By.ALL) : List.of(),
+                node -> placement.matches(service.getSpec().getTask().getPlacement(), node));
+    }
+
+    /** All tasks, also those that have ended, apart from a set that stands by. */
+    public List<Task> counted() {
+        StagedUpdate staged = RecordKind.STAGED_UPDATE.get(view, service.getId());
+        return view.find(Table.TASKS, By.service(service.getId())).stream()
+                .filter(task -> staged.getPhase() != StagedUpdate.Phase.STANDBY
+                        || TaskRole.of(staged, task) == TaskRole.LIVE)
+                .map(task -> PinnedTasks.asCounted(view, task))
+                .toList();
+    }
+
+    public boolean isUpToDate(Task task) {
+        return !DirtyCheck.of(placement).dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()));
+    }
+
+    /** Whether a task with the newest spec has ended by itself after this time. Only a server crashes with the exit code 0. */
+    public boolean hasCrashed(Task task, Instant since) {
+        return TaskStates.failsUpdate(task) && TaskStates.reported(task).isAfter(since) && isUpToDate(task)
+                && (task.getStatus().getState() != TaskState.COMPLETE || OneShots.isServer(task));
+    }
+
+    /** The edit that pauses the update or rolls it back, as its failure action says. */
+    public Edit failUpdate(String reason) {
+        return UpdateReport.abandoned(service, UpdateRules.of(service), ": " + reason);
+    }
+}
