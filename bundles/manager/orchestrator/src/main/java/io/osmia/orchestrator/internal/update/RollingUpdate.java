@@ -420,6 +420,8 @@ final class RollingUpdate {
             if (waits) {
                 restarts.starts().add(clean, others(SlotTasks.alive(view, slot.key()), clean), Duration.ZERO, now);
             }
+        } else if (runs(clean)) {
+            retireOthers(view, slot.key(), clean, edits); // a task that hangs in its start causes no further step
         } else if (waits && !restarts.starts().contains(clean.getId())) {
             restarts.starts().add(clean, List.of(), Duration.ZERO, now);
         }
