@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class DeploymentDriver implements Reactor {
 
     private static final Duration INTERVAL = Duration.ofMillis(250);
+    /** The interval when no service, task or node has changed for {@link #QUIET}. */
+    private static final Duration QUIET_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration QUIET = Duration.ofSeconds(6);
     /** A step reads all specs and tasks of the deployment, so the interval grows by these times for each. */
     private static final Duration PER_SERVICE = Duration.ofMillis(5);
     private static final Duration PER_TASK = Duration.ofNanos(200_000);
@@ -57,7 +60,8 @@ public final class DeploymentDriver implements Reactor {
     /** Lacks the deployments that sleep. */
     private final SortedMap<String, Instant> lastStep = new TreeMap<>();
 
-    private @Nullable Instant cleanUpAt;
+    private Instant quietFrom = Instant.MIN;
+private @Nullable Instant cleanUpAt;
     private @Nullable List<Problem> reported;
 
     /** @param recordChanged gets the key of each deployment whose record may have changed */
@@ -141,13 +145,19 @@ public final class DeploymentDriver implements Reactor {
                 cleanUpAt = now.plus(LINGER);
             }
         }
+        if (commit.changes().stream().anyMatch(change -> !(change.object() instanceof Resource))) {
+            if (now.isAfter(quietFrom)) {
+                lastStep.keySet().forEach(key -> due.set(key, now.plus(INTERVAL)));
+            }
+            quietFrom = now.plus(QUIET);
+        }
         runs.keySet().forEach(key -> wake(key, now));
     }
 
     private void wake(String key, Instant now) {
         if (runs.get(key) instanceof DeploymentRun run && lastStep.putIfAbsent(key, now) == null) {
             List<ServiceProgress> services = run.present().getServicesList();
-            due.set(key, now.plus(INTERVAL).plus(PER_SERVICE.multipliedBy(services.size()))
+            due.set(key, now.plus(now.isAfter(quietFrom) ? QUIET_INTERVAL : INTERVAL).plus(PER_SERVICE.multipliedBy(services.size()))
                     .plus(PER_TASK.multipliedBy(services.stream().mapToLong(ServiceProgress::getDone).sum())));
         }
     }

@@ -1,6 +1,9 @@
 package io.osmia.deployments.internal;
 
+import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.Staging;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.ServiceWrites;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
@@ -14,6 +17,7 @@ import io.osmia.wire.osmia.StoredDeployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.UpdateStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,13 +35,14 @@ final class Rollback {
      * The inverse writes of a new deployment. If it supersedes an atomic one that was never ready, they lead back to the specs before
      * that one: its own specs may be as bad.
      */
-    static List<ServiceWrite> prepare(View view, SubmitDeploymentRequest request) {
+    static List<ServiceWrite> prepare(View view, SubmitDeploymentRequest request, DirtyCheck check) {
         SortedMap<String, ServiceWrite> undo = new TreeMap<>();
         Set<String> changed = new TreeSet<>();
         for (ServiceWrite write : request.getWritesList()) {
             String name = ServiceWrites.name(write);
             ServiceSpec present = Specs.present(view, name);
-            undo.put(name, write(Specs.target(write, present), present));
+            ServiceSpec former = Specs.service(view, name).map(service -> lastThatRan(view, service, check)).orElse(present);
+            undo.put(name, write(Specs.target(write, present), former));
             if (!Specs.same(present, write.getAfter())) {
                 changed.add(name);
             }
@@ -53,6 +58,13 @@ final class Rollback {
             }
         }
         return undo.values().stream().filter(Rollback::changesSomething).toList();
+    }
+
+    /** As for the rollback of one service, a spec that has never run, has paused or was not promoted is no way back. */
+    private static ServiceSpec lastThatRan(View view, Service service, DirtyCheck check) {
+        boolean unproven = service.getUpdateStatus().getState() == UpdateStatus.UpdateState.PAUSED
+                || Staging.isUnpromoted(RecordKind.STAGED_UPDATE.get(view, service.getId())) || Revision.hasNeverRun(view, service, check);
+        return unproven && service.hasPreviousSpec() && !ServiceSettings.STOPPED.isSet(service.getSpec()) ? service.getPreviousSpec() : service.getSpec();
     }
 
     /** The writes that are needed now, in their order. A service may not have been written yet, or have rolled back by itself. */

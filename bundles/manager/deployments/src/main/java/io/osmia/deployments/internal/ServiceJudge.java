@@ -76,7 +76,7 @@ final class ServiceJudge {
             }
             case PROMOTABLE -> {
                 progress.clearWaited();
-                yield new Finding.Waiting("service " + progress.getName() + " waits for its promotion", true);
+                yield rollsBack ? Finding.DONE : new Finding.Waiting("service " + progress.getName() + " waits for its promotion", true);
             }
             case PAUSED, ROLLED_BACK -> failedUpdate("its new tasks have failed");
             case ENDED -> failed(Cause.ENDED, state.getJob() ? "the job has not completed" : "its tasks have ended");

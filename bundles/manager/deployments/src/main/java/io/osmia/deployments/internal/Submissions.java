@@ -5,6 +5,7 @@ import io.osmia.control.Refusal;
 import io.osmia.control.calls.ServiceCalls;
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.Ownership;
+import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.ServiceWrites;
 import io.osmia.store.By;
@@ -49,7 +50,7 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
         ServiceWriter.tryAll(parts, request.getWritesList());
 
         View view = parts.view();
-        List<ServiceWrite> undo = request.getAtomic() ? Rollback.prepare(view, request) : List.of();
+        List<ServiceWrite> undo = request.getAtomic() ? Rollback.prepare(view, request, DirtyCheck.of(parts.placement())) : List.of();
         List<Consumer<Tx>> writes = records.filling(view, DeploymentRecords.Queue.FORWARD, request.getWritesList());
         writes.addAll(records.filling(view, DeploymentRecords.Queue.UNDO, undo));
         StoredDeployment stored = record(view, id, undo);

@@ -16,6 +16,7 @@ import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.Deployment.State;
 import io.osmia.wire.osmia.DeploymentFailure;
+import io.osmia.wire.osmia.StackRevision;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Service;
 import java.io.PrintStream;
@@ -46,7 +47,9 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
 
     /** Where the leader takes no deployment (rule 3.18.9), this command also waits and takes the changes back. */
     private Optional<Deployment> submit(SubmitDeploymentRequest.Builder settings) {
-        long before = settings.getAtomic() ? steps.history().current() : 0;
+        if (settings.getAtomic()) {
+            steps.history(); // refuses managers that keep none
+        }
         try {
             Optional<Deployment> submitted = steps.deploy(changes, settings, "deploy again to make them");
             if (submitted.isEmpty() && waits.isAsked()) {
@@ -57,15 +60,17 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
             if (!settings.getAtomic() || deployments().find(steps.name(), settings.getId()).isPresent()) {
                 throw e;
             }
-            throw takeBackHere(before, e instanceof StatusRuntimeException call ? Failure.of(call) : (Failure) e);
+            throw takeBackHere(settings.getId(), e instanceof StatusRuntimeException call ? Failure.of(call) : (Failure) e);
         }
     }
 
-    private Failure takeBackHere(long revision, Failure cause) {
+    private Failure takeBackHere(String id, Failure cause) {
         StackRollback history = client().retry(steps::history);
-        if (history.current() != revision + 1) {
-            return history.current() == revision ? cause : notTakenBack(cause);
+        List<Long> own = history.revisions().stream().filter(each -> each.getDeployment().equals(id)).map(StackRevision::getNumber).toList();
+        if (!own.equals(List.of(history.current()))) {
+            return own.isEmpty() ? cause : notTakenBack(cause);
         }
+        long revision = history.current() - 1;
         steps.warn(cause.getMessage() + "; taking the deployment back");
         steps.rollBack(steps.prepare(() -> history.to(revision, steps::warn)), revision);
         return awaitRollback();
@@ -77,7 +82,7 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
         }
         Optional<RuntimeException> seen = showProgress(submitted);
         Deployment verdict = deployments().await(submitted, state -> state.hasFailure() || state.getPromotable()
-                || (seen.isPresent() && !state.getAtomic()));
+                || !state.getAtomic());
         if (verdict.getAtomic() && verdict.hasFailure()) {
             deployments().cancel(verdict, ""); // the user sees the failure, so it is no problem of the cluster
         }
