@@ -62,7 +62,7 @@ final class AvailabilityRules {
                 || (task.getStatus().getState() == TaskState.NEW && !task.getStatus().getErr().isEmpty()),
                 "a held task is not placed, and has a reason", Rules.slot(task));
         boolean first = former == null
-                ? slot(view, task).count() == 1 && !Dependencies.isHeld(task)
+                ? slot(view, task).count() == 1 && !isNextAttempt(view, service, task) && !Dependencies.isHeld(task)
                 : Dependencies.isHeld(former) && task.getDesiredState() == TaskState.READY;
         // A task may have the previous spec, or wait while its service loses a dependency.
         List<String> own = ServiceSettings.DEPENDS_ON
@@ -73,6 +73,12 @@ final class AvailabilityRules {
                             && (admits(commit.before(), dependency, task) || admits(view, dependency, task))),
                     "the first task of a slot waits for the dependencies", Rules.slot(task));
         }
+    }
+
+    /** {@link Rules#sameSlot} takes slot 0 of a replicated job for that of a node, and so misses its earlier attempts. */
+    private static boolean isNextAttempt(View view, Service job, Task task) {
+        return job.getSpec().hasReplicatedJob() && view.find(Table.TASKS, By.service(job.getId())).stream()
+                .filter(other -> other.getSlot() == task.getSlot() && other.getJobIteration().equals(task.getJobIteration())).count() > 1;
     }
 
     /** Rules 3.12.1 and 3.12.5. */

@@ -6,6 +6,7 @@ import io.osmia.autoscaler.internal.Measurer;
 import io.osmia.autoscaler.internal.MetricSources;
 import io.osmia.containers.internal.tasks.ContainerSupervisor;
 import io.osmia.containment.Attempts;
+import io.osmia.deployments.internal.DeploymentDriver;
 import io.osmia.dispatcher.internal.Dispatching;
 import io.osmia.dispatcher.internal.Pace;
 import io.osmia.dispatcher.internal.SessionMessages;
@@ -48,7 +49,9 @@ final class Leader implements AutoCloseable {
     private final SteppedLoop scheduling;
     private final SteppedLoop dispatcher;
     private @Nullable SteppedLoop autoscaler;
-    private boolean alive = true;
+    private @Nullable DeploymentDriver driver;
+private @Nullable SteppedLoop deploying;
+private boolean alive = true;
 
     Leader(SimulatedCluster cluster, long term) {
         this.cluster = cluster;
@@ -105,6 +108,22 @@ final class Leader implements AutoCloseable {
         if (cluster.hasContainers()) {
             runContainers();
         }
+        if (cluster.deployments().isEnabled()) {
+            runDeployments();
+        }
+    }
+
+    void runDeployments() {
+        driver = cluster.deployments().driver(mortal, term);
+        deploying = loops.addUnstarted("deployments", driver);
+    }
+
+    /** Runs a call on the loop for deployments. The leader may die in it. */
+    void call(Consumer<DeploymentDriver> call) {
+        guard(() -> {
+            Objects.requireNonNull(deploying).step();
+            call.accept(Objects.requireNonNull(driver));
+        });
     }
 
     void runDataTracker() {

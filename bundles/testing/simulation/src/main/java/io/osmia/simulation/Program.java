@@ -28,7 +28,11 @@ enum Program {
     /** Starts at the third attempt or so. */
     FLAKY,
     /** Needs a minute to become healthy. */
-    INITIALIZING;
+    INITIALIZING,
+    /** Never becomes healthy, and has a start period of a day. */
+    UNHEALTHY,
+    /** Runs for longer than an update monitors it, and then ends with an error. */
+    LATE;
 
     private static final Duration NEVER = Duration.ofDays(365);
     private static final List<Program> ALL = List.of(values());
@@ -49,8 +53,16 @@ enum Program {
     Duration time(Step step, Chance chance) {
         return switch (step) {
             case PREPARE -> chance.millis(10, 2_000);
-            case START -> this == INITIALIZING ? Duration.ofMinutes(1) : chance.millis(10, 500);
-            case AWAIT -> this == CRASHING || this == FINISHING ? chance.millis(2_000, 20_000) : NEVER;
+            case START -> switch (this) {
+                case INITIALIZING -> Duration.ofMinutes(1);
+                case UNHEALTHY -> Duration.ofDays(1);
+                default -> chance.millis(10, 500);
+            };
+            case AWAIT -> switch (this) {
+                case CRASHING, FINISHING -> chance.millis(2_000, 20_000);
+                case LATE -> chance.millis(15_000, 60_000);
+                default -> NEVER;
+            };
             case SHUTDOWN -> switch (this) {
                 case STUBBORN -> NEVER;
                 case SLOW -> chance.millis(3_000, 9_000);

@@ -74,6 +74,8 @@ public final class Script {
      * statistics a fails|returns       the node reports no usage
      * rebalance web max-moves=2        without a name, all services
      * update web image=broken ...      change; also: rollback web, promote web, remove web
+     * deploy atomic; web image=x; ...  a deployment of the stack 'shop': see {@link Deployments#submit}; also: cancel, show deployments
+     * cluster deployments              the loop for deployments runs without one, for the deadlines of updates
      * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
      * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1, discard db.1
      * write|delete VOLUME NODE         by hand; show data: the files; also: show data problems, show data advice
@@ -152,6 +154,8 @@ public final class Script {
             case "run" -> users.run(name);
             case "rebalance" -> users.rebalance(name.isEmpty() ? List.of() : List.of(name),
                     more.isEmpty() ? 0 : Long.parseLong(more.getFirst().replace("max-moves=", "")));
+            case "deploy", "deploy;" -> cluster.deployments().submit(String.join(" ", words));
+            case "cancel" -> cluster.deployments().cancel();
             case "rollback" -> users.rollBack(name);
             case "promote" -> users.promote(name);
             case "remove" -> users.removeService(name);
@@ -174,7 +178,8 @@ public final class Script {
     private void configureCluster(String setting) {
         String[] parts = setting.split("=", 2);
         switch (parts[0]) {
-            case "history" -> users.keepHistory(Long.parseLong(parts[1]));
+            case "deployments" -> cluster.deployments().enable();
+case "history" -> users.keepHistory(Long.parseLong(parts[1]));
             case "volume-policy" -> users.labelCluster(ServiceSettings.VOLUMES.key(), parts[1]);
             default -> throw new IllegalArgumentException("a cluster has no setting '" + parts[0] + "'");
         }
@@ -236,7 +241,8 @@ public final class Script {
             case "show nodes" -> nodes();
             case "show scaling" -> scaling();
             case "show alerts" -> Objects.requireNonNull(problems, "no command 'alerts'").takeAlerts();
-            case "show runs" -> runs();
+            case "show deployments" -> cluster.deployments().lines();
+case "show runs" -> runs();
             case "show history" -> history();
             default -> tasks(line.equals("show all"));
         };

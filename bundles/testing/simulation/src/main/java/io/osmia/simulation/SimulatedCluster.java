@@ -40,7 +40,8 @@ final class SimulatedCluster {
     private final History history = new History(timeline::now);
     private final Storage storage = new Storage(this);
     private final Load load = new Load(this);
-    private final Rules rules;
+    private final Deployments deployments = new Deployments(this);
+private final Rules rules;
 
     private @Nullable Leader leader;
     private long term;
@@ -256,7 +257,11 @@ final class SimulatedCluster {
         return localVolumes;
     }
 
-    Storage storage() {
+    Deployments deployments() {
+return deployments;
+}
+
+Storage storage() {
         return storage;
     }
 

@@ -81,7 +81,7 @@ final class Users {
     }
 
     /** The history of a service names its callers. */
-    private static void asUser(Runnable call) {
+    static void asUser(Runnable call) {
         Context.current().withValue(Caller.KEY, USER).run(call);
     }
 
@@ -143,7 +143,7 @@ final class Users {
         asUser(() -> services(name).create(CreateServiceRequest.newBuilder().setSpec(wanted).build()));
     }
 
-    private void enableLoops(ServiceSpec wanted) {
+    void enableLoops(ServiceSpec wanted) {
         if (NamedVolumes.anyWritten(wanted.getTask(), ServiceSettings.VOLUMES.isSet(wanted))) {
             cluster.haveLocalVolumes();
         }
