@@ -23,6 +23,7 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
 
 /** Judges one service of a deployment in one state of the store (rules 3.18.3 to 3.18.5), and advances its timers. */
 final class ServiceJudge {
+
+    /** Timers rest under a leader of an older release. A version that has run for days then must not be taken back for one crash. */
+    private static final Duration LONGEST_PAUSE = Duration.ofHours(6);
 
     private final StoredDeployment stored;
     private final ServiceProgress.Builder progress;
@@ -61,7 +65,7 @@ final class ServiceJudge {
         }
         List<Task> crashed = crashed(ended);
         if (stored.getDeployment().getState() == Deployment.State.OBSERVING) {
-            return observe(crashed);
+            return observe(crashed, Times.of(now));
         }
         if (!crashed.isEmpty()) {
             progress.clearReady(); // other services are still starting, and it may need them
@@ -102,8 +106,9 @@ final class ServiceJudge {
         return Duration.ofMillis(progress.getUnchanged());
     }
 
-    private Finding observe(List<Task> crashed) {
-        if (stored.getElapsed() >= times.observation().toMillis()) {
+    private Finding observe(List<Task> crashed, Instant now) {
+        boolean outdated = Times.of(stored.getDeployment().getReady()).plus(times.observation()).plus(LONGEST_PAUSE).isBefore(now);
+        if (outdated || stored.getElapsed() >= times.observation().toMillis()) {
             return Finding.DONE;
         }
         float slots = crashed.stream().map(task -> TaskFacts.name(task, service)).distinct().count();
