@@ -3,7 +3,9 @@ package io.osmia.client.plugin;
 import io.osmia.api.notification.Problem;
 import io.osmia.client.OsmiaClient;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** What one run of a {@link Controller} works with. Thread-safe. */
@@ -21,10 +23,30 @@ public interface ControllerContext {
 
     /**
      * Reads a stack and compares it with the cluster; writes nothing. The plan's calls fail when those of {@link #client} do. While the
-     * registry of a new image gives no answer, this call fails with the status {@code UNAVAILABLE}.
+     * registry of a new image gives no answer, this call fails with the status {@code UNAVAILABLE}. For an unattended request
+     * it also does while neither the registry nor a node has the image.
      */
     default StackPlan plan(StackRequest request) {
         throw new UnsupportedOperationException("only a controller that a node runs can deploy stacks");
+    }
+
+    /**
+     * Identifies what the files of a request ask for, whatever runs now. Variables and mounted files count; comments, the order of keys
+     * and unused files do not. It can confirm a guessed password, so keep it from viewers.
+     *
+     * @return empty if the files have a mistake, which {@link #plan} names
+     */
+    default Optional<String> checksum(StackRequest request) {
+        throw new UnsupportedOperationException("only a controller that a node runs can read stacks");
+    }
+
+    /**
+     * Reads variables in the syntax of Compose's {@code .env}. Warnings and errors name a line, and quote nothing of the text.
+     *
+     * @throws IllegalArgumentException if the text is malformed
+     */
+    default Map<String, String> variables(String text, Consumer<String> warnings) {
+        throw new UnsupportedOperationException("only a controller that a node runs can read variables");
     }
 
     /** {@return the data of the secret with this name as text; empty if it does not exist, or has a driver} */

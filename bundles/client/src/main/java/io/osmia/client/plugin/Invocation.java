@@ -17,6 +17,11 @@ public interface Invocation {
         return true;
     }
 
+    /** {@return whether the user has the role deployer for this team; false for operators and viewers} */
+    default boolean isDeployerOf(String team) {
+        return false;
+    }
+
     /** {@return all values that the user has given for the parameter} */
     List<String> values(String parameter);
 

@@ -18,15 +18,24 @@ import java.util.Map;
  * @param began store it before {@link StackPlan#apply}: a request with the same version and time continues that deployment, and
  *     writes no service twice
  * @param retry whether jobs run again and paused updates resume although no spec has changed
+ * @param unattended whether nobody waits for the result. The plan then waits for an image that has not been pushed yet, and keeps
+ *     one digest for each tag; the deployment gets the default deadline and observation
+ * @param variablesInDotEnv whether a service with {@code env_file: .env} also gets the variables; that file may then be missing
  */
 public record StackRequest(String stack, FileTree tree, String folder, List<String> files,
         Map<String, String> variables, boolean prune, List<String> teams, String version, Instant began,
-        boolean retry) {
+        boolean retry, boolean unattended, boolean variablesInDotEnv) {
 
     /** Copies the collections. */
     public StackRequest {
         files = List.copyOf(files);
         variables = Map.copyOf(variables);
         teams = List.copyOf(teams);
+    }
+
+    /** A request that is not unattended, and whose variables are no part of {@code .env}. */
+    public StackRequest(String stack, FileTree tree, String folder, List<String> files, Map<String, String> variables,
+            boolean prune, List<String> teams, String version, Instant began, boolean retry) {
+        this(stack, tree, folder, files, variables, prune, teams, version, began, retry, false, false);
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /** The only access of a stack to files. */
@@ -30,6 +31,11 @@ public interface FileSource {
     InputStream open(Path file) throws IOException;
 
     boolean exists(Path file);
+
+    /** Variables that an {@code env_file} has beside its own, and that win over those. With any, the file may be missing. */
+    default Map<String, String> addedVariables(Path file) {
+        return Map.of();
+    }
 
     /** Relative paths start here. Empty if the files are in no folder; a relative bind mount is then refused. */
     Path workingFolder();

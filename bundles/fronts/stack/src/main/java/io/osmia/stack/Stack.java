@@ -1,5 +1,6 @@
 package io.osmia.stack;
 
+import io.osmia.stack.internal.mounts.StackChecksum;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.model.ImageReference;
@@ -147,6 +148,11 @@ public final class Stack {
     /** The files as one, in long form and with their variables expanded. */
     public String toYaml() {
         return YamlWriter.write(document);
+    }
+
+    /** See {@link io.osmia.client.plugin.ControllerContext#checksum}. */
+    public String checksum() {
+        return StackChecksum.of(translated, specs, input.source());
     }
 
     /** The services, sorted by name, but each after its dependencies. They refer to networks, secrets and configs by name. */

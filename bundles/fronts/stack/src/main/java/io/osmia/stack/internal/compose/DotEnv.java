@@ -1,12 +1,17 @@
 package io.osmia.stack.internal.compose;
 
+import io.osmia.stack.StackException;
+import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.Value.Style;
 import io.osmia.text.TextFile;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,13 +19,38 @@ import java.util.regex.Pattern;
  * The file {@code .env}, with the syntax of Docker Compose: {@code export}, comments, quotes that may span lines, and variables in
  * values that are not in single quotes.
  */
-final class DotEnv {
+public final class DotEnv {
 
     private static final Pattern START =
             Pattern.compile("\\s*+(?:export\\s+)?([\\w.\\[\\]-]++)\\s*+(?:[=:]\\s*+(.*))?", Pattern.DOTALL);
+    private static final Pattern LINE = Pattern.compile("line \\d+");
     private static final Pattern COMMENT = Pattern.compile("\\s#");
 
     private DotEnv() {}
+
+    /**
+     * Reads a text whose parts must not appear in messages, as those of a password with a dollar sign would.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static Map<String, String> readSecret(String text, Consumer<String> warnings) {
+        List<TextFile.Line> lines = new ArrayList<>();
+        text.lines().forEach(line -> lines.add(new TextFile.Line(lines.size() + 1, line, false)));
+        Findings findings = new Findings(warning -> warnings.accept(lineOf(warning)
+                + ": a '$' names a variable that is not set and counts as empty; single quotes keep a value as it is"));
+        try {
+            Map<String, String> read = read("secret", lines, Map.of(), new Variables(Map.of(), findings, true), true);
+            findings.summarize();
+            return read;
+        } catch (StackException e) {
+            throw new IllegalArgumentException(
+                    lineOf(e.problems().getFirst()) + ": write it as NAME=VALUE or NAME='VALUE'");
+        }
+    }
+
+    private static String lineOf(String message) {
+        return LINE.matcher(message).results().map(MatchResult::group).findFirst().orElse("a line");
+    }
 
     /**
      * Returns the variables of the file, and defines them for later lines.

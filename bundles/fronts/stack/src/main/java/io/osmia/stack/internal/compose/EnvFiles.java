@@ -21,6 +21,8 @@ record EnvFiles(FileSource source, Map<String, String> project, Findings finding
         return Merge.withEnvFiles(service.change("env_file", files -> files.changeEach(file -> {
             Map<String, Value> entries = new LinkedHashMap<>();
             read(file, known, variables).forEach((name, value) -> entries.put(name, file.child(name, value)));
+            source.addedVariables(Path.of(file.get("path").text()))
+                    .forEach((name, value) -> entries.put(name, file.child(name, value)));
             Value read = file.child(LongForms.FILE_VARIABLES, entries);
             source.expanded(read::size);
             return file.put(read);
@@ -30,7 +32,7 @@ record EnvFiles(FileSource source, Map<String, String> project, Findings finding
     private Map<String, String> read(Value file, Map<String, String> known, Variables variables) {
         Path path = Path.of(file.get("path").text());
         if (!source.exists(path)) {
-            if (file.has("required") && !file.get("required").isTrue()) {
+            if ((file.has("required") && !file.get("required").isTrue()) || !source.addedVariables(path).isEmpty()) {
                 return Map.of();
             }
             throw file.problem("the env_file " + path + " is missing; " + (path.isAbsolute() ? "create" : "upload")

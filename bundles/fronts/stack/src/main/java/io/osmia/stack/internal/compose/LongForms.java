@@ -219,12 +219,15 @@ public final class LongForms {
             return (file.isMap() ? file : file.with(null)).put("path", path.toString());
         }
         Map<String, Value> entries = new LinkedHashMap<>();
-        if (!file.isMap() || !file.has("required") || file.get("required").isTrue() || fileSource.exists(path)) {
+        Map<String, String> added = fileSource.addedVariables(path);
+        boolean required = !file.isMap() || !file.has("required") || file.get("required").isTrue();
+        if ((required && added.isEmpty()) || fileSource.exists(path)) {
             pairsIn(path, file).forEach(pair -> put(entries, file, pair));
         }
         if (entries.values().stream().anyMatch(value -> REWRITTEN_BY_COMPOSE.matcher(value.text("")).find())) {
             findings.unlikeCompose(file, "env_file");
         }
+        added.forEach((name, value) -> entries.put(name, file.child(name, value)));
         return file.with(null).put("path", path.toString())
                 .put(file.child(FILE_VARIABLES, entries).changeEach(this::inherited));
     }

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -21,9 +22,16 @@ public final class TreeFiles implements FileSource {
 
     private final FileTree tree;
     private final NavigableMap<String, FileTree.Kind> files;
+    private final Map<Path, Map<String, String>> addedVariables;
     private long bytes;
 
     public TreeFiles(FileTree tree) {
+        this(tree, Map.of());
+    }
+
+    /** @param addedVariables by the normalized path of their file */
+    public TreeFiles(FileTree tree, Map<Path, Map<String, String>> addedVariables) {
+        this.addedVariables = addedVariables;
         this.tree = tree;
         this.files = new TreeMap<>(tree.files());
     }
@@ -45,6 +53,11 @@ public final class TreeFiles implements FileSource {
         return isOutside(file) || files.containsKey(file.normalize().toString());
     }
 
+    @Override
+    public Map<String, String> addedVariables(Path file) {
+        return addedVariables.getOrDefault(file.normalize(), Map.of());
+    }
+
     /** The file itself, or all files below the folder. */
     public List<Path> list(Path path) {
         String folder = path.toString().equals(".") ? "" : path + "/";
@@ -57,7 +70,7 @@ public final class TreeFiles implements FileSource {
         return files.get(file.toString()) == FileTree.Kind.EXECUTABLE;
     }
 
-    private static boolean isOutside(Path path) {
+    public static boolean isOutside(Path path) {
         return path.isAbsolute() || path.normalize().startsWith("..");
     }
 

@@ -3,6 +3,7 @@ package io.osmia.stack.internal.plugin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.StackPlan;
 import io.osmia.client.plugin.StackRequest;
@@ -10,6 +11,7 @@ import io.osmia.settings.Schedule;
 import io.osmia.stack.DeployOptions;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChange;
+import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackException;
 import io.osmia.stack.StackInput;
 import io.osmia.stack.Stacks;
@@ -20,7 +22,9 @@ import io.osmia.stack.internal.deploy.Writer;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.StackRevision;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.io.InputStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -35,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** The changes of one deployment that are still to be made. */
 final class ControllerPlan implements StackPlan {
@@ -42,23 +47,24 @@ final class ControllerPlan implements StackPlan {
     private final ManagedChannel channel;
     private final OsmiaClient client;
     private final StackRequest request;
+    private final StoredStack stored;
+    private final NodeContents nodes;
+    private final RegistryOutages outages = new RegistryOutages();
+    private final List<String> mounts = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<StackChange> changes = new ArrayList<>();
     private final Map<String, String> services = new TreeMap<>();
     private final Set<String> changedServices = new TreeSet<>();
 
-    ControllerPlan(ManagedChannel channel, StackRequest request) {
+    ControllerPlan(ManagedChannel channel, OsmiaClient operator, StackRequest request) {
         this.channel = channel;
-        RegistryOutages outages = new RegistryOutages();
         this.client = OsmiaClient.over(ClientInterceptors.intercept(channel, outages)).linearizable();
         this.request = request;
+        this.stored = new StoredStack(client, new Namespace(request.stack()));
+        this.nodes = new NodeContents(operator);
         try {
-            Stack stack = Stack.read(Stacks.checkedName(request.stack()), input(), warnings::add);
-            services.putAll(stack.positions());
-            DeployOptions options =
-                    new DeployOptions(request.prune(), DeployOptions.Resolve.CHANGED, _ -> Optional.empty());
-            select(stack.changes(client, options, warnings::add).changes());
+            plan(read(client, request, warnings::add));
         } catch (StackException e) {
             refusals.addAll(e.problems());
         } catch (InvalidPathException e) {
@@ -69,11 +75,51 @@ final class ControllerPlan implements StackPlan {
         }
     }
 
-    private StackInput input() {
-        TreeFiles tree = new TreeFiles(request.tree());
+    private void plan(Stack stack) {
+        services.putAll(stack.positions());
+        // An unattended deployment may have been taken back since, so the cluster does not tell what is left to do.
+        if (submitted().orElse(null) instanceof Deployment earlier && request.unattended()) {
+            earlier.getChangesList().forEach(change -> changedServices.add(change.getName()));
+            changedServices.retainAll(services.keySet());
+            mounts.addAll(earlier.getMountsList());
+            return;
+        }
+        DeployOptions options =
+                new DeployOptions(request.prune(), DeployOptions.Resolve.CHANGED, _ -> Optional.empty());
+        StackChanges all = stack.changes(client, options, warnings::add);
+        mounts.addAll(all.mounts());
+        select(all.changes());
+        if (request.unattended()) {
+            changes.replaceAll(new SharedDigests(client, stack.services(), stored.services())::applyTo);
+            changes.forEach(this::requireImage);
+        }
+    }
+
+    private void requireImage(StackChange change) {
+        String image = change.spec().getTask().getContainer().getImage();
+        if (outages.isMissing(image) && !image.equals(change.former().getTask().getContainer().getImage())
+                && !nodes.mayHaveImage(change.spec().getTask())) {
+            throw Status.UNAVAILABLE.withDescription(change.origin() + ": the deployment waits for the image " + image
+                    + ", which neither its registry nor a node has; push it, or correct its name").asRuntimeException();
+        }
+    }
+
+    /** The deployment of an earlier attempt, after the leader has made its writes. */
+    private Optional<Deployment> submitted() {
+        return client.deployments().find(request.stack(), deploymentId())
+                .map(found -> client.deployments().await(found, state -> state.getChangesLeft() == 0));
+    }
+
+    static Stack read(OsmiaClient client, StackRequest request, Consumer<String> warnings) {
+        return Stack.read(Stacks.checkedName(request.stack()), input(client, request), warnings);
+    }
+
+    private static StackInput input(OsmiaClient client, StackRequest request) {
         Path folder = Path.of(request.folder()).normalize();
         List<Path> files = request.files().stream().map(folder::resolve).toList();
         Path dotEnv = files.isEmpty() ? folder.resolve(".env") : files.getFirst().resolveSibling(".env");
+        TreeFiles tree = new TreeFiles(request.tree(),
+                request.variablesInDotEnv() ? Map.of(dotEnv.normalize(), request.variables()) : Map.of());
         List<Path> envFiles = tree.exists(dotEnv) ? List.of(dotEnv) : List.of();
         Map<String, String> variables = new HashMap<>(request.variables());
         variables.putIfAbsent("PWD", "."); // without it, ${PWD}/data would be /data of the node
@@ -100,7 +146,6 @@ final class ControllerPlan implements StackPlan {
 
     /** What an interrupted attempt has written. Such a service may have rolled back since, and a job must not run twice. */
     private Set<String> writtenServices() {
-        StoredStack stored = new StoredStack(client, new Namespace(request.stack()));
         Set<String> written = new HashSet<>();
         for (StackRevision revision : stored.revisions()) {
             if (revision.getDeployment().equals(deploymentId())) {
@@ -154,6 +199,17 @@ final class ControllerPlan implements StackPlan {
     }
 
     @Override
+    public List<String> mounts() {
+        return List.copyOf(mounts);
+    }
+
+    @Override
+    public List<String> dataChanges() {
+        DataChanges data = new DataChanges(changes);
+        return stored.services().isEmpty() ? data.underCompose(request.stack(), nodes) : data.inCluster();
+    }
+
+    @Override
     public Map<String, String> services() {
         return Collections.unmodifiableMap(services);
     }
@@ -165,7 +221,24 @@ final class ControllerPlan implements StackPlan {
 
     @Override
     public void apply() {
-        new Writer(client, deploymentId()).write(changes, _ -> {});
+        deploy(SubmitDeploymentRequest.getDefaultInstance());
+    }
+
+    @Override
+    public Optional<Deployment> deploy(SubmitDeploymentRequest settings) {
+        if (!refusals.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Deployment> earlier = submitted();
+        if (earlier.isPresent()) {
+            new Writer(client, deploymentId()).write(changes, _ -> {}); // the leader takes an id only once
+            return earlier;
+        }
+        Set<String> watched = new TreeSet<>(changedServices);
+        watched.retainAll(stored.services().keySet());
+        SubmitDeploymentRequest whole = settings.toBuilder().setStack(request.stack()).setId(deploymentId())
+                .setUnattended(request.unattended()).clearWrites().clearMounts().addAllWatched(watched).build();
+        return new StackChanges(changes, mounts, () -> {}).deploy(client, whole, _ -> {});
     }
 
     @Override

@@ -12,15 +12,22 @@ import io.grpc.Status;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Notices tags that a plan could not pin because their registry is unavailable. Nobody reads the warnings of a controller, and later
- * plans do not ask for an unchanged tag, so such an image would never get a digest. Thread-safe.
+ * Notices tags that a plan could not pin because their registry is unavailable or lacks them. Nobody reads the warnings of a
+ * controller, and later plans do not ask for an unchanged tag, so such an image would never get a digest. Thread-safe.
  */
 final class RegistryOutages implements ClientInterceptor {
 
     private final NavigableSet<String> problems = new ConcurrentSkipListSet<>();
+    private final Set<String> missing = new ConcurrentSkipListSet<>();
+
+    /** Whether the registry has answered that it does not have the image. */
+    boolean isMissing(String image) {
+        return missing.contains(image);
+    }
 
     void requireNone() {
         if (!problems.isEmpty()) {
@@ -57,6 +64,9 @@ final class RegistryOutages implements ClientInterceptor {
     }
 
     private void note(String image, ResolveImageResponse answer) {
+        if (answer.getMissing()) {
+            missing.add(image);
+        }
         if (answer.getUnavailable() && !image.contains("@")) {
             problems.add("the deployment waits for the digest of " + image + ": " + answer.getProblem());
         }

@@ -54,6 +54,11 @@ final class RemoteInvocation implements Invocation {
     }
 
     @Override
+    public boolean isDeployerOf(String team) {
+        return ClientRole.ofCertificate(unit).orElse(null) == ClientRole.DEPLOYER && !team.isEmpty() && seesTeam(team);
+    }
+
+    @Override
     public List<String> values(String parameter) {
         return request.getValuesOrDefault(parameter, CommandWords.getDefaultInstance()).getWordsList();
     }

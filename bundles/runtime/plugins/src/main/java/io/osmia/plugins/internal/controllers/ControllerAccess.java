@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.controllers;
 
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.StackPlan;
 import io.osmia.client.plugin.StackRequest;
 import io.osmia.client.trial.StackPlanner;
@@ -52,10 +53,10 @@ final class ControllerAccess {
         }
     }
 
-    StackPlan plan(StackRequest request) {
+    StackPlan plan(OsmiaClient operator, StackRequest request) {
         ManagedChannel channel = open(controller + "@" + request.version(), request.teams());
         try {
-            return planner().plan(channel, request);
+            return planner().plan(channel, operator, request);
         } catch (RuntimeException e) {
             channel.shutdownNow();
             throw e;
@@ -63,7 +64,7 @@ final class ControllerAccess {
     }
 
     /** The start is transient, so that the bundle adds nothing to the next start of the node. */
-    private StackPlanner planner() {
+    StackPlanner planner() {
         try {
             for (Bundle bundle : context.getBundles()) {
                 if (StackPlanner.BUNDLE.equals(bundle.getSymbolicName())) {

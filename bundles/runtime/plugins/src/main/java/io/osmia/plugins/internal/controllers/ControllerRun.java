@@ -16,7 +16,9 @@ import io.osmia.transport.Backoff;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,7 +99,17 @@ final class ControllerRun implements ControllerContext {
 
     @Override
     public StackPlan plan(StackRequest request) {
-        return access.plan(request);
+        return access.plan(client(), request);
+    }
+
+    @Override
+    public Optional<String> checksum(StackRequest request) {
+        return access.planner().checksum(client(), request);
+    }
+
+    @Override
+    public Map<String, String> variables(String text, Consumer<String> warnings) {
+        return access.planner().variables(text, warnings);
     }
 
     @Override

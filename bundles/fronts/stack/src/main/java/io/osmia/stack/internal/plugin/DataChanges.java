@@ -1,0 +1,107 @@
+package io.osmia.stack.internal.plugin;
+
+import io.osmia.model.ImageReference;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.VolumePolicy;
+import io.osmia.stack.StackChange;
+import io.osmia.wire.swarmkit.Mount;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the mounts at which changes would give a service other data than it has now. */
+record DataChanges(List<StackChange> changes) {
+
+    /** Compares with the deployed services. */
+    List<String> inCluster() {
+        List<String> lines = new ArrayList<>();
+        for (StackChange change : changes) {
+            if (!change.spec().hasTask() || isDisposable(change.spec())) {
+                continue;
+            }
+            for (Mount former : predecessors(change).flatMap(DataChanges::data).toList()) {
+                otherStart(former, change).ifPresent(start -> lines.add(change.origin() + ": service " + change.name()
+                        + " has its data of " + former.getTarget() + " in " + former.getSource() + ", and would start " + start));
+            }
+        }
+        return lines;
+    }
+
+    /** For a stack without services. Only a move finds the bind mounts and anonymous volumes of Compose's containers. */
+    List<String> underCompose(String stack, NodeContents nodes) {
+        if (changes.stream().allMatch(change -> volumes(change).isEmpty())
+                || !(nodes.nodeOfProject(stack).orElse(null) instanceof String node)) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        for (StackChange change : changes) {
+            for (Mount mount : volumes(change)) {
+                String volume = mount.getSource().replace("{{.Task.Slot}}", "1");
+                if (!volume.contains("{{") && !nodes.hasVolume(volume)) {
+                    lines.add(change.origin() + ": service " + change.name() + " would start with an empty "
+                            + mount.getTarget() + ", but " + node + " has the Compose project " + stack
+                            + "; to keep its data, first run 'osmia stack up' in its folder there");
+                }
+            }
+        }
+        return lines;
+    }
+
+    /** A new service counts as renamed if the changes remove one with the same image. */
+    private Stream<ServiceSpec> predecessors(StackChange change) {
+        if (!change.request().hasCreateService()) {
+            return Stream.of(change.former());
+        }
+        return changes.stream().filter(other -> other.request().hasRemoveService()).map(StackChange::former)
+                .filter(removed -> repository(removed).equals(repository(change.spec())))
+                .filter(removed -> !data(removed).allMatch(this::isStillMounted));
+    }
+
+    private boolean isStillMounted(Mount former) {
+        return changes.stream().flatMap(change -> mounts(change.spec())).anyMatch(mount -> sameSource(mount, former));
+    }
+
+    private static Optional<String> repository(ServiceSpec spec) {
+        return ImageReference.parse(spec.getTask().getContainer().getImage()).map(ImageReference::repository);
+    }
+
+    /** Empty if the service keeps the data of this mount, though perhaps at another target. */
+    private static Optional<String> otherStart(Mount former, StackChange change) {
+        for (Mount mount : mounts(change.spec()).toList()) {
+            if (target(mount).equals(target(former)) && !mount.getSource().isEmpty() && !sameSource(mount, former)) {
+                return Optional.of("on " + mount.getSource());
+            }
+        }
+        boolean dropped =
+                change.request().hasUpdateService() && mounts(change.spec()).noneMatch(mount -> sameSource(mount, former));
+        return dropped ? Optional.of("without them") : Optional.empty();
+    }
+
+    private static boolean sameSource(Mount one, Mount other) {
+        return NamedVolumes.normalized(one.getSource()).equals(NamedVolumes.normalized(other.getSource()));
+    }
+
+    private static String target(Mount mount) {
+        return NamedVolumes.normalized(mount.getTarget());
+    }
+
+    private static List<Mount> volumes(StackChange change) {
+        return data(change.spec()).filter(mount -> NamedVolumes.outlivesTask(mount, false)).toList();
+    }
+
+    /** Volumes of other drivers and of the cluster hold data too. */
+    private static Stream<Mount> data(ServiceSpec spec) {
+        return mounts(spec).filter(mount -> !isDisposable(spec) && !mount.getReadonly() && !mount.getSource().isEmpty()
+                && (mount.getType() != Mount.Type.BIND || NamedVolumes.outlivesTask(mount, true)));
+    }
+
+    private static boolean isDisposable(ServiceSpec spec) {
+        return VolumePolicy.of(spec, List::of) == VolumePolicy.DISPOSABLE;
+    }
+
+    private static Stream<Mount> mounts(ServiceSpec spec) {
+        return spec.getTask().getContainer().getMountsList().stream();
+    }
+}
