@@ -3,28 +3,61 @@ package io.osmia.addon.git;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.Records;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** All that the cluster stores about a stack that follows git. Commands write the first three parts; the leader answers the request. */
-record Followed(Source source, boolean paused, Request request, Deployment deployment, Outage outage) {
+/**
+ * All that the cluster stores about a stack that follows git. Commands write the first three parts; the leader answers the request.
+ * Release 1.1.0 shares this JSON and drops the fields that it does not know, so the constructors fill those in.
+ */
+record Followed(Source source, boolean paused, Request request, LastCommit deployment, Outage outage, Notes notes) {
 
     static final String KIND = "git.stack";
 
-    /** The last {@code git sync}. */
-    record Request(String id, boolean plan, @Nullable Answer answer) {
+    Followed {
+        notes = Objects.requireNonNullElse(notes, Notes.NONE);
+    }
 
-        static final Request NONE = new Request("", false, Answer.failure(""));
+    /** The lines of the last plan that was deployed. */
+    record Notes(List<String> warnings, List<String> mounts) {
+
+        static final Notes NONE = new Notes(List.of(), List.of());
+    }
+
+    /** The last {@code git sync}. */
+    record Request(String id, boolean plan, boolean allowsOtherData, @Nullable Answer answer) {
+
+        static final Request NONE = new Request("", false, false, Answer.failure(Obstacle.SOURCE, ""));
 
         boolean isOpen() {
             return answer == null;
         }
     }
 
-    /** @param error empty after a success */
-    record Answer(String commit, List<String> changes, List<String> warnings, String error) {
+    /** Why a commit was not deployed. */
+    enum Obstacle {
+        /** The repository or a secret cannot be read. */
+        SOURCE,
+        /** The commit is refused. */
+        COMMIT,
+        /** The commit waits for an image or for the cluster. */
+        WAIT
+    }
 
-        static Answer failure(String error) {
-            return new Answer("", List.of(), List.of(), error);
+    /**
+     * @param error empty after a success
+     * @param deployments the ids of those that decide about the commit, the oldest first
+     */
+    record Answer(String commit, List<String> changes, List<String> warnings, String error, List<String> mounts,
+            List<String> deployments, @Nullable Obstacle obstacle) {
+
+        Answer {
+            mounts = Objects.requireNonNullElse(mounts, List.of());
+            deployments = Objects.requireNonNullElse(deployments, List.of());
+        }
+
+        static Answer failure(Obstacle obstacle, String error) {
+            return new Answer("", List.of(), List.of(), error, List.of(), List.of(), obstacle);
         }
     }
 
@@ -59,23 +92,31 @@ record Followed(Source source, boolean paused, Request request, Deployment deplo
     }
 
     Followed withPaused(boolean next) {
-        return new Followed(source, next, request, deployment, outage);
+        return new Followed(source, next, request, deployment, outage, notes);
     }
 
     Followed with(Request next) {
-        return new Followed(source, paused, next, deployment, outage);
+        return new Followed(source, paused, next, deployment, outage, notes);
     }
 
-    Followed with(Deployment next) {
-        return new Followed(source, paused, request, next, outage);
+    Followed with(LastCommit next) {
+        return new Followed(source, paused, request, next, outage, notes);
     }
 
     Followed with(Outage next) {
-        return new Followed(source, paused, request, deployment, next);
+        return new Followed(source, paused, request, deployment, next, notes);
+    }
+
+    Followed with(Source next) {
+        return new Followed(next, paused, request, deployment, outage, notes);
+    }
+
+    Followed with(Notes next) {
+        return new Followed(source, paused, request, deployment, outage, next);
     }
 
     /** Unchanged unless that request is still open. */
     Followed answering(Request asked, Answer answer) {
-        return asked.isOpen() && asked.equals(request) ? with(new Request(asked.id, asked.plan, answer)) : this;
+        return asked.isOpen() && asked.equals(request) ? with(new Request(asked.id, asked.plan, asked.allowsOtherData, answer)) : this;
     }
 }

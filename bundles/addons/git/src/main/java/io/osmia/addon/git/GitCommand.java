@@ -1,6 +1,8 @@
 package io.osmia.addon.git;
 
 import io.osmia.addon.git.Followed.Answer;
+import io.osmia.addon.git.Followed.Notes;
+import io.osmia.addon.git.Followed.Obstacle;
 import io.osmia.addon.git.Followed.Outage;
 import io.osmia.addon.git.Followed.Request;
 import io.osmia.client.OsmiaClient;
@@ -11,7 +13,6 @@ import io.osmia.client.plugin.Records;
 import io.osmia.client.plugin.Syntax;
 import io.osmia.wire.osmia.ListTeamsRequest;
 import io.osmia.wire.osmia.TeamsGrpc;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -28,21 +29,22 @@ public final class GitCommand implements Command {
 
     private static final String STACK = "STACK";
     private static final String STACK_HELP = "Name of the stack.";
-    private static final Duration LONGEST_SYNC = Duration.ofMinutes(5);
-    private static final int TIMED_OUT = 4;
-    private static final int WOULD_CHANGE = 6;
+    private static final String OTHER_DATA = "--allow-other-data";
+    private static final String OTHER_DATA_HELP = "Deploy this commit even if a service starts on other data than it has now.";
+    private static final String ATOMIC_HELP = "Take a commit back as a whole if one of its services fails.";
 
-    /** Reads the records, which are closed to viewers and teams. */
+    /** Reaches the records, which are closed to viewers and teams. */
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
     volatile @Nullable OsmiaClient plugin;
 
     @Override
     public Syntax syntax() {
         return Syntax.group("git", "Deploy stacks from git repositories.",
-                Syntax.command("add", "Deploy a stack from a branch, now and after each commit.", GitCommand::add)
+                Syntax.command("add", "Deploy a stack from a branch or a tag, now and after each commit.", GitCommand::add)
                         .argument(STACK, STACK_HELP)
                         .argument("URL", "The repository, by HTTPS or SSH.")
                         .option("--branch", "NAME", "The branch to follow. Default: main.")
+                        .option("--tag", "NAME", "The tag to follow, in place of a branch.")
                         .option("--path", "FOLDER", "The project's folder in the repository. Default: its root.")
                         .option("--file", "NAME",
                                 "A stack file in that folder, as for 'stack deploy -c'. Repeatable. Default: compose.yaml, as for 'stack up'.")
@@ -51,16 +53,26 @@ public final class GitCommand implements Command {
                         .option("--host-key", "KEY", "The public key of the SSH server, such as 'ssh-ed25519 AAAA...'.")
                         .file("--ca", "The certificate of the HTTPS server's private CA.")
                         .option("--variables", "SECRET",
-                                "The secret with variables for the files, as lines NAME=VALUE.")
+                                "The secret with variables for the files, in the syntax of .env.")
                         .option("--team", "TEAM",
                                 "Deploy with this team's rights and policies, not with an operator's.")
                         .flag("--prune", "Remove services that a commit no longer has.")
+                        .flag("--atomic", ATOMIC_HELP)
+                        .flag(OTHER_DATA, OTHER_DATA_HELP)
                         .flag("--paused", "Deploy nothing before 'git sync' or 'git resume'."),
                 Syntax.command("ls", "List the stacks with their commits, differences and problems.", this::list)
-                        .listing(),
+                        .flag("--mounts", "Also show where the mounted paths are.").listing(),
                 Syntax.command("sync", "Deploy the newest commit now, also a failed one. Undoes changes made by hand.",
-                        GitCommand::sync).argument(STACK, STACK_HELP)
-                        .flag("--plan", "Only show the changes; exit with 6 if there are any."),
+                        this::sync).argument(STACK, STACK_HELP)
+                        .flag("--plan", "Only show the changes; exit with 6 if there are any.")
+                        .flag("--wait", "Wait until the services are ready; exit as 'stack deploy --wait' does.")
+                        .option("--timeout", "TIME", "How long to wait, up to 9m. Default: 5m.")
+                        .flag(OTHER_DATA, OTHER_DATA_HELP),
+                Syntax.command("set", "Change how the next commits are deployed.", GitCommand::set)
+                        .argument(STACK, STACK_HELP)
+                        .flag("--atomic", ATOMIC_HELP)
+                        .flag("--no-atomic", "Leave a failed commit as it is.")
+                        .flag("--dotenv", "Read the secret of --variables as a .env, as new stacks do."),
                 Syntax.command("pause", "Deploy no new commits.", call -> pause(call, true)).argument(STACK,
                         STACK_HELP),
                 Syntax.command("resume", "Deploy new commits again.", call -> pause(call, false)).argument(STACK,
@@ -70,7 +82,13 @@ public final class GitCommand implements Command {
     }
 
     private static void add(Invocation call) {
-        Source source = Source.of(call);
+        Source source = Source.of(call, OlderManagers.find(call.client()).isEmpty());
+        Source.require(!call.isSet("--paused") || !call.isSet(OTHER_DATA),
+                "with --paused, give " + OTHER_DATA + " to 'git sync'");
+        OlderManagers.refuseFlags(call, "--atomic", "--tag", OTHER_DATA);
+        if (!source.remote().user().isEmpty()) {
+            OlderManagers.refuse(call, "a user in the URL");
+        }
         Records<Followed> records = Followed.in(call.client()).register("stacks that follow git");
         if (records.find(source.stack()).isPresent()) {
             throw new CommandException("stack " + source.stack() + " follows git already; for other settings, first run"
@@ -81,12 +99,20 @@ public final class GitCommand implements Command {
         call.option("--team").ifPresent(team -> requireTeam(call.client(), team));
         boolean paused = call.isSet("--paused");
         Request first = paused ? Request.NONE : newRequest(call);
-        records.put(source.stack(), new Followed(source, paused, first, Deployment.NONE, Outage.NONE));
-        call.println(
-                "stack " + source.stack() + " follows " + source.remote().branch() + " of " + source.remote().url());
-        if (!paused) {
-            print(call, await(call, first));
+        records.put(source.stack(), new Followed(source, paused, first, LastCommit.NONE, Outage.NONE, Notes.NONE));
+        String follows = "stack " + source.stack() + " follows " + source.remote().branch() + " of " + source.remote().url();
+        if (paused) {
+            call.println(follows);
+            return;
         }
+        SyncWait wait = new SyncWait(call, call.client());
+        Answer answer = wait.answerTo(first);
+        if (!answer.error().isEmpty() && answer.obstacle() != Obstacle.WAIT) {
+            records.remove(source.stack());
+            throw new CommandException(answer.error() + "; stack " + source.stack() + " was not added");
+        }
+        call.println(follows);
+        wait.print(answer);
     }
 
     /** The message does not quote the name, which may be the token itself. */
@@ -104,56 +130,55 @@ public final class GitCommand implements Command {
     }
 
     private static Request newRequest(Invocation call) {
-        return new Request(UUID.randomUUID().toString(), call.isSet("--plan"), null);
+        return new Request(UUID.randomUUID().toString(), call.isSet("--plan"), call.isSet(OTHER_DATA), null);
     }
 
-    private static void sync(Invocation call) {
+    private void sync(Invocation call) {
+        Source.require(!call.isSet("--plan") || !call.isSet("--wait"), "give either --plan or --wait");
+        OlderManagers.refuseFlags(call, "--wait", OTHER_DATA);
+        OsmiaClient client = clientForSync(call);
+        SyncWait wait = new SyncWait(call, client);
         Request request = newRequest(call);
-        records(call).update(call.value(STACK), stored -> stored.with(request));
-        print(call, await(call, request));
+        records(call, client).update(call.value(STACK), stored -> stored.with(request));
+        Answer answer = wait.answerTo(request);
+        wait.print(answer);
+        if (call.isSet("--wait")) {
+            wait.awaitServices(answer);
+        }
     }
 
-    private static Answer await(Invocation call, Request request) {
-        OsmiaClient client = call.client().retryingFor(OsmiaClient.RETRY_TIME);
-        long end = System.nanoTime() + LONGEST_SYNC.toNanos();
-        while (System.nanoTime() - end < 0) {
-            client.sleep(Duration.ofMillis(200));
-            Request stored = Followed.in(client).find(call.value(STACK)).map(Followed::request).orElse(Request.NONE);
-            if (!stored.id().equals(request.id())) {
-                throw new CommandException("another 'git sync' or 'git rm' has taken over; see 'osmia git ls'");
-            }
-            if (stored.answer() instanceof Answer answer) {
-                return answer;
-            }
-        }
-        throw new CommandException("the leader has not finished yet; see 'osmia git ls' and 'osmia status'", TIMED_OUT);
+    /** A deployer may ask for a stack that is deployed with the rights of its team. For all others, their own rights decide. */
+    private OsmiaClient clientForSync(Invocation call) {
+        OsmiaClient own = plugin;
+        return own != null && Followed.in(own).find(call.value(STACK))
+                .filter(stack -> call.isDeployerOf(stack.source().team())).isPresent() ? own : call.client();
     }
 
-    private static void print(Invocation call, Answer answer) {
-        if (!answer.error().isEmpty()) {
-            throw new CommandException(answer.error());
-        }
-        answer.warnings().forEach(call::warn);
-        answer.changes().forEach(call::println);
-        if (call.isSet("--plan") && !answer.changes().isEmpty()) {
-            throw new CommandException("commit " + answer.commit() + " would make these changes", WOULD_CHANGE);
-        }
-        call.println("stack " + call.value(STACK) + " has the specs of commit " + answer.commit());
+    private static void set(Invocation call) {
+        boolean on = call.isSet("--atomic");
+        boolean off = call.isSet("--no-atomic");
+        boolean dotEnv = call.isSet("--dotenv");
+        Source.require(on || off || dotEnv, "give --atomic, --no-atomic or --dotenv");
+        Source.require(!on || !off, "give either --atomic or --no-atomic");
+        OlderManagers.refuseFlags(call, "--atomic", "--dotenv");
+        records(call, call.client()).update(call.value(STACK), stored -> stored.with(
+                stored.source().with(on || (stored.source().atomic() && !off), dotEnv || stored.source().dotEnv())));
+        call.println("stack " + call.value(STACK) + " gets these settings with its next commit or 'git sync'");
     }
 
     private static void pause(Invocation call, boolean paused) {
-        records(call).update(call.value(STACK), stored -> stored.withPaused(paused));
+        records(call, call.client()).update(call.value(STACK), stored -> stored.withPaused(paused));
         call.println("stack " + call.value(STACK) + (paused ? " is paused" : " follows git again"));
     }
 
     private static void remove(Invocation call) {
-        records(call).remove(call.value(STACK));
+        records(call, call.client()).remove(call.value(STACK));
         call.println("stack " + call.value(STACK) + " no longer follows git; its services keep running");
     }
 
-    /** The records, with the rights of the user, after a check that they have the named stack. */
-    private static Records<Followed> records(Invocation call) {
-        Records<Followed> records = Followed.in(call.client());
+    /** The records, after a check that they have the named stack. */
+    private static Records<Followed> records(Invocation call, OsmiaClient client) {
+        Records<Followed> records = Followed.in(client);
         if (records.find(call.value(STACK)).isEmpty()) {
             throw new CommandException("stack " + call.value(STACK) + " does not follow git; see 'osmia git ls'");
         }
@@ -165,18 +190,21 @@ public final class GitCommand implements Command {
         List<Followed> visible =
                 Followed.in(reader).all().stream().filter(stack -> call.seesTeam(stack.source().team()))
                         .sorted(Comparator.comparing(Followed::name)).toList();
-        call.table(List.of("Stack", "Repository", "Branch", "Commit", "State", "Difference", "Problem"),
-                visible.stream().map(stack -> row(reader, stack)).toList());
+        List<String> columns =
+                List.of("Stack", "Repository", "Branch", "Commit", "State", "Difference", "Problem", "Warnings", "Mounts");
+        int shown = call.isSet("--mounts") ? columns.size() : columns.size() - 1;
+        call.table(columns.subList(0, shown), visible.stream().map(stack -> row(reader, stack).subList(0, shown)).toList());
     }
 
     private static List<String> row(OsmiaClient client, Followed stack) {
-        Deployment last = stack.deployment();
+        LastCommit last = stack.deployment();
         Remote remote = stack.source().remote();
-        List<String> differences = last.state() == Deployment.State.WRITING ? List.of()
+        List<String> differences = last.state() == LastCommit.State.WRITING ? List.of()
                 : last.specs().differences(Fingerprints.stored(client, stack.name()));
-        return List.of(stack.name(), remote.url(), remote.branch(), Deployment.abbreviated(last.commit()),
+        return List.of(stack.name(), remote.url(), remote.branch(), LastCommit.abbreviated(last.commit()),
                 last.state().name().toLowerCase(Locale.ROOT) + (stack.paused() ? ", paused" : ""),
                 String.join("; ", differences),
-                stack.outage().failures() > 0 ? stack.outage().reason() : last.reason());
+                stack.outage().failures() > 0 ? stack.outage().reason() : last.problem(),
+                String.join("; ", stack.notes().warnings()), String.join("; ", stack.notes().mounts()));
     }
 }

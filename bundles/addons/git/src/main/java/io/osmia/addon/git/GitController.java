@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -24,7 +25,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/** Starts the polls, follows the deployments to their end, and reports the problems. */
+/** Starts the polls, copies the leader's verdicts, and reports the problems. */
 @Component(configurationPid = "io.osmia.addon.git")
 @Designate(ocd = GitController.Config.class)
 public final class GitController implements Controller {
@@ -34,6 +35,9 @@ public final class GitController implements Controller {
 
     /** Problem: three polls in a row could not read or deploy the branch of a stack. */
     private static final String GIT_SYNC_FAILING = "git-sync-failing";
+
+    /** Problem: a stack reads a variable of its secret as release 1.1.0 did, and the syntax of .env gives another value. */
+    private static final String GIT_VARIABLES_DIFFER = "git-variables-differ";
 
     @ObjectClassDefinition(name = "Git", description = "Stacks that follow git")
     @interface Config {
@@ -77,9 +81,9 @@ public final class GitController implements Controller {
                 if (changes.tryAcquire(1, TimeUnit.SECONDS)) {
                     changes.drainPermits();
                     stacks = records.all();
-                    context.report(stacks.stream().flatMap(stack -> problems(stack).stream()).toList());
+                    context.report(stacks.stream().flatMap(stack -> problems(context, stack).stream()).toList());
                 } else {
-                    stacks.forEach(stack -> judge(client, records, stack));
+                    stacks.forEach(stack -> copyVerdict(client, records, stack));
                 }
                 polls.startDue(stacks);
             }
@@ -87,21 +91,21 @@ public final class GitController implements Controller {
         }
     }
 
-    private static void judge(OsmiaClient client, Records<Followed> records, Followed stack) {
-        Deployment before = stack.deployment();
-        if (before.state() == Deployment.State.STARTING) {
-            Deployment after = client.retry(() -> before.judged(client));
+    private static void copyVerdict(OsmiaClient client, Records<Followed> records, Followed stack) {
+        LastCommit before = stack.deployment();
+        if (before.state() != LastCommit.State.WRITING && !before.verdict().isFinal()) {
+            LastCommit after = before.with(client.retry(() -> new CommitDeployments(client, stack.name()).verdict(before)));
             records.update(stack.name(), stored -> stored.deployment().equals(before) ? stored.with(after) : stored);
         }
     }
 
-    private static List<Problem> problems(Followed stack) {
+    private static List<Problem> problems(ControllerContext context, Followed stack) {
         List<Problem> problems = new ArrayList<>();
         String name = stack.name();
-        Deployment last = stack.deployment();
+        LastCommit last = stack.deployment();
         if (!last.reason().isEmpty()) {
-            String cause = "Commit " + Deployment.abbreviated(last.commit())
-                    + (last.state() == Deployment.State.REFUSED ? " is refused: " : " has failed: ") + last.reason();
+            String cause = "Commit " + LastCommit.abbreviated(last.commit())
+                    + (last.state() == LastCommit.State.REFUSED ? " is refused: " : " has failed: ") + last.problem();
             problems.add(Problem.warning(GIT_COMMIT_FAILED, "stack", name, name, cause)
                     .next("Push a correction, or try this commit again.", "osmia git sync " + name));
         }
@@ -109,6 +113,15 @@ public final class GitController implements Controller {
             String cause = "New commits are not deployed: " + stack.outage().reason();
             problems.add(Problem.warning(GIT_SYNC_FAILING, "stack", name, name, cause)
                     .next("The stack keeps running. Remove the cause; this tries at once.", "osmia git sync " + name));
+        }
+        Set<String> ambiguous =
+                stack.source().dotEnv() ? Set.of() : new SecretVariables(context, stack.source()).ambiguous().keySet();
+        if (!ambiguous.isEmpty()) {
+            String cause = "Secret " + stack.source().variables() + " is read literally, and the syntax of .env gives"
+                    + " another value for " + String.join(", ", ambiguous) + ".";
+            problems.add(Problem.warning(GIT_VARIABLES_DIFFER, "stack", name, name, cause).next(
+                    "Put a value that has to stay, such as the password of a database, in single quotes. Then switch.",
+                    "osmia git set --dotenv " + name));
         }
         return problems;
     }

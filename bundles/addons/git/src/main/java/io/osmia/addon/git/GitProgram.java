@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs {@code git} for one remote, in a private folder, without the machine's settings, and within limits. For one thread. */
@@ -26,6 +27,9 @@ final class GitProgram implements AutoCloseable {
     private static final String LIMITED = "ulimit -c 0; ulimit -f $0; ulimit -v 1048576; exec git \"$@\"";
     private static final int BLOCKS_PER_MIB = 2048;
     private static final int NOT_FOUND = 127;
+
+    /** The words of curl with GnuTLS and with OpenSSL. */
+    private static final Pattern UNKNOWN_CA = Pattern.compile("verification failed|SSL certificate");
 
     private static final String SSH = "ssh -F /dev/null -i key -o IdentitiesOnly=yes -o BatchMode=yes"
             + " -o StrictHostKeyChecking=yes -o HostKeyAlias=server -o UserKnownHostsFile=known_hosts"
@@ -53,7 +57,8 @@ final class GitProgram implements AutoCloseable {
             write("key", credentials.replace("\r", ""));
             write("known_hosts", "server " + remote.hostKey());
         } else if (!credentials.isEmpty()) {
-            String pair = credentials.contains(":") ? credentials : "git:" + credentials;
+            String user = remote.user().isEmpty() ? "git" : remote.user();
+            String pair = credentials.contains(":") ? credentials : user + ":" + credentials;
             String encoded = Base64.getEncoder().encodeToString(pair.getBytes(UTF_8));
             set("http.extraHeader", "Authorization: Basic " + encoded);
             secrets.add(encoded);
@@ -149,8 +154,17 @@ final class GitProgram implements AutoCloseable {
             return new GitException("the server's key differs from that of --host-key");
         }
         return new GitException(
-                subject + " cannot be read: " + errors.replaceAll("(fatal: |[\\s\\p{Cntrl}])++", " ").strip()
-                        + (errors.contains("unable to access") ? proxyAdvice : ""));
+                subject + " cannot be read: " + errors.replaceAll("(fatal: |[\\s\\p{Cntrl}])++", " ").strip() + advice(errors));
+    }
+
+    private String advice(String errors) {
+        if (errors.contains("returned error: 30")) {
+            return "; redirects are not followed, so give the address for cloning, which usually ends with .git";
+        }
+        if (UNKNOWN_CA.matcher(errors).find()) {
+            return "; for a private CA, give its certificate with --ca";
+        }
+        return errors.contains("unable to access") ? proxyAdvice : "";
     }
 
     /** git does not say that a file has reached its limit. */

@@ -59,7 +59,7 @@ final class Polls implements AutoCloseable {
 
     private boolean isUrgent(Followed stack) {
         boolean interrupted =
-                stack.deployment().state() == Deployment.State.WRITING && !last.containsKey(stack.source().remote());
+                stack.deployment().state() == LastCommit.State.WRITING && !last.containsKey(stack.source().remote());
         return interrupted || stack.request().isOpen();
     }
 
@@ -93,7 +93,7 @@ final class Polls implements AutoCloseable {
     private void poll(Remote remote, List<StackSync> stacks) throws InterruptedException {
         try (GitProgram git = new GitProgram(folder)) {
             git.logIn(remote, Secrets.read(context, remote.secret()));
-            Commit head = new Commit(git, remote, config.megabytes());
+            Commit head = Commit.head(git, remote, config.megabytes());
             for (StackSync stack : stacks) {
                 if (stack.isNeededFor(head)) {
                     sync(stack, head);

@@ -3,15 +3,9 @@ package io.osmia.addon.git;
 import io.osmia.client.plugin.ControllerContext;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads the secrets that a source names, and keeps their values out of messages. */
 final class Secrets {
-
-    private static final Pattern VARIABLE = Pattern.compile("(?:export )?(\\w+)=(['\"]?)(.*)\\2");
 
     /** Shorter values, such as a number of replicas, occur in each message by chance. */
     private static final int SHORTEST_HIDDEN = 6;
@@ -25,19 +19,6 @@ final class Secrets {
                 : context.secret(name).orElseThrow(() -> new GitException(
                         "secret " + name + " does not exist, or has a driver; 'osmia secret create' makes one"))
                         .strip();
-    }
-
-    static Map<String, String> variables(ControllerContext context, String name) {
-        Map<String, String> variables = new HashMap<>();
-        for (String line : read(context, name).lines().map(String::strip).toList()) {
-            Matcher variable = VARIABLE.matcher(line);
-            if (variable.matches()) {
-                variables.put(variable.group(1), variable.group(3));
-            } else if (!line.isEmpty() && !line.startsWith("#")) {
-                throw new GitException("secret " + name + " has a line that is not NAME=VALUE; create it again");
-            }
-        }
-        return variables;
     }
 
     /** The message without the values, and short enough to store. */

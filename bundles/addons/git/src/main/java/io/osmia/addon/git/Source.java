@@ -9,14 +9,15 @@ import java.util.List;
  *
  * @param variables the name of a secret; may be empty
  * @param team empty for the rights of an operator
+ * @param dotEnv whether the variables are read as a {@code .env}; see {@link SecretVariables}
  */
 record Source(String stack, Remote remote, String folder, List<String> files, String variables, String team,
-        boolean prune) {
+        boolean prune, boolean atomic, boolean dotEnv) {
 
-    static Source of(Invocation call) {
+    static Source of(Invocation call, boolean dotEnv) {
         Source source = new Source(call.value("STACK"), Remote.of(call), call.option("--path").orElse(""),
                 List.copyOf(call.values("--file")), call.option("--variables").orElse(""),
-                call.option("--team").orElse(""), call.isSet("--prune"));
+                call.option("--team").orElse(""), call.isSet("--prune"), call.isSet("--atomic"), dotEnv);
         require(source.stack.matches("[A-Za-z0-9][\\w-]*"), "the name of a stack has letters, digits, - and _");
         require(isInside(source.folder) && source.files.stream().allMatch(Source::isInside),
                 "--path and --file are relative paths in the repository, without '..'");
@@ -32,6 +33,10 @@ record Source(String stack, Remote remote, String folder, List<String> files, St
         if (!valid) {
             throw new CommandException(advice, 2);
         }
+    }
+
+    Source with(boolean nextAtomic, boolean nextDotEnv) {
+        return new Source(stack, remote, folder, files, variables, team, prune, nextAtomic, nextDotEnv);
     }
 
     List<String> teams() {

@@ -3,29 +3,41 @@ package io.osmia.addon.git;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.addon.git.Followed.Answer;
+import io.osmia.addon.git.Followed.Notes;
+import io.osmia.addon.git.Followed.Obstacle;
 import io.osmia.addon.git.Followed.Outage;
 import io.osmia.client.plugin.ControllerContext;
+import io.osmia.client.plugin.FileTree;
 import io.osmia.client.plugin.StackPlan;
 import io.osmia.client.plugin.StackRequest;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
+import io.osmia.wire.swarmkit.Service;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Brings one stack to a commit, or plans that. */
+/** Brings one stack to a commit, or plans that. For one poll. */
 final class StackSync {
 
     private static final Set<Status.Code> REFUSALS =
             Set.of(Status.Code.PERMISSION_DENIED, Status.Code.INVALID_ARGUMENT);
     private static final int MOST_LINES = 200;
+    private static final int MOST_NOTES = 20;
 
     private final ControllerContext context;
     private final Followed stack;
     private final boolean onlyPlans;
+    private final Map<String, String> variables = new HashMap<>();
+    private final List<String> warnings = new ArrayList<>();
 
     StackSync(ControllerContext context, Followed stack) {
         this.context = context;
@@ -38,50 +50,91 @@ final class StackSync {
     }
 
     void run(Commit commit) {
-        Deployment deployment = stack.deployment().writing(commit.id(), Instant.now());
-        Map<String, String> variables = new HashMap<>();
         try {
-            variables.putAll(Secrets.variables(context, stack.source().variables()));
-            deploy(commit, deployment, variables);
+            readVariables();
+            sync(commit);
         } catch (GitException e) {
-            stop(deployment, e.isOfCommit(), Secrets.hidden(e.getMessage(), variables.values()));
+            stop(commit, e.isOfCommit() ? Obstacle.COMMIT : Obstacle.SOURCE, e.getMessage());
         } catch (StatusRuntimeException e) {
-            stop(deployment, REFUSALS.contains(e.getStatus().getCode()),
-                    Secrets.hidden(String.valueOf(e.getMessage()), variables.values()));
+            stop(commit, REFUSALS.contains(e.getStatus().getCode()) ? Obstacle.COMMIT : Obstacle.WAIT,
+                    String.valueOf(e.getMessage()));
         }
     }
 
-    private void deploy(Commit commit, Deployment deployment, Map<String, String> variables) {
-        Source source = stack.source();
-        boolean retry = stack.request().isOpen() && stack.deployment().state() == Deployment.State.FAILED;
+    private void readVariables() {
+        SecretVariables secret = new SecretVariables(context, stack.source());
+        variables.putAll(secret.read(warnings::add));
+        if (stack.source().dotEnv() && stack.deployment().began() == 0) {
+            secret.requireSameValues(services());
+        }
+    }
+
+    private void sync(Commit commit) {
         ImplicitFiles files = new ImplicitFiles(commit.open());
-        StackRequest request =
-                new StackRequest(source.stack(), files, source.folder(), source.files(), variables,
-                        source.prune(), source.teams(), Deployment.abbreviated(commit.id()),
-                        Instant.ofEpochMilli(deployment.began()), retry);
+        StackRequest request = request(commit, files);
+        String checksum = context.checksum(request).orElse("");
+        if (!stack.request().isOpen() && !checksum.isEmpty() && checksum.equals(lastChecksum(commit))) {
+            update(stored -> stored.with(stored.deployment().unchangedBy(commit.id(), files.used())).with(Outage.NONE));
+            return;
+        }
+        commit.open(); // the plan has its own limit of reads
         try (StackPlan plan = context.plan(request)) {
             if (!plan.refusals().isEmpty()) {
                 throw new GitException(String.join("; ", plan.refusals()), true);
             }
-            refuseRemovalsBy(files.lost(deployment.implicitFiles()), plan);
-            Answer answer =
-                    new Answer(request.version(), lines(plan.changes(), variables), lines(plan.warnings(), variables),
-                            "");
+            refuseRemovalsBy(files.lost(stack.deployment().implicitFiles()), plan);
+            refuseOtherData(plan);
+            warnings.addAll(plan.warnings());
             if (onlyPlans) {
-                finish(deployment, answer);
-            } else if (begin(deployment)) {
-                plan.apply();
-                finish(deployment.starting(plan, Fingerprints.stored(context.client(), source.stack()), files.used()),
-                        answer);
+                finish(stored -> stored, answer(commit, plan, List.of()));
+            } else {
+                begin(commit, request.began(), plan)
+                        .ifPresent(writing -> deploy(commit, writing, plan, files.used(), checksum));
             }
         }
+    }
+
+    private StackRequest request(Commit commit, FileTree files) {
+        Source source = stack.source();
+        boolean retry = stack.request().isOpen() && stack.deployment().verdict().hasFailed();
+        return new StackRequest(source.stack(), files, source.folder(), source.files(), variables, source.prune(),
+                source.teams(), LastCommit.abbreviated(commit.id()),
+                stack.deployment().beginning(commit.id(), Instant.now()), retry, true, source.dotEnv());
+    }
+
+    /** Release 1.1.0 has stored none, so its commit is read again. Empty if the server does not send that commit. */
+    private String lastChecksum(Commit head) {
+        LastCommit last = stack.deployment();
+        if (!last.checksum().isEmpty() || !last.isWritten()) {
+            return last.checksum();
+        }
+        try {
+            Commit former = head.other(last.commit());
+            String checksum = context.checksum(request(former, former.open())).orElse("");
+            update(stored -> stored.with(stored.deployment().withChecksum(checksum)));
+            return checksum;
+        } catch (GitException e) {
+            return "";
+        }
+    }
+
+    private void refuseOtherData(StackPlan plan) {
+        List<String> found = plan.dataChanges();
+        if (found.isEmpty() || (stack.request().isOpen() && stack.request().allowsOtherData())) {
+            warnings.addAll(found);
+            return;
+        }
+        boolean adds = stack.deployment().state() == LastCommit.State.NEW && stack.request().isOpen() && !stack.paused();
+        throw new GitException(String.join("; ", lines(found, 2)) + "; to start on other data, "
+                + (adds ? "repeat 'osmia git add' with --allow-other-data"
+                        : "run 'osmia git sync --allow-other-data " + stack.name() + "'"), true);
     }
 
     private void refuseRemovalsBy(List<String> lostFiles, StackPlan plan) {
         if (lostFiles.isEmpty() || !stack.source().prune()) {
             return;
         }
-        Set<String> dropped = new TreeSet<>(Fingerprints.stored(context.client(), stack.name()).keySet());
+        Set<String> dropped = new TreeSet<>(services().keySet());
         dropped.removeAll(plan.services().keySet());
         if (!dropped.isEmpty()) {
             throw new GitException(lostFiles.getFirst() + " is missing or empty, and the stack would lose services;"
@@ -90,38 +143,90 @@ final class StackSync {
         }
     }
 
-    private static List<String> lines(List<String> lines, Map<String, String> variables) {
-        Stream<String> rest = lines.size() > MOST_LINES ? Stream.of("and " + (lines.size() - MOST_LINES) + " more")
-                : Stream.empty();
-        return Stream
-                .concat(lines.stream().limit(MOST_LINES).map(line -> Secrets.hidden(line, variables.values())), rest)
+    /** Empty if a user has paused or removed the stack while its commit was fetched. */
+    private Optional<LastCommit> begin(Commit commit, Instant began, StackPlan plan) {
+        Map<String, Service> services = services();
+        update(stored -> stored.paused() && !stack.request().isOpen() ? stored
+                : stored.with(stored.deployment().writing(commit.id(), began, watched(stored.deployment(), plan, services))));
+        return Followed.in(context.client()).find(stack.name()).map(Followed::deployment)
+                .filter(last -> last.state() == LastCommit.State.WRITING && last.began() == began.toEpochMilli());
+    }
+
+    /** A commit that leaves a failing service as it is has not succeeded either, so that service stays watched. */
+    private static Map<String, String> watched(LastCommit last, StackPlan plan, Map<String, Service> services) {
+        Set<String> open = new HashSet<>(plan.changedServices());
+        services.forEach((name, service) -> {
+            if (last.watched().containsKey(name) && !CommitDeployments.hasRolledBack(service)) {
+                open.add(name);
+            }
+        });
+        Map<String, String> positions = new TreeMap<>(plan.services());
+        positions.keySet().retainAll(open);
+        return positions;
+    }
+
+    private void deploy(Commit commit, LastCommit writing, StackPlan plan, List<String> files, String checksum) {
+        Verdict verdict = submit(writing, plan);
+        Map<String, Service> declared = services();
+        declared.keySet().retainAll(plan.services().keySet());
+        LastCommit written = writing.written(Fingerprints.of(declared), files, checksum, verdict);
+        Notes notes = new Notes(lines(warnings, MOST_NOTES), lines(plan.mounts(), MOST_NOTES));
+        finish(stored -> stored.with(written).with(notes), answer(commit, plan, verdict.deployments()));
+    }
+
+    private Verdict submit(LastCommit writing, StackPlan plan) {
+        Verdict former = writing.verdict();
+        boolean interrupted = stack.deployment().state() == LastCommit.State.WRITING;
+        if (plan.changes().isEmpty() && !interrupted && !former.hasFailed()) {
+            return former;
+        }
+        Set<String> watched = new TreeSet<>(writing.watched().keySet());
+        watched.retainAll(services().keySet());
+        SubmitDeploymentRequest settings = CommitDeployments.settings(writing.commit())
+                .setAtomic(stack.source().atomic()).addAllWatched(watched).addAllWarnings(lines(warnings, MOST_LINES)).build();
+        CommitDeployments deployments = new CommitDeployments(context.client(), stack.name());
+        return plan.deploy(settings).map(submitted -> deployments.begunWith(submitted, writing.watched()))
+                .orElse(new Verdict(List.of(), writing.watched().isEmpty(), ""));
+    }
+
+    private Map<String, Service> services() {
+        return Fingerprints.stored(context.client(), stack.name());
+    }
+
+    private Answer answer(Commit commit, StackPlan plan, List<String> deployments) {
+        return new Answer(LastCommit.abbreviated(commit.id()), lines(plan.changes(), MOST_LINES),
+                lines(warnings, MOST_LINES), "", lines(plan.mounts(), MOST_LINES), deployments, null);
+    }
+
+    /** The first lines, without the values of variables. */
+    private List<String> lines(List<String> lines, int most) {
+        Stream<String> rest = lines.size() > most ? Stream.of("and " + (lines.size() - most) + " more") : Stream.empty();
+        return Stream.concat(lines.stream().limit(most).map(line -> Secrets.hidden(line, variables.values())), rest)
                 .toList();
     }
 
-    /** False if a user has paused or removed the stack while its commit was fetched. */
-    private boolean begin(Deployment deployment) {
-        update(stored -> stored.paused() && !stack.request().isOpen() ? stored : stored.with(deployment));
-        return Followed.in(context.client()).find(stack.name()).filter(stored -> stored.deployment().equals(deployment))
-                .isPresent();
-    }
-
-    private void stop(Deployment deployment, boolean refused, String reason) {
-        if (refused) {
-            finish(deployment.refused(reason),
-                    Answer.failure("commit " + Deployment.abbreviated(deployment.commit()) + " is refused: " + reason));
+    private void stop(Commit commit, Obstacle obstacle, String message) {
+        String reason = Secrets.hidden(message, variables.values());
+        if (obstacle == Obstacle.COMMIT) {
+            finish(stored -> onlyPlans ? stored : stored.with(stored.deployment().refused(commit.id(), reason)),
+                    Answer.failure(obstacle, "commit " + LastCommit.abbreviated(commit.id()) + " is refused: " + reason));
         } else {
-            postpone(reason);
+            postpone(obstacle, reason);
         }
     }
 
-    private void finish(Deployment result, Answer answer) {
-        update(stored -> (onlyPlans ? stored : stored.with(result)).with(Outage.NONE).answering(stack.request(),
-                answer));
+    private void finish(UnaryOperator<Followed> result, Answer answer) {
+        update(stored -> result.apply(stored).with(Outage.NONE).answering(stack.request(), answer));
     }
 
     /** Leaves the commit to the next poll. */
     void postpone(String reason) {
-        update(stored -> stored.with(stored.outage().next(reason)).answering(stack.request(), Answer.failure(reason)));
+        postpone(Obstacle.SOURCE, reason);
+    }
+
+    private void postpone(Obstacle obstacle, String reason) {
+        update(stored -> stored.with(stored.outage().next(reason)).answering(stack.request(),
+                Answer.failure(obstacle, reason)));
     }
 
     void endOutage() {
