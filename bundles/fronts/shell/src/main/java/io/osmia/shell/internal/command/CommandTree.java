@@ -176,7 +176,8 @@ public final class CommandTree {
             withoutFlagsOfNodes(spec);
         }
         ClientRole role = inNode ? entry.role() : null; // the command line need not load the table of rights
-        if (role == ClientRole.VIEWER) {
+        // The flags of a plugin's command open no file in a node, whatever their names.
+        if (role == ClientRole.VIEWER && !"Commands/RunCommand".equals(entry.method())) {
             withoutFlags(spec, FILES_OF_A_PROJECT);
         }
         if (role != null) {
