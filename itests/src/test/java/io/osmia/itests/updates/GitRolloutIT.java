@@ -101,7 +101,7 @@ class GitRolloutIT {
         awaitPolls();
         assertThat(osmia.runs("git ls")).contains("shop_web: args, healthcheck");
         osmia.runs("git pause shop");
-        String next = git.commit("shop", "README", "more");
+        String next = git.commit("shop", "stack.yml", STACK.formatted(dir, "forced").replace("9999", "9998"));
         osmia.runs("git add other " + git.source("shop") + " --paused"); // keeps the polls of the branch going
         osmia.runs("git resume other");
         osmia.awaits("git ls", "other .*" + next);

@@ -38,6 +38,7 @@ public final class GitServer implements AutoCloseable {
     /** Without a permit, the server answers polls but no fetch. */
     final Semaphore fetches = new Semaphore(1);
     volatile boolean down;
+    volatile String user = "git";
 
     private final Path dir;
     private final HttpsServer https;
@@ -129,8 +130,11 @@ public final class GitServer implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String login = "Basic " + Base64.getEncoder().encodeToString(("git:" + TOKEN).getBytes(UTF_8));
-            if (!login.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            String login = "Basic " + Base64.getEncoder().encodeToString((user + ":" + TOKEN).getBytes(UTF_8));
+            if (exchange.getRequestURI().getPath().startsWith("/moved/")) {
+                exchange.getResponseHeaders().set("Location", "/moved.git/info/refs");
+                exchange.sendResponseHeaders(301, -1);
+            } else if (!login.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
                 exchange.sendResponseHeaders(401, -1);
             } else if (down) { // git prints the text of an error, which may quote the request
                 exchange.getResponseHeaders().set("Content-Type", "text/plain");
