@@ -25,6 +25,7 @@ public final class Submission {
     private final OsmiaClient client;
     private final SubmitDeploymentRequest.Builder request;
     private final Consumer<StackChange> done;
+    private boolean needsLeader;
 
     /** @param settings a request without writes */
     public Submission(OsmiaClient client, SubmitDeploymentRequest settings, Consumer<StackChange> done) {
@@ -32,6 +33,13 @@ public final class Submission {
         this.request = settings.toBuilder()
                 .setId(settings.getId().isEmpty() ? UUID.randomUUID().toString() : settings.getId());
         this.done = done;
+        this.needsLeader = settings.getAtomic() && settings.getUnattended();
+    }
+
+    /** As {@link #run}, but fails if the leader cannot take the deployment: for callers that cannot judge it or take it back. */
+    public Optional<Deployment> runOnLeader(List<StackChange> changes) {
+        needsLeader = true;
+        return run(changes);
     }
 
     /** Returns after the last write; see {@code StackChanges.deploy}. */
@@ -68,7 +76,6 @@ public final class Submission {
             return Optional.of(client.deployments().submit(whole));
         } catch (StatusRuntimeException e) {
             Status.Code code = e.getStatus().getCode();
-            boolean needsLeader = whole.getAtomic() && whole.getUnattended();
             if (needsLeader || (code != Status.Code.UNIMPLEMENTED && code != Status.Code.RESOURCE_EXHAUSTED)) {
                 throw e;
             }
