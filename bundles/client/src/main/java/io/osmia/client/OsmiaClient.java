@@ -158,6 +158,11 @@ public final class OsmiaClient implements AutoCloseable {
         return new Catalog<>(this, client -> new TaskCatalog(client).calls());
     }
 
+    /** {@return the calls that plan and deploy stacks} */
+    public StackCatalog stacks() {
+        return new StackCatalog(this);
+    }
+
     /** {@return the deployments of stacks} */
     public DeploymentCatalog deployments() {
         return new DeploymentCatalog(this);

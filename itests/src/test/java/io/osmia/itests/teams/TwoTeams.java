@@ -11,6 +11,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Ports;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.model.Ownership;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +70,9 @@ final class TwoTeams implements AutoCloseable {
         rival.put("service", admin(service("rival", "web", "--update-canary 1 --update-parallelism 1")));
         admin(service("rival", "idle",
                 "--replicas 0 --config rival_conf --publish mode=host,published=8000,target=80"));
+        rival.put("deployment", OsmiaClient.over(follower().channel()).deployments()
+                .submit(SubmitDeploymentRequest.newBuilder().setStack("rival").addWatched("rival_idle").build())
+                .getId());
         succeed(as("ci", service("shop", "web", "--replicas 1")));
         rival.put("task", cluster.awaitRunning(2, Node.SOON).stream()
                 .filter(task -> task.getServiceId().equals(rival.get("service"))).findFirst().orElseThrow().getId());

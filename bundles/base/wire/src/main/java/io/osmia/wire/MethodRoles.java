@@ -32,6 +32,7 @@ import io.osmia.wire.osmia.RebalanceProto;
 import io.osmia.wire.osmia.RegistryProto;
 import io.osmia.wire.osmia.RevisionsProto;
 import io.osmia.wire.osmia.ShellProto;
+import io.osmia.wire.osmia.StacksProto;
 import io.osmia.wire.osmia.StatisticsProto;
 import io.osmia.wire.osmia.TeamAccess;
 import io.osmia.wire.osmia.TeamsProto;
@@ -81,6 +82,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             PlanProto.getDescriptor(),
             RevisionsProto.getDescriptor(),
             DeploymentsProto.getDescriptor(),
+            StacksProto.getDescriptor(),
             ProblemsProto.getDescriptor(),
             PromotionsProto.getDescriptor(),
             AccessProto.getDescriptor(),

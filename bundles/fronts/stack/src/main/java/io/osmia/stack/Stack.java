@@ -50,7 +50,7 @@ public final class Stack {
         this.variables = files.variables();
         this.namespace = new Namespace(document.get("name").text(name));
         this.translated = input.compose() ? Translation.of(document, namespace, findings) : document;
-        this.specs = StackSpecs.of(namespace, Builds.unbuilt(translated), variables, input.source(), findings);
+        this.specs = StackSpecs.of(namespace, Builds.unbuilt(translated), variables, input, findings);
         this.chosen = ChosenServices.of(choice, namespace, keys, translated.get("services"));
         this.builds =
                 new Builds(translated.get("services"), document.get("secrets"), namespace, input.source(), findings);
@@ -200,6 +200,6 @@ public final class Stack {
     StackSpecs placed(ProjectDeployment deployment) {
         Value resolved = deployment.place(translated, builds, this::isChosen);
         // The first conversion has given the warnings.
-        return StackSpecs.of(namespace, resolved, variables, input.source(), new Findings(_ -> {}));
+        return StackSpecs.of(namespace, resolved, variables, input, new Findings(_ -> {}));
     }
 }

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The sources of a stack.
@@ -17,14 +19,20 @@ import java.util.Objects;
  * @param in standard input
  * @param source has these files, and all that they name
  * @param compose whether the files mean what they mean to Docker Compose, and not to {@code docker stack deploy}
+ * @param meter gets the same sizes as {@link FileSource#expanded}, and may also end the reading
  */
 public record StackInput(List<Path> files, List<Path> envFiles, Map<String, String> environment, InputStream in,
-        FileSource source, boolean compose) {
+        FileSource source, boolean compose, Consumer<LongSupplier> meter) {
 
     public StackInput {
         files = List.copyOf(files);
         envFiles = List.copyOf(envFiles);
         environment = Map.copyOf(environment);
+    }
+
+    public StackInput(List<Path> files, List<Path> envFiles, Map<String, String> environment, InputStream in,
+            FileSource source, boolean compose) {
+        this(files, envFiles, environment, in, source, compose, _ -> {});
     }
 
     /** With the files of this machine. */
@@ -33,7 +41,13 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
     }
 
     public StackInput withCompose(boolean reading) {
-        return new StackInput(files, envFiles, environment, in, source, reading);
+        return new StackInput(files, envFiles, environment, in, source, reading, meter);
+    }
+
+    /** Reports the size in bytes of an expanded part of the stack to the source and the meter. */
+    public void expanded(LongSupplier size) {
+        source.expanded(size);
+        meter.accept(size);
     }
 
     /** The folder of the first file. The relative paths of all files start here. */
@@ -45,7 +59,7 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
     public StackInput withDotEnv() {
         Path dotEnv = folder().resolve(".env");
         return envFiles.isEmpty() && source.equals(FileSource.LOCAL) && Files.isRegularFile(dotEnv)
-                ? new StackInput(files, List.of(dotEnv), environment, in, source, compose)
+                ? new StackInput(files, List.of(dotEnv), environment, in, source, compose, meter)
                 : this;
     }
 }

@@ -18,11 +18,13 @@ import io.osmia.wire.osmia.AccessProto;
 import io.osmia.wire.osmia.AuditProto;
 import io.osmia.wire.osmia.ContainersProto;
 import io.osmia.wire.osmia.ConvergenceProto;
+import io.osmia.wire.osmia.DeploymentsProto;
 import io.osmia.wire.osmia.EnginesProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.LocalVolumesProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
+import io.osmia.wire.osmia.StacksProto;
 import io.osmia.wire.swarmkit.CaProto;
 import io.osmia.wire.swarmkit.ControlProto;
 import io.osmia.wire.swarmkit.DispatcherProto;
@@ -91,6 +93,8 @@ class AuthorizationTableTest {
                 OsmiaProto.getDescriptor(),
                 PlacementProto.getDescriptor(),
                 ConvergenceProto.getDescriptor(),
+                DeploymentsProto.getDescriptor(),
+                StacksProto.getDescriptor(),
                 AccessProto.getDescriptor(),
                 AuditProto.getDescriptor(),
                 ContainersProto.getDescriptor(),

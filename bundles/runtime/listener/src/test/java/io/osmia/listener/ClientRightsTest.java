@@ -42,7 +42,8 @@ class ClientRightsTest {
             "osmia.v1.Dashboards/CreateLink", "osmia.v1.Overviews/WatchSummary", "osmia.v1.Overviews/WatchNodes",
             "osmia.v1.Overviews/WatchServices", "osmia.v1.Overviews/WatchTasks", "osmia.v1.Overviews/WatchEvents",
             "osmia.v1.Overviews/ListConfigSummaries",
-            "osmia.v1.Overviews/ListChanges",
+            "osmia.v1.Overviews/ListChanges", "osmia.v1.Deployments/GetDeployment",
+            "osmia.v1.Deployments/ListDeployments", "osmia.v1.Deployments/WatchDeployment",
             "osmia.v1.Plans/GetPlan", "osmia.v1.Convergence/WatchConvergence");
 
     private static final List<String> CHANGES = List.of(
@@ -55,7 +56,9 @@ class ClientRightsTest {
             "osmia.v1.Jobs/RunJob", "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage",
             "osmia.v1.Engines/Send", "osmia.v1.Policies/ListPolicies", "osmia.v1.Policies/CheckPolicies",
             "osmia.v1.ClusterBackups/VerifyBackups", "osmia.v1.ClusterBackups/WriteBackups",
-            "osmia.v1.Machines/PruneImages",
+            "osmia.v1.Machines/PruneImages", "osmia.v1.Deployments/SubmitDeployment",
+            "osmia.v1.Deployments/CancelDeployment", "osmia.v1.Stacks/PlanStack", "osmia.v1.Stacks/DeployStack",
+            "osmia.v1.Stacks/RollBackStack",
             "osmia.v1.Promotions/PromoteService", "osmia.v1.Trials/Run");
 
     /** Methods that clients may not call: calls among managers, calls of nodes, and calls that give out keys. */

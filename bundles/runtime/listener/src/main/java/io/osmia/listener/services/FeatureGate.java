@@ -15,10 +15,12 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.AddAlertRequest;
 import io.osmia.wire.osmia.CreateContainerRequest;
+import io.osmia.wire.osmia.DeployStackRequest;
 import io.osmia.wire.osmia.IssueClientCertificateRequest;
 import io.osmia.wire.osmia.LoginRequest;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.osmia.RebalanceRequest;
+import io.osmia.wire.osmia.RollBackStackRequest;
 import io.osmia.wire.osmia.SetTeamRequest;
 import io.osmia.wire.osmia.SlotVolumesRequest;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
@@ -50,7 +52,7 @@ public final class FeatureGate {
             Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "CreateContainer", "Login",
                     "Rebalance", "SetPluginSettings", "SetIssuer", "CreateResource", "UpdateResource", "MoveVolumes",
                     "CreateSecret", "AddAlert", "BackUpVolumes", "RestoreVolumes",
-                    "SetTeam", "IssueClientCertificate", "Run", "SubmitDeployment");
+                    "SetTeam", "IssueClientCertificate", "Run", "SubmitDeployment", "DeployStack", "RollBackStack");
 
     private FeatureGate() {}
 
@@ -93,6 +95,7 @@ public final class FeatureGate {
             case CreateServiceRequest create -> Feature.of(create.getSpec()).stream();
             case CreateSecretRequest create -> Feature.of(create.getSpec()).stream();
             case CreateVolumeRequest create -> Feature.of(create.getSpec()).stream();
+            case DeployStackRequest _, RollBackStackRequest _ -> Stream.of(Feature.DEPLOYMENTS);
             case SubmitDeploymentRequest deployment -> deployment.getWritesList().stream()
                     .flatMap(write -> without(Feature.of(write.getAfter()), Feature.of(write.getBefore())));
             case TrialRequest trial -> trial.getAllFields().values().stream().flatMap(change -> added(change, view));

@@ -34,6 +34,7 @@ import io.osmia.wire.osmia.PromotionsGrpc;
 import io.osmia.wire.osmia.RebalancingGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.RevisionsGrpc;
+import io.osmia.wire.osmia.StacksGrpc;
 import io.osmia.wire.osmia.StatisticsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
@@ -120,6 +121,7 @@ public record KnownService(
                     ClientCertificatesGrpc.SERVICE_NAME, ClientCertificatesGrpc::getServiceDescriptor,
                     KnownService::unavailable),
             led(PluginSettingsGrpc.SERVICE_NAME, PluginSettingsGrpc::getServiceDescriptor, KnownService::unavailable),
+            here(StacksGrpc.SERVICE_NAME, StacksGrpc::getServiceDescriptor, KnownService::unavailable),
             here(CommandsGrpc.SERVICE_NAME, CommandsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(LoginsGrpc.SERVICE_NAME, LoginsGrpc::getServiceDescriptor, KnownService::unavailable),
             here(ClusterBackupsGrpc.SERVICE_NAME, ClusterBackupsGrpc::getServiceDescriptor, KnownService::unavailable),

@@ -81,7 +81,7 @@ public final class ComposeFiles {
         }
         Value merged = merged(files, folder).change("services", services -> findings.changeEach(
                 ofActiveProfiles(services, named),
-                input.compose() ? new EnvFiles(input.source(), variables(), findings)::resolve : Merge::withEnvFiles));
+                input.compose() ? new EnvFiles(input.source(), input::expanded, variables(), findings)::resolve : Merge::withEnvFiles));
         if (input.compose()) {
             merged = merged.put("name", project);
             Keys.checkCompose(merged, findings);
@@ -149,7 +149,7 @@ public final class ComposeFiles {
             // Nobody confirms such a deployment, and it would prune the services of a file that was emptied by mistake.
             throw new StackException(origin + file + " is empty; restore it, or remove it from the project");
         }
-        input.source().expanded(written::size);
+        input.expanded(written::size);
         Value effective = input.compose() ? Keys.ofCompose(written, findings) : Keys.effective(written, findings);
         findings.throwIfAny();
         return effective;
@@ -180,7 +180,7 @@ public final class ComposeFiles {
     private Value each(Value section, UnaryOperator<Value> change) {
         return findings.changeEach(section, entry -> {
             Value changed = change.apply(entry);
-            input.source().expanded(changed::size);
+            input.expanded(changed::size);
             return changed;
         });
     }

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Reads the key {@code env_file} as Compose does: after merging, with the syntax of {@code .env}. */
-record EnvFiles(FileSource source, Map<String, String> project, Findings findings) {
+record EnvFiles(FileSource source, Consumer<LongSupplier> expanded, Map<String, String> project, Findings findings) {
 
     /** The service with the variables of its files in the gaps of its environment. */
     Value resolve(Value service) {
@@ -24,7 +26,7 @@ record EnvFiles(FileSource source, Map<String, String> project, Findings finding
             source.addedVariables(Path.of(file.get("path").text()))
                     .forEach((name, value) -> entries.put(name, file.child(name, value)));
             Value read = file.child(LongForms.FILE_VARIABLES, entries);
-            source.expanded(read::size);
+            expanded.accept(read::size);
             return file.put(read);
         })));
     }

@@ -1,7 +1,7 @@
 package io.osmia.stack.internal.spec;
 
 import com.google.protobuf.ByteString;
-import io.osmia.stack.FileSource;
+import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.compose.InputFiles;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
@@ -39,7 +39,7 @@ public record StackSpecs(
     public record Declared<T>(String name, T spec, boolean external, Value source) {}
 
     /** @param variables for secrets and configs with the key {@code environment} */
-    public static StackSpecs of(Namespace namespace, Value document, Map<String, String> variables, FileSource files,
+    public static StackSpecs of(Namespace namespace, Value document, Map<String, String> variables, StackInput input,
             Findings findings) {
         Definitions definitions = new Definitions(document);
         ComposeServices converter = new ComposeServices(namespace, definitions, findings);
@@ -48,7 +48,7 @@ public record StackSpecs(
         new TreeMap<>(document.get("services").map()).forEach((key, service) -> findings.attempt(
                 () -> services.add(new Declared<>(namespace.scoped(key),
                         dependsOn.added(converter.of(service), service), false, service))));
-        Function<Value, SecretSpec> payload = definition -> payload(namespace, definition, variables, files);
+        Function<Value, SecretSpec> payload = definition -> payload(namespace, definition, variables, input);
         StackSpecs specs = new StackSpecs(namespace,
                 declared(namespace, definitions.used("networks"), definition -> network(namespace, definition),
                         findings),
@@ -106,7 +106,7 @@ public record StackSpecs(
     }
 
     private static SecretSpec payload(Namespace namespace, Value definition, Map<String, String> variables,
-            FileSource files) {
+            StackInput input) {
         SecretSpec.Builder spec = SecretSpec.newBuilder().setAnnotations(namespace.annotations(definition));
         if (definition.get("external").isTrue()) {
             return spec.build();
@@ -123,10 +123,10 @@ public record StackSpecs(
         }
         Value file = definition.get("file");
         spec.setData(file.isSet()
-                ? ByteString.copyFrom(InputFiles.bytes(files, Path.of(file.text()), file.position() + ": "))
+                ? ByteString.copyFrom(InputFiles.bytes(input.source(), Path.of(file.text()), file.position() + ": "))
                 : ByteString.copyFromUtf8(definition.get("content")
                         .text(variables.getOrDefault(definition.get("environment").text(""), ""))));
-        files.expanded(spec.getData()::size);
+        input.expanded(spec.getData()::size);
         if (spec.getData().isEmpty()) {
             throw definition.problem("'" + definition.key() + "' is empty"
                     + (definition.has("environment") ? "; set the variable " + definition.get("environment").text()

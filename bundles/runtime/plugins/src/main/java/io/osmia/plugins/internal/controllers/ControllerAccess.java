@@ -7,15 +7,14 @@ import io.osmia.client.plugin.StackPlan;
 import io.osmia.client.plugin.StackRequest;
 import io.osmia.client.trial.StackPlanner;
 import io.osmia.plugins.internal.settings.StoredSettings;
+import io.osmia.plugins.internal.stacks.StackBundle;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.store.Store;
 import io.osmia.transport.Endpoints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
-import org.osgi.framework.BundleException;
 
 /** The channels, stacks and secrets of one run of a controller. Thread-safe. */
 final class ControllerAccess {
@@ -63,19 +62,8 @@ final class ControllerAccess {
         }
     }
 
-    /** The start is transient, so that the bundle adds nothing to the next start of the node. */
     StackPlanner planner() {
-        try {
-            for (Bundle bundle : context.getBundles()) {
-                if (StackPlanner.BUNDLE.equals(bundle.getSymbolicName())) {
-                    bundle.start(Bundle.START_TRANSIENT);
-                    return context.getService(context.getServiceReference(StackPlanner.class));
-                }
-            }
-        } catch (BundleException e) {
-            throw new IllegalStateException("the bundle " + StackPlanner.BUNDLE + " cannot start", e);
-        }
-        throw new IllegalStateException("the bundle " + StackPlanner.BUNDLE + " is not installed");
+        return StackBundle.service(context, StackPlanner.class);
     }
 
     Optional<String> secret(String name) {

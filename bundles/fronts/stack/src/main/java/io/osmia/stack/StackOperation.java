@@ -1,0 +1,117 @@
+package io.osmia.stack;
+
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.OsmiaClient;
+import io.osmia.stack.internal.deploy.Submission;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.GetPlanRequest;
+import io.osmia.wire.osmia.GetPlanResponse;
+import io.osmia.wire.osmia.PlansGrpc;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** One change of a stack that a manager plans or makes for a user of the API or the dashboard. For one thread. */
+public final class StackOperation {
+
+    /** Bytes of heap for the lists that an operation reads. In a memory budget, it also limits the number of operations. */
+    public static final long LEAST_MEMORY = 1 << 20;
+
+    /** Bytes of heap for a byte of a stack, with its copies as document, spec and request. */
+    public static final long HEAP_BYTES = 8;
+
+    private final OsmiaClient client;
+    private final Stacks stacks;
+    private final String name;
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+
+    /** The services of the files. The unchanged ones have to be ready too. */
+    private Set<String> declared = Set.of();
+
+    /** @param client has the user's rights */
+    public StackOperation(OsmiaClient client, String name) {
+        this.client = client;
+        this.stacks = new Stacks(client.linearizable());
+        this.name = name;
+    }
+
+    /** The warnings so far, also after a {@link StackException}. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** The changes that lead to the files. A stack in Compose mode keeps that mode. */
+    public StackChanges toFiles(StackInput input, boolean prune, DeployOptions.Resolve resolve) {
+        Stack stack = Stack.read(name, input.withCompose(input.compose() || stacks.isCompose(name)), warnings::add);
+        declared = stack.positions().keySet();
+        return stack.changes(client, new DeployOptions(prune, resolve, _ -> Optional.empty()), warnings::add);
+    }
+
+    /** The changes that lead back to a revision, unless they would remove the whole stack. */
+    public StackChanges toRevision(StackRollback history, long revision) {
+        StackChanges changes = history.to(revision, warnings::add);
+        if (changes.changes().size() == stacks.services(name).size()
+                && changes.changes().stream().allMatch(change -> change.request().hasRemoveService())) {
+            throw new StackException(
+                    "stack " + name + " had no services in revision " + revision + "; remove it instead");
+        }
+        return changes;
+    }
+
+    public GetPlanResponse plan(StackChanges changes) {
+        if (changes.changes().isEmpty()) {
+            return GetPlanResponse.newBuilder().setOutcome(GetPlanResponse.Outcome.NO_CHANGE).build();
+        }
+        GetPlanRequest request = GetPlanRequest.newBuilder()
+                .addAllChanges(changes.changes().stream().map(StackChange::planned).toList()).build();
+        // The warnings have the findings already, with their lines.
+        return PlansGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT).getPlan(request)
+                .toBuilder().clearFindings().build();
+    }
+
+    /** See {@link StackChanges#apply}. */
+    public void apply(StackChanges changes) {
+        write(changes, done -> {
+            changes.apply(client, done);
+            return Optional.empty();
+        });
+    }
+
+    /** See {@link StackChanges#deploy}. */
+    public Optional<Deployment> deploy(StackChanges changes, SubmitDeploymentRequest.Builder settings) {
+        return write(changes, done -> changes.deploy(client, completed(settings, changes).build(), done));
+    }
+
+    /** As {@link #deploy}, but changes no service unless the leader takes the deployment. Empty if no service has to change. */
+    public Optional<Deployment> deployOnLeader(StackChanges changes, SubmitDeploymentRequest.Builder settings) {
+        SubmitDeploymentRequest request = completed(settings, changes).addAllMounts(changes.mounts()).build();
+        return write(changes, done -> new Submission(client, request, done).runOnLeader(changes.changes()));
+    }
+
+    private SubmitDeploymentRequest.Builder completed(SubmitDeploymentRequest.Builder settings, StackChanges changes) {
+        if (changes.changes().stream().anyMatch(change -> change.kind().equals("service"))) {
+            settings.addAllWatched(declared);
+        }
+        return settings.setStack(name).addAllWarnings(warnings);
+    }
+
+    /** A refusal names the first change that was not made. */
+    private static Optional<Deployment> write(StackChanges changes,
+            Function<Consumer<StackChange>, Optional<Deployment>> writes) {
+        changes.supplyImages();
+        Deque<StackChange> left = new ArrayDeque<>(changes.changes());
+        try {
+            return writes.apply(left::remove);
+        } catch (StatusRuntimeException e) {
+            throw e.getStatus().withDescription("stopped at '" + left.peek() + "' with " + left.size() + " of "
+                    + changes.changes().size() + " changes left: " + e.getStatus().getDescription())
+                    .asRuntimeException(e.getTrailers());
+        }
+    }
+}

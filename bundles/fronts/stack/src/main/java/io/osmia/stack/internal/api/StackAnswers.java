@@ -1,0 +1,143 @@
+package io.osmia.stack.internal.api;
+
+import com.google.protobuf.util.Durations;
+import io.grpc.Status;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.trial.StackCalls;
+import io.osmia.stack.DeployOptions;
+import io.osmia.stack.StackChanges;
+import io.osmia.stack.StackException;
+import io.osmia.stack.StackInput;
+import io.osmia.stack.StackOperation;
+import io.osmia.stack.StackRollback;
+import io.osmia.stack.Stacks;
+import io.osmia.wire.osmia.DeployStackRequest;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.ObjectChange;
+import io.osmia.wire.osmia.RollBackStackRequest;
+import io.osmia.wire.osmia.StackResponse;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
+import java.nio.file.InvalidPathException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.osgi.service.component.annotations.Component;
+
+/** Translates between the messages of {@code osmia.v1.Stacks} and a {@link StackOperation}. */
+@Component
+public final class StackAnswers implements StackCalls {
+
+    @Override
+    public StackResponse plan(DeployStackRequest request, OsmiaClient client, LongConsumer memory) {
+        return answer(request.getStack(), client, memory, operation -> {
+            StackChanges changes = operation.toFiles(input(request, memory), request.getPrune(), resolve(request));
+            return response(operation, changes).setPlan(operation.plan(changes)).build();
+        });
+    }
+
+    @Override
+    public StackResponse deploy(DeployStackRequest request, OsmiaClient client, LongConsumer memory) {
+        return answer(request.getStack(), client, memory, operation -> {
+            StackInput input = input(request, memory);
+            return once(client, request.getStack(), request.getId(), () -> submit(operation,
+                    operation.toFiles(input, request.getPrune(), resolve(request)), settings(request)));
+        });
+    }
+
+    @Override
+    public StackResponse rollBack(RollBackStackRequest request, OsmiaClient client, LongConsumer memory) {
+        return answer(request.getStack(), client, memory, operation -> {
+            requireId(request.getId());
+            return once(client, request.getStack(), request.getId(), () -> submitRollback(request, client, operation));
+        });
+    }
+
+    private static StackResponse answer(String stack, OsmiaClient client, LongConsumer memory,
+            Function<StackOperation, StackResponse> work) {
+        memory.accept(StackOperation.LEAST_MEMORY);
+        try {
+            return work.apply(new StackOperation(client, Stacks.checkedName(stack)));
+        } catch (StackException e) {
+            throw Status.INVALID_ARGUMENT.withDescription(String.join("\n", e.problems())).asRuntimeException();
+        } catch (InvalidPathException e) {
+            throw Status.INVALID_ARGUMENT.withDescription("a file has an unusable name: " + e.getMessage())
+                    .asRuntimeException();
+        }
+    }
+
+    /** Also checks id and timeout, which the leader sees only after the networks and secrets were created. */
+    private static StackInput input(DeployStackRequest request, LongConsumer memory) {
+        requireId(request.getId());
+        if (!Durations.isValid(request.getTimeout()) || Durations.isNegative(request.getTimeout())) {
+            throw new StackException("the timeout is negative or out of range");
+        }
+        return new RequestFiles(request, memory).input();
+    }
+
+    private static void requireId(String id) {
+        if (!id.matches("[a-z0-9-]{0,64}")) {
+            throw new StackException("the id has up to 64 lower-case letters, digits and hyphens");
+        }
+    }
+
+    private static DeployOptions.Resolve resolve(DeployStackRequest request) {
+        if (request.getResolveImages() == DeployStackRequest.ResolveImages.UNRECOGNIZED) {
+            throw new StackException("resolve_images has the unknown value " + request.getResolveImagesValue());
+        }
+        return DeployOptions.Resolve.valueOf(request.getResolveImages().name());
+    }
+
+    private static SubmitDeploymentRequest.Builder settings(DeployStackRequest request) {
+        SubmitDeploymentRequest.Builder settings = SubmitDeploymentRequest.newBuilder().setId(request.getId())
+                .setSource(request.getSource().isEmpty() ? "api" : request.getSource())
+                .setAtomic(request.getAtomic()).setUnattended(request.getUnattended());
+        return request.hasTimeout() ? settings.setTimeout(request.getTimeout()) : settings;
+    }
+
+    /** The second lookup finds an earlier attempt that was stored meanwhile, and so has left nothing to change. */
+    private static StackResponse once(OsmiaClient client, String stack, String id, Supplier<StackResponse> work) {
+        StackResponse response = stored(client, stack, id).orElseGet(work);
+        return response.hasDeployment() ? response : stored(client, stack, id).orElse(response);
+    }
+
+    private static Optional<StackResponse> stored(OsmiaClient client, String stack, String id) {
+        return id.isEmpty() ? Optional.empty() : client.deployments().find(stack, id).map(StackAnswers::repeated);
+    }
+
+    private static StackResponse repeated(Deployment deployment) {
+        StackResponse.Builder response = StackResponse.newBuilder().setDeployment(deployment)
+                .addAllWarnings(deployment.getWarningsList()).addAllMounts(deployment.getMountsList());
+        deployment.getChangesList().forEach(change -> response.addChangesBuilder().setKind("service")
+                .setName(change.getName()).setAction(ObjectChange.Action.valueOf(change.getAction().name())));
+        return response.build();
+    }
+
+    private static StackResponse submitRollback(RollBackStackRequest request, OsmiaClient client,
+            StackOperation operation) {
+        if (new Stacks(client.linearizable()).services(request.getStack()).isEmpty()) {
+            throw Status.NOT_FOUND.withDescription("stack " + request.getStack() + " not found").asRuntimeException();
+        }
+        StackRollback history = new StackRollback(client, request.getStack());
+        long revision = request.hasRevision() ? request.getRevision() : history.previous();
+        return submit(operation, operation.toRevision(history, revision), SubmitDeploymentRequest.newBuilder()
+                .setId(request.getId()).setSource("rollback to revision " + revision));
+    }
+
+    private static StackResponse submit(StackOperation operation, StackChanges changes,
+            SubmitDeploymentRequest.Builder settings) {
+        Optional<Deployment> deployment = operation.deployOnLeader(changes, settings);
+        StackResponse.Builder response = response(operation, changes);
+        deployment.ifPresent(response::setDeployment);
+        return response.build();
+    }
+
+    private static StackResponse.Builder response(StackOperation operation, StackChanges changes) {
+        StackResponse.Builder response =
+                StackResponse.newBuilder().addAllWarnings(operation.warnings()).addAllMounts(changes.mounts());
+        changes.changes().forEach(change -> response.addChangesBuilder().setKind(change.kind()).setName(change.name())
+                .setAction(ObjectChange.Action.valueOf(change.action().toUpperCase(Locale.ROOT))));
+        return response;
+    }
+}

@@ -1,0 +1,5 @@
+/** The answers of {@code osmia.v1.Stacks}. */
+@NullMarked
+package io.osmia.stack.internal.api;
+
+import org.jspecify.annotations.NullMarked;
