@@ -12,6 +12,7 @@ import { ServiceTable } from '../ui/service-table.js';
 import { uses } from '../ui/service-uses.js';
 import { Commits, OutdatedImages } from '../ui/updates.js';
 import { Usage } from '../ui/usage.js';
+import { LastDeployment, StackDeployments } from './stack-deployments.js';
 import { StackFile } from './stack-file.js';
 import { StackHistory } from './stack-history.js';
 
@@ -28,9 +29,11 @@ export function Stack({ id, tab, summary }) {
         exists
           ? html`
             <${ProblemList} problems=${summary.concerns.filter((problem) => services.some((service) => service.id === problem.id))} />
-            <${Tabs} base=${['stacks', id]} names=${['Overview', 'File', 'Logs', 'History']} current=${tab} />
+            <${Tabs} base=${['stacks', id]} names=${['Overview', 'File', 'Logs', 'Deployments', 'History']} current=${tab} />
             <${Tab} tab=${tab} stack=${id} services=${services} />`
-          : html`<${Empty} title="No such stack">It may have been removed.<//>`
+          : html`
+            <${Empty} title="No such stack">It may have been removed.<//>
+            <${LastDeployment} stack=${id} onlyFailed />`
       }
     <//>`;
 }
@@ -38,6 +41,7 @@ export function Stack({ id, tab, summary }) {
 /** @param {{tab?: string, stack: string, services: Wire.ServiceSummary[]}} props */
 function Tab({ tab, stack, services }) {
   if (tab === 'file') return html`<${StackFile} stack=${stack} />`;
+  if (tab === 'deployments') return html`<${StackDeployments} stack=${stack} />`;
   if (tab === 'history') return html`<${StackHistory} stack=${stack} services=${services} />`;
   const serviceIds = services.map((service) => service.id);
   const running = services.reduce((sum, service) => sum + service.tasks.running, 0);
@@ -47,6 +51,7 @@ function Tab({ tab, stack, services }) {
     return html`<${Logs} selector=${{ serviceIds }} tasks=${tasks} command="osmia service logs ${services[0]?.name}" />`;
   return html`
     <${Section} title="Services"><${ServiceTable} services=${services} inStack /><//>
+    <${LastDeployment} stack=${stack} />
     <${Commits} stack=${stack} />
     <${OutdatedImages} services=${services} />
     <div class="columns">

@@ -95,6 +95,23 @@ class DashboardManagementIT {
     }
 
     @Test
+    void thePageFollowsAnAtomicDeploymentToItsRollback() throws IOException {
+        Path crash = dir.resolve("crash");
+        browser.go("/deploy").type("Name", "brief").type("Compose file", """
+                services:
+                  web:
+                    image: osmia/host
+                    command: [sh, -c, "until test -e %s; do sleep 0.1; done; exit 7"]
+                    environment: {MODE: $UNSET}
+                    deploy: {labels: {osmia.update.observe: 1h}}
+                """.formatted(crash)).click("Take all back if a service fails").click("Show the plan").confirm("Deploy");
+        browser.await("Last deployment", "observing", "dashboard").click("1 warning").await("UNSET")
+                .picture("stack-deployment").click("Deployments").await("brief_web: create");
+        Files.createFile(crash);
+        browser.await("No such stack", "rolled back", "service brief_web").picture("stack-taken-back");
+    }
+
+    @Test
     void aPlanThatIsOutdatedIsShownAgainAndNotApplied() throws IOException {
         deploy("race", IDLE);
         browser.go("/stacks/race/file");

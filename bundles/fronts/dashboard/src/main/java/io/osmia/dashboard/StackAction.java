@@ -4,39 +4,37 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.TextFormat;
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.stack.DeployOptions;
-import io.osmia.stack.Stack;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackException;
+import io.osmia.stack.StackOperation;
 import io.osmia.stack.StackRollback;
 import io.osmia.stack.Stacks;
 import io.osmia.transport.memory.MemoryLease;
 import io.osmia.wire.HeapSize;
-import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.ObjectChange;
 import io.osmia.wire.osmia.PageStackRequest;
 import io.osmia.wire.osmia.PageStackResponse;
-import io.osmia.wire.osmia.PlansGrpc;
+import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 
 /** Plans or makes one change of a stack, as a client with the rights of the page's user. */
 final class StackAction {
 
     private final OsmiaClient client;
     private final Stacks stacks;
+    private final StackOperation operation;
     private final PageStackRequest request;
     private final String name;
     private final MemoryLease memory;
@@ -48,6 +46,7 @@ final class StackAction {
         this.request = request;
         this.name = request.getStack();
         this.memory = memory;
+        this.operation = new StackOperation(client, name);
     }
 
     PageStackResponse run() {
@@ -65,7 +64,7 @@ final class StackAction {
         } catch (StackException e) {
             response.addAllProblems(e.problems());
         }
-        return response.build();
+        return response.addAllWarnings(operation.warnings()).build();
     }
 
     private List<Service> services() {
@@ -85,28 +84,15 @@ final class StackAction {
     }
 
     private StackChanges deployment() {
-        DeployOptions options = new DeployOptions(request.getPrune(),
-                request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.DEFAULT,
-                _ -> Optional.empty());
-        return Stack
-                .read(name,
-                        UploadedFiles.input(request.getFilesMap(), memory)
-                                .withCompose(request.getCompose() || stacks.isCompose(name)),
-                        response::addWarnings)
-                .changes(client, options, response::addWarnings);
+        return operation.toFiles(UploadedFiles.input(request.getFilesMap(), memory).withCompose(request.getCompose()),
+                request.getPrune(),
+                request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.DEFAULT);
     }
 
     private StackChanges rollback() {
-        int services = services().size();
+        found(stacks.services(name));
         StackRollback history = new StackRollback(client, name);
-        long target = request.getRevision() == 0 ? history.previous() : request.getRevision();
-        StackChanges changes = history.to(target, response::addWarnings);
-        if (changes.changes().size() == services
-                && changes.changes().stream().allMatch(change -> change.request().hasRemoveService())) {
-            throw new StackException(
-                    "stack " + name + " had no services in revision " + target + "; remove it instead");
-        }
-        return changes;
+        return operation.toRevision(history, request.getRevision() == 0 ? history.previous() : request.getRevision());
     }
 
     /** Unlike PromoteService, an update with this label can be planned, and promotes only the planned spec. */
@@ -123,7 +109,7 @@ final class StackAction {
     private void planOrApply(StackChanges changes) {
         response.setFingerprint(fingerprint(changes)).addAllMounts(changes.mounts());
         if (request.getFingerprint().isEmpty()) {
-            response.setPlan(plan(changes.changes()));
+            response.setPlan(plan(changes));
         } else if (request.getFingerprint().equals(response.getFingerprint())) {
             apply(changes);
         }
@@ -143,39 +129,44 @@ final class StackAction {
         return hash.hash().toString();
     }
 
-    private GetPlanResponse plan(List<StackChange> changes) {
-        if (changes.isEmpty()) {
-            return GetPlanResponse.newBuilder().setOutcome(GetPlanResponse.Outcome.NO_CHANGE).build();
-        }
+    private GetPlanResponse plan(StackChanges changes) {
         if (request.getAction() == PageStackRequest.Action.REMOVE) {
             // A removal places no task, so its plan is only the list of objects.
             GetPlanResponse.Builder plan = GetPlanResponse.newBuilder();
-            changes.stream().filter(change -> change.action().equals("remove"))
+            changes.changes().stream().filter(change -> change.action().equals("remove"))
                     .forEach(change -> plan.addChangesBuilder().setAction(ObjectChange.Action.REMOVE)
                             .setKind(change.kind()).setName(change.name()));
             return plan.build();
         }
-        // The warnings have the findings already, with their lines.
-        GetPlanResponse.Builder plan = PlansGrpc.newBlockingStub(client.channel())
-                .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
-                .getPlan(GetPlanRequest.newBuilder().addAllChanges(changes.stream().map(StackChange::planned).toList())
-                        .build())
-                .toBuilder().clearFindings();
-        if (response.getWarningsCount() > 0 && plan.getOutcome() == GetPlanResponse.Outcome.CHANGE) {
+        GetPlanResponse.Builder plan = operation.plan(changes).toBuilder();
+        if (!operation.warnings().isEmpty() && plan.getOutcome() == GetPlanResponse.Outcome.CHANGE) {
             plan.clearOutcome(); // the leader plans as if every task could start, which a warning may deny
         }
         return plan.build();
     }
 
     private void apply(StackChanges changes) {
-        Deque<StackChange> left = new ArrayDeque<>(changes.changes());
+        switch (request.getAction()) {
+            case DEPLOY, ROLL_BACK -> deploy(changes);
+            default -> operation.apply(changes);
+        }
+        response.setApplied(true);
+    }
+
+    private void deploy(StackChanges changes) {
+        SubmitDeploymentRequest.Builder settings = SubmitDeploymentRequest.newBuilder().setSource("dashboard");
+        if (!request.getAtomic()) {
+            operation.deploy(changes, settings);
+            return;
+        }
         try {
-            changes.apply(client, left::remove);
-            response.setApplied(true);
+            operation.deployOnLeader(changes, settings.setAtomic(true));
         } catch (StatusRuntimeException e) {
-            throw e.getStatus().withDescription("stopped at '" + left.element() + "' with " + left.size() + " of "
-                    + changes.changes().size() + " changes left: " + e.getStatus().getDescription())
-                    .asRuntimeException();
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                throw Status.FAILED_PRECONDITION.withDescription("no service was changed: taking a deployment back needs"
+                        + " Osmia 1.2 on all managers; upgrade them, or deploy without that option").asRuntimeException();
+            }
+            throw e;
         }
     }
 }

@@ -6,6 +6,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OptimisticUpdate;
+import io.osmia.stack.StackOperation;
 import io.osmia.transport.memory.MemoryBudget;
 import io.osmia.transport.memory.MemoryLease;
 import io.osmia.transport.memory.MemoryShare;
@@ -23,9 +24,6 @@ final class StackCall implements PageCall {
     static final String METHOD = "Page/Stack";
 
     private static final Logger LOG = LoggerFactory.getLogger(StackCall.class);
-
-    /** Bytes of heap for the lists that a call reads. It also limits the number of calls. */
-    private static final long LEAST_MEMORY = 1 << 20;
 
     /** Bytes of heap for a character of the request, as text, tree and message. */
     private static final long CHARACTER = 4;
@@ -69,7 +67,7 @@ final class StackCall implements PageCall {
 
     private Status answer(String json) {
         try (MemoryLease memory = MemoryBudget.PROCESS.lease(MemoryShare.of(role))) {
-            memory.add(LEAST_MEMORY + CHARACTER * json.length());
+            memory.add(StackOperation.LEAST_MEMORY + CHARACTER * json.length());
             PageStackRequest.Builder request = PageStackRequest.newBuilder();
             JsonFormat.parser().merge(json, request);
             if (role == ClientRole.VIEWER && request.getAction() != PageStackRequest.Action.EXPORT) {

@@ -3,6 +3,7 @@ package io.osmia.dashboard;
 import com.google.protobuf.ByteString;
 import io.osmia.stack.FileSource;
 import io.osmia.stack.StackInput;
+import io.osmia.stack.StackOperation;
 import io.osmia.transport.memory.MemoryLease;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,9 +15,6 @@ import java.util.function.LongSupplier;
 
 /** The files that a page has sent with a stack. A browser tells no folders, so a path is found by its last part. */
 final class UploadedFiles implements FileSource {
-
-    /** Bytes of heap for a byte of a stack, with its copies as document, spec and request. */
-    private static final long HEAP_BYTES = 8;
 
     private final Map<String, ByteString> files;
     private final MemoryLease memory;
@@ -60,7 +58,7 @@ final class UploadedFiles implements FileSource {
 
     @Override
     public void expanded(LongSupplier size) {
-        memory.add(HEAP_BYTES * size.getAsLong());
+        memory.add(StackOperation.HEAP_BYTES * size.getAsLong());
     }
 
     private static String name(Path file) {
