@@ -94,13 +94,13 @@ abstract class ComposeCommandsCase {
     }
 
     private void run() throws Exception {
-        String history = hosts.osmia("stack history --format json blog");
+        String history = revisions();
         Task web = hosts.task("blog_web");
         user.stack("COLOUR=blue run --rm -e SIZE=9 web sh -c 'echo $COLOUR $SIZE >/files/a'");
         assertThat(user.stack(4, "in\n", "exec web sh -c 'cat - /files/a; exit 4'")).isEqualTo("in\nblue 9");
 
         assertThat(hosts.osmia("service ls") + hosts.osmia("volume local")).doesNotContain("-run-");
-        assertThat(hosts.osmia("stack history --format json blog")).isEqualTo(history);
+        assertThat(revisions()).isEqualTo(history);
         assertThat(hosts.task("blog_web").getId()).isEqualTo(web.getId());
     }
 
@@ -112,13 +112,13 @@ abstract class ComposeCommandsCase {
     }
 
     private void stopAndStart() throws Exception {
-        String history = hosts.osmia("stack history --format json blog");
+        String history = revisions();
         assertThat(user.stack("stop")).containsSubsequence("blog_web stopped", "blog_db stopped");
         assertThat(hosts.osmia("stack ps blog")).doesNotContain("RUNNING");
         assertThat(user.stack("start web").lines()).containsExactly("service blog_db started",
                 "service blog_web started");
         assertThat(user.stack("start")).isEqualTo("service blog_agent started");
-        assertThat(hosts.osmia("stack history --format json blog")).isEqualTo(history);
+        assertThat(revisions()).isEqualTo(history);
 
         user.sh("echo two >site.conf");
         user.stack("COLOUR=blue restart web");
@@ -133,5 +133,10 @@ abstract class ComposeCommandsCase {
         assertThat(user.stack("down -p blog web")).endsWith("service blog_web removed");
         user.stack("down --remove-orphans");
         assertThat(hosts.osmia("service ls") + hosts.osmia("network ls")).doesNotContain("blog");
+    }
+
+    /** Without the results of the deployments, which may still be observed. */
+    private String revisions() throws Exception {
+        return hosts.osmia("stack history --format json blog").replaceAll("(?s)\"result\": .*?\n    }", "");
     }
 }

@@ -115,10 +115,10 @@ abstract class ComposeMoveCase {
 
     private void updateFromTheLaptop() throws Exception {
         Task database = hosts.task("shop_db-main");
-        String history = hosts.osmia("stack history --format json shop");
+        String history = revisions();
         assertThat(sh(LAPTOP, "echo 'COPY none /' >>app/Dockerfile; osmia stack up || sed -i '$d' app/Dockerfile"))
                 .contains("compose.yaml, line 5: the build has failed", "nothing was changed");
-        assertThat(hosts.osmia("stack history --format json shop")).isEqualTo(history);
+        assertThat(revisions()).isEqualTo(history);
 
         // With -c, only the stack itself tells the reading.
         sh(LAPTOP, "echo 2 >app/root/www/version; sed -i s/hello/welcome/ nginx.conf; RELEASE=two " + UP
@@ -231,5 +231,10 @@ abstract class ComposeMoveCase {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    /** Without the results of the deployments, which may still be observed. */
+    private String revisions() throws Exception {
+        return hosts.osmia("stack history --format json shop").replaceAll("(?s)\"result\": .*?\n    }", "");
     }
 }

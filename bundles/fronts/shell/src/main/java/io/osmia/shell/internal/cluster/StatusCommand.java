@@ -3,6 +3,7 @@ package io.osmia.shell.internal.cluster;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
+import io.osmia.model.Ownership;
 import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
@@ -115,7 +116,7 @@ public final class StatusCommand extends SessionCommand {
     private Optional<Concern> noLeader() {
         try {
             return session.problems().listProblems(ListProblemsRequest.getDefaultInstance()).getProblemsList().stream()
-                    .filter(problem -> problem.getCode().equals("no-leader")).findFirst();
+                    .filter(StatusCommand::isNoLeader).findFirst();
         } catch (StatusRuntimeException e) {
             return Optional.empty();
         }
@@ -144,6 +145,10 @@ public final class StatusCommand extends SessionCommand {
         new ScheduledBackups(session).summary().ifPresent(summary -> print("Backups:  ", summary));
         Optional<ListProblemsResponse> list = OptionalQueries.problems(session, false);
         if (list.isPresent()) {
+            if (services.stream().anyMatch(StatusCommand::isInStack)
+                    && list.get().getProblemsList().stream().noneMatch(StatusCommand::isNoLeader)) {
+                printDeployments();
+            }
             print(list.get());
             return;
         }
@@ -155,6 +160,21 @@ public final class StatusCommand extends SessionCommand {
             troubles.addAll(ServiceTroubles.of(service, byService.getOrDefault(service.getId(), List.of()), down));
         }
         print(troubles.stream().map(List::of).toList());
+    }
+
+    private static boolean isNoLeader(Concern problem) {
+        return problem.getCode().equals("no-leader");
+    }
+
+    private static boolean isInStack(Service service) {
+        return !Ownership.stack(service.getSpec().getAnnotations()).isEmpty();
+    }
+
+    private void printDeployments() {
+        List<String> notes = DeploymentNotes.ask(session);
+        if (!notes.isEmpty()) {
+            printList("Deployments:", notes.stream().map(List::of).toList());
+        }
     }
 
     private void print(ListProblemsResponse list) {
@@ -214,15 +234,19 @@ public final class StatusCommand extends SessionCommand {
 
     /** @param troubles the lines of each */
     private void print(List<List<String>> troubles) {
+        printList(troubles.isEmpty() ? "Nothing needs attention." : "Needs attention:", troubles);
+    }
+
+    private void printList(String title, List<List<String>> entries) {
         session.out().println();
-        session.out().println(troubles.isEmpty() ? "Nothing needs attention." : "Needs attention:");
-        int shown = AtTerminal.columns(session.out()) == AtTerminal.ANY_WIDTH ? troubles.size() : MOST_TROUBLES;
-        troubles.stream().limit(shown).forEach(lines -> {
+        session.out().println(title);
+        int shown = AtTerminal.columns(session.out()) == AtTerminal.ANY_WIDTH ? entries.size() : MOST_TROUBLES;
+        entries.stream().limit(shown).forEach(lines -> {
             print("- ", lines.getFirst());
             lines.stream().skip(1).filter(line -> !line.isEmpty()).forEach(line -> print("  ", line));
         });
-        if (troubles.size() > shown) {
-            print("- ", "and " + (troubles.size() - shown) + " more; --no-trunc shows all");
+        if (entries.size() > shown) {
+            print("- ", "and " + (entries.size() - shown) + " more; --no-trunc shows all");
         }
     }
 

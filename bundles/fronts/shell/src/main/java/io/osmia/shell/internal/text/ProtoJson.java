@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.text;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Struct;
@@ -10,6 +11,9 @@ import io.osmia.wire.swarmkit.ContainerSpec;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Prints messages as protobuf's JSON, with the field names of the .proto files. */
 public final class ProtoJson {
@@ -28,6 +32,15 @@ public final class ProtoJson {
         return print(PRINTER, message);
     }
 
+    /** A message that is not empty, with another one as its last field. The enums of that part are printed also if they are zero. */
+    public static String object(Message message, String field, Message part) {
+        Set<FieldDescriptor> enums = part.getDescriptorForType().getFields().stream()
+                .filter(one -> one.getType() == FieldDescriptor.Type.ENUM).collect(Collectors.toSet());
+        String value = print(enums.isEmpty() ? PRINTER : PRINTER.includingDefaultValueFields(enums), part);
+        String own = object(message);
+        return own.substring(0, own.lastIndexOf('\n')) + ",\n" + ('"' + field + "\": " + value).indent(2) + "}";
+    }
+
     /** The message as JSON on one line. */
     public static String line(Message message) {
         return print(PRINTER.omittingInsignificantWhitespace(), message);
@@ -43,9 +56,13 @@ public final class ProtoJson {
 
     /** Prints one element at a time, because the text of a whole list may not fit into the heap. */
     public static void printArray(PrintStream out, Collection<? extends Message> messages) {
+        printArray(out, messages, ProtoJson::object);
+    }
+
+    public static <T> void printArray(PrintStream out, Collection<T> messages, Function<T, String> json) {
         String before = "[\n";
-        for (Message message : messages) {
-            out.print(before + object(message).indent(2).stripTrailing());
+        for (T message : messages) {
+            out.print(before + json.apply(message).indent(2).stripTrailing());
             before = ",\n";
         }
         out.println(messages.isEmpty() ? "[]" : "\n]");
