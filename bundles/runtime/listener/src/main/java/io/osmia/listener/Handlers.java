@@ -75,7 +75,8 @@ final class Handlers extends HandlerRegistry {
         }
         MethodDescriptor<?, ?> method = absent.getMethodDescriptor();
         return switch (known.route().apply(method)) {
-            case HERE -> own.orElseGet(() -> withoutBundle(absent));
+            case HERE -> own.<ServerMethodDefinition<?, ?>>map(handler -> FeatureGate.of(handler, method, services))
+                    .orElseGet(() -> withoutBundle(absent));
             case READ -> services.knowsCluster() ? own.map(this::read).orElse(absent) : withoutMajority(absent);
             case LEADER -> {
                 ServerMethodDefinition<?, ?> handler =
