@@ -9,6 +9,7 @@ import com.google.protobuf.util.Durations;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.StackCatalog;
 import io.osmia.client.connect.ManagerAddress;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -115,6 +116,15 @@ class StackApiIT {
     }
 
     @Test
+    void anUnattendedRequestKeepsTheDataOfAService() {
+        String file = IDLE + "    volumes: ['%1$s:/data']\nvolumes: {%1$s: {}}";
+        admin.stacks().deploy(request("kept", file.formatted("one")).build());
+
+        assertRefused(request("kept", file.formatted("two")).setUnattended(true), "INVALID_ARGUMENT", "would start on kept_two");
+        assertThat(admin.stacks().deploy(request("kept", file.formatted("two")).build()).hasDeployment()).isTrue();
+    }
+
+    @Test
     void badRequestsChangeNothing() {
         for (String path : List.of("", "/a", "a/", "a//b", "./a", "a/../b", "a".repeat(1025))) {
             assertRefused(request("bad", IDLE).putFiles(path, ByteString.EMPTY), "INVALID_ARGUMENT", "relative path");
@@ -169,7 +179,8 @@ class StackApiIT {
     }
 
     @Test
-    void statusAndHistoryShowAnUnattendedDeploymentAndItsRollback() {
+@LongTest
+void statusAndHistoryShowAnUnattendedDeploymentAndItsRollback() {
         admin.stacks().deploy(request("night", IDLE).putVariables("VERSION", "1").build());
         Deployment second = admin.stacks().deploy(request("night", IDLE).putVariables("OBSERVE", "1h").setAtomic(true)
                 .setUnattended(true).setSource("job \033[2J").build()).getDeployment();
@@ -240,6 +251,6 @@ class StackApiIT {
     private static String osmia(String line) {
         Distribution.Result result = cluster.node("m2").cli(line.split(" "));
         assertThat(result.code()).as(result.err()).isZero();
-        return result.out();
+        return result.out() + result.err();
     }
 }

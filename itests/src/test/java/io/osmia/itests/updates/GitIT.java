@@ -120,7 +120,8 @@ class GitIT {
         git.commit("bad", "compose.yaml", WEB + "  second: {extends: web}");
         osmia.runs("git add bad " + git.source("bad") + " --prune --paused");
         osmia.runs("git sync bad");
-        String history = osmia.runs("stack history bad --format json");
+        osmia.awaits("stack history bad", "observing");
+String history = osmia.runs("stack history bad --format json");
 
         refuses(WEB + "    env_file: link", "line 5", "not followed");
         refuses(WEB + "    env_file: " + outside, "line 5", "outside of the repository");

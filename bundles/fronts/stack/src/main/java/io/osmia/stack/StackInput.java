@@ -44,6 +44,10 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
         return new StackInput(files, envFiles, environment, in, source, reading, meter);
     }
 
+    public StackInput withMeter(Consumer<LongSupplier> sizes) {
+        return new StackInput(files, envFiles, environment, in, source, compose, sizes);
+    }
+
     /** Reports the size in bytes of an expanded part of the stack to the source and the meter. */
     public void expanded(LongSupplier size) {
         source.expanded(size);

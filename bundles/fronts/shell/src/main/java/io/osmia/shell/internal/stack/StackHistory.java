@@ -17,6 +17,7 @@ import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.StackRevision;
 import io.osmia.wire.osmia.StackServiceChange;
+import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -152,11 +153,14 @@ final class StackHistory extends SessionCommand {
         });
     }
 
+    /** Scripts read the whole history from standard output, line by line. */
     private void printList(String title, List<String> lines) {
         if (!lines.isEmpty()) {
-            session.out().println();
-            session.out().println(title);
-            lines.forEach(line -> Words.print(session.out(), "- ", VisibleText.line(line)));
+            session.out().flush();
+            PrintStream to = chosen == null ? session.err() : session.out();
+            to.println();
+            to.println(title);
+            lines.forEach(line -> Words.print(to, "- ", VisibleText.line(line)));
         }
     }
 

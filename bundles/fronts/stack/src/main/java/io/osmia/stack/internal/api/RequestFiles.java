@@ -6,10 +6,8 @@ import io.osmia.client.plugin.FileTree;
 import io.osmia.stack.StackException;
 import io.osmia.stack.StackInput;
 import io.osmia.stack.StackOperation;
-import io.osmia.stack.internal.compose.ProjectFiles;
 import io.osmia.stack.internal.compose.TreeFiles;
 import io.osmia.wire.osmia.DeployStackRequest;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -62,19 +60,9 @@ final class RequestFiles implements FileTree {
         }
     }
 
-    /** An input that has no file and no variable of this machine. */
     StackInput input() {
-        List<Path> named = request.getStackFilesList().stream().map(Path::of).toList();
-        Path dotEnv = named.isEmpty() ? Path.of(".env") : named.getFirst().resolveSibling(".env");
-        List<Path> envFiles = request.containsFiles(dotEnv.toString()) ? List.of(dotEnv) : List.of();
-        return input(named.isEmpty() ? ProjectFiles.in(Path.of(""), input(named, envFiles)) : named, envFiles);
-    }
-
-    private StackInput input(List<Path> files, List<Path> envFiles) {
-        Map<String, String> variables = new HashMap<>(request.getVariablesMap());
-        variables.putIfAbsent("PWD", "."); // without it, ${PWD}/data would be /data of the node
-        return new StackInput(files, envFiles, variables, InputStream.nullInputStream(), new TreeFiles(this),
-                request.getCompose() || request.getStackFilesCount() == 0, size -> count(size.getAsLong()));
+        StackInput input = TreeFiles.input(this, Path.of(""), request.getStackFilesList(), request.getVariablesMap(), true);
+        return input.withCompose(input.compose() || request.getCompose()).withMeter(size -> count(size.getAsLong()));
     }
 
     @Override

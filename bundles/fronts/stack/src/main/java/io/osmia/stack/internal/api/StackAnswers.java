@@ -11,6 +11,7 @@ import io.osmia.stack.StackInput;
 import io.osmia.stack.StackOperation;
 import io.osmia.stack.StackRollback;
 import io.osmia.stack.Stacks;
+import io.osmia.stack.internal.deploy.DataChanges;
 import io.osmia.wire.osmia.DeployStackRequest;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.ObjectChange;
@@ -18,6 +19,7 @@ import io.osmia.wire.osmia.RollBackStackRequest;
 import io.osmia.wire.osmia.StackResponse;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.nio.file.InvalidPathException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,7 +34,7 @@ public final class StackAnswers implements StackCalls {
     @Override
     public StackResponse plan(DeployStackRequest request, OsmiaClient client, LongConsumer memory) {
         return answer(request.getStack(), client, memory, operation -> {
-            StackChanges changes = operation.toFiles(input(request, memory), request.getPrune(), resolve(request));
+            StackChanges changes = changes(operation, input(request, memory), request);
             return response(operation, changes).setPlan(operation.plan(changes)).build();
         });
     }
@@ -42,7 +44,7 @@ public final class StackAnswers implements StackCalls {
         return answer(request.getStack(), client, memory, operation -> {
             StackInput input = input(request, memory);
             return once(client, request.getStack(), request.getId(), () -> submit(operation,
-                    operation.toFiles(input, request.getPrune(), resolve(request)), settings(request)));
+                    changes(operation, input, request), settings(request)));
         });
     }
 
@@ -65,6 +67,16 @@ public final class StackAnswers implements StackCalls {
             throw Status.INVALID_ARGUMENT.withDescription("a file has an unusable name: " + e.getMessage())
                     .asRuntimeException();
         }
+    }
+
+    private static StackChanges changes(StackOperation operation, StackInput input, DeployStackRequest request) {
+        StackChanges changes = operation.toFiles(input, request.getPrune(), resolve(request));
+        List<String> otherData = request.getUnattended() ? new DataChanges(changes.changes()).inCluster() : List.of();
+        if (!otherData.isEmpty()) {
+            throw new StackException(otherData.stream()
+                    .map(line -> line + "; if that is meant, deploy it once without 'unattended', or with 'osmia stack deploy'").toList());
+        }
+        return changes;
     }
 
     /** Also checks id and timeout, which the leader sees only after the networks and secrets were created. */

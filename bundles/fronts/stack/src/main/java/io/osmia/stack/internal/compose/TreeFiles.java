@@ -3,18 +3,20 @@ package io.osmia.stack.internal.compose;
 import io.osmia.client.plugin.FileTree;
 import io.osmia.stack.FileSource;
 import io.osmia.stack.StackException;
+import io.osmia.stack.StackInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** The files that a controller has supplied. A path is only a key here, so none can lead to a file of the manager. */
+/** The files that a controller or a call has supplied. A path is only a key here, so none can lead to a file of the manager. */
 public final class TreeFiles implements FileSource {
 
     /** For all files that are read, and the document with its anchors and variables expanded. */
@@ -25,15 +27,28 @@ public final class TreeFiles implements FileSource {
     private final Map<Path, Map<String, String>> addedVariables;
     private long bytes;
 
-    public TreeFiles(FileTree tree) {
-        this(tree, Map.of());
-    }
-
     /** @param addedVariables by the normalized path of their file */
-    public TreeFiles(FileTree tree, Map<Path, Map<String, String>> addedVariables) {
+    private TreeFiles(FileTree tree, Map<Path, Map<String, String>> addedVariables) {
         this.addedVariables = addedVariables;
         this.tree = tree;
         this.files = new TreeMap<>(tree.files());
+    }
+
+    /**
+     * An input that has no file and no variable of this machine.
+     *
+     * @param names of the stack files in the folder; without any, the project is found and read as by Compose
+     * @param inDotEnv whether a service with {@code env_file: .env} gets the variables too
+     */
+    public static StackInput input(FileTree files, Path folder, List<String> names, Map<String, String> variables, boolean inDotEnv) {
+        List<Path> named = names.stream().map(folder::resolve).toList();
+        Path dotEnv = named.isEmpty() ? folder.resolve(".env") : named.getFirst().resolveSibling(".env");
+        TreeFiles tree = new TreeFiles(files, inDotEnv ? Map.of(dotEnv.normalize(), variables) : Map.of());
+        List<Path> envFiles = tree.exists(dotEnv) ? List.of(dotEnv) : List.of();
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.putIfAbsent("PWD", "."); // without it, ${PWD}/data would be /data of the node
+        StackInput input = new StackInput(named, envFiles, environment, InputStream.nullInputStream(), tree, named.isEmpty());
+        return named.isEmpty() ? new StackInput(ProjectFiles.in(folder, input), envFiles, environment, input.in(), tree, true) : input;
     }
 
     @Override

@@ -15,8 +15,9 @@ import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackException;
 import io.osmia.stack.StackInput;
 import io.osmia.stack.Stacks;
-import io.osmia.stack.internal.compose.ProjectFiles;
 import io.osmia.stack.internal.compose.TreeFiles;
+import io.osmia.stack.internal.deploy.DataChanges;
+import io.osmia.stack.internal.deploy.NodeContents;
 import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.deploy.Writer;
 import io.osmia.stack.internal.spec.Namespace;
@@ -25,12 +26,10 @@ import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.StackRevision;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
-import java.io.InputStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -115,19 +114,8 @@ final class ControllerPlan implements StackPlan {
     }
 
     private static StackInput input(OsmiaClient client, StackRequest request) {
-        Path folder = Path.of(request.folder()).normalize();
-        List<Path> files = request.files().stream().map(folder::resolve).toList();
-        Path dotEnv = files.isEmpty() ? folder.resolve(".env") : files.getFirst().resolveSibling(".env");
-        TreeFiles tree = new TreeFiles(request.tree(),
-                request.variablesInDotEnv() ? Map.of(dotEnv.normalize(), request.variables()) : Map.of());
-        List<Path> envFiles = tree.exists(dotEnv) ? List.of(dotEnv) : List.of();
-        Map<String, String> variables = new HashMap<>(request.variables());
-        variables.putIfAbsent("PWD", "."); // without it, ${PWD}/data would be /data of the node
-        boolean compose = files.isEmpty() || new Stacks(client).isCompose(request.stack());
-        StackInput input = new StackInput(files, envFiles, variables, InputStream.nullInputStream(), tree, compose);
-        return files.isEmpty()
-                ? new StackInput(ProjectFiles.in(folder, input), envFiles, variables, input.in(), tree, true)
-                : input;
+        StackInput input = TreeFiles.input(request.tree(), Path.of(request.folder()).normalize(), request.files(), request.variables(), request.variablesInDotEnv());
+        return input.withCompose(input.compose() || new Stacks(client).isCompose(request.stack()));
     }
 
     private void select(List<StackChange> all) {

@@ -1,4 +1,4 @@
-package io.osmia.stack.internal.plugin;
+package io.osmia.stack.internal.deploy;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** The images, volumes and Compose projects in the engines of the nodes. A node that does not answer has none. */
-record NodeContents(OsmiaClient operator) {
+public record NodeContents(OsmiaClient operator) {
 
     /** Also true if a node could run the task, and has no engine to ask. */
-    boolean mayHaveImage(TaskSpec task) {
+    public boolean mayHaveImage(TaskSpec task) {
         for (Node node : operator.nodes().list()) {
             if (NodeEngines.kind(node).isEmpty() && !NodeEngines.isDown(node)
                     && ExecutorNeed.of(task).choose(ExecutorClaims.of(node.getDescription().getEngine()))

@@ -1,4 +1,4 @@
-package io.osmia.stack.internal.plugin;
+package io.osmia.stack.internal.deploy;
 
 import io.osmia.model.ImageReference;
 import io.osmia.settings.NamedVolumes;
@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the mounts at which changes would give a service other data than it has now. */
-record DataChanges(List<StackChange> changes) {
+public record DataChanges(List<StackChange> changes) {
 
     /** Compares with the deployed services. */
-    List<String> inCluster() {
+    public List<String> inCluster() {
         List<String> lines = new ArrayList<>();
         for (StackChange change : changes) {
             if (!change.spec().hasTask() || isDisposable(change.spec())) {
@@ -30,7 +30,7 @@ record DataChanges(List<StackChange> changes) {
     }
 
     /** For a stack without services. Only a move finds the bind mounts and anonymous volumes of Compose's containers. */
-    List<String> underCompose(String stack, NodeContents nodes) {
+    public List<String> underCompose(String stack, NodeContents nodes) {
         if (changes.stream().allMatch(change -> volumes(change).isEmpty())
                 || !(nodes.nodeOfProject(stack).orElse(null) instanceof String node)) {
             return List.of();
