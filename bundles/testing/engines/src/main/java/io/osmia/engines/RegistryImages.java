@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes images into the data folder of a {@link PrivateRegistry}, with the same result as a push. */
@@ -44,10 +45,15 @@ public record RegistryImages(Path data) {
 
     /** The same with an index of empty images, for platforms such as {@code linux/arm64}. */
     public String pushIndex(String repository, String... platforms) throws IOException {
+        return pushIndex(repository, new byte[0], Stream.of(platforms).map(platform -> platform + "=").toArray(String[]::new));
+    }
+
+    /** The same for images with files, each given by its platform and its version: {@code linux/arm64=2}. */
+    public String pushIndex(String repository, byte[] layer, String... images) throws IOException {
         StringJoiner entries = new StringJoiner(",");
-        for (String platform : platforms) {
-            String[] parts = platform.split("/", 2);
-            byte[] manifest = manifest(repository, new byte[0], "", parts[0], parts[1]);
+        for (String image : images) {
+            String[] parts = image.split("[/=]", 3);
+            byte[] manifest = manifest(repository, layer, parts[2], parts[0], parts[1]);
             entries.add("{%s, \"platform\": {\"os\": \"%s\", \"architecture\": \"%s\"}}".formatted(
                     descriptor(MANIFEST, manifest, blob(repository, "_manifests/revisions", manifest)), parts[0],
                     parts[1]));
@@ -89,8 +95,12 @@ public record RegistryImages(Path data) {
     }
 
     private String tag(String repository, byte[] manifest) throws IOException {
-        String digest = blob(repository, "_manifests/revisions", manifest);
-        write("repositories/" + repository + "/_manifests/tags/latest/current/link", digest.getBytes(UTF_8));
+        return tag(repository, "latest", blob(repository, "_manifests/revisions", manifest));
+    }
+
+    /** Gives an image of the repository a further tag, and returns its digest. */
+    public String tag(String repository, String tag, String digest) throws IOException {
+        write("repositories/" + repository + "/_manifests/tags/" + tag + "/current/link", digest.getBytes(UTF_8));
         return digest;
     }
 

@@ -2,6 +2,7 @@ package io.osmia.control.internal.registry;
 
 import com.google.common.hash.Hashing;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.osmia.model.ImageReference;
 import io.osmia.wire.osmia.ImagePlatform;
@@ -9,8 +10,10 @@ import io.osmia.wire.osmia.ImageSettings;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Gets the digest and the platforms of an image from its manifest, in the formats of OCI and of Docker. */
 final class Manifests {
@@ -77,27 +80,37 @@ final class Manifests {
         if (!Json.text(manifest, "schemaVersion").equals("2")) {
             throw new RegistryException("the manifest of " + image + " does not have schema version 2");
         }
-        List<JsonObject> platforms = manifest.get("manifests") instanceof JsonArray index
-                ? platforms(index)
-                : List.of(configuration(registry, image, manifest));
+        String digest = pinned ? image.digest() : "sha256:" + Hashing.sha256().hashBytes(document);
+        List<Entry> entries = manifest.get("manifests") instanceof JsonArray index
+                ? entries(index)
+                : List.of(new Entry(configuration(registry, image, manifest), digest));
+        List<Entry> images = entries.stream().filter(Entry::isImage).toList();
         return ResolveImageResponse.newBuilder()
-                .setDigest(pinned ? image.digest() : "sha256:" + Hashing.sha256().hashBytes(document))
+                .setDigest(digest)
                 .setMediaType(Json.text(manifest, "mediaType"))
                 .setSize(document.length)
-                .addAllPlatforms(platforms.stream()
-                        .map(Manifests::platform)
-                        // Attestations are in an index as images for the system "unknown".
-                        .filter(platform -> !platform.getOs().isEmpty() && !platform.getOs().equals("unknown"))
-                        .distinct()
-                        .toList())
+                .addAllPlatforms(images.stream().map(entry -> platform(entry.platform())).distinct().toList())
+                .putAllPlatformDigests(images.stream().sorted(Comparator.comparing(Entry::digest)).collect(Collectors
+                        .groupingBy(Entry::platformName, Collectors.mapping(Entry::digest, Collectors.joining(",")))))
                 .build();
     }
 
-    private static List<JsonObject> platforms(JsonArray index) {
-        return index.asList().stream()
-                .filter(entry -> entry.isJsonObject())
-                .map(entry -> Json.object(entry.getAsJsonObject(), "platform"))
-                .toList();
+    /** The manifest for one platform. */
+    private record Entry(JsonObject platform, String digest) {
+
+        /** Attestations are in an index as images for the system "unknown". */
+        boolean isImage() {
+            return !List.of("", "unknown").contains(Json.text(platform, "os"));
+        }
+
+        String platformName() {
+            return Json.text(platform, "os") + "/" + Json.text(platform, "architecture");
+        }
+    }
+
+    private static List<Entry> entries(JsonArray index) {
+        return index.asList().stream().filter(JsonElement::isJsonObject).map(JsonElement::getAsJsonObject)
+                .map(entry -> new Entry(Json.object(entry, "platform"), Json.text(entry, "digest"))).toList();
     }
 
     /** The manifest of a single image has its platform in a separate document. */

@@ -49,6 +49,9 @@ public final class RegistryCalls {
                 : request.getRegistryAuth();
         try {
             RegistryAuth credentials = RegistryAuth.decode(auth).orElse(RegistryAuth.NONE);
+            if (request.getNewerTagsOnly()) {
+                return ResolveImageResponse.newBuilder().setNewerTags(client.newerTags(image, credentials)).build();
+            }
             if (request.getDigestOnly()) {
                 return ResolveImageResponse.newBuilder().setDigest(client.digest(image, credentials)).build();
             }

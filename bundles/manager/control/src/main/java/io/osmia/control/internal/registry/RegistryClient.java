@@ -3,7 +3,9 @@ package io.osmia.control.internal.registry;
 import com.google.common.cache.CacheBuilder;
 import io.osmia.model.ImageReference;
 import io.osmia.model.RegistryAuth;
+import io.osmia.model.VersionTag;
 import io.osmia.wire.osmia.ImageSettings;
+import io.osmia.wire.osmia.NewerTags;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import java.net.InetAddress;
 import java.net.URI;
@@ -64,6 +66,11 @@ public record RegistryClient(Set<String> plainHttp, List<Path> certificateFolder
     /** See {@link Manifests#created}. */
     long created(ImageReference image, RegistryAuth auth) throws RegistryException {
         return ask(image, auth, session -> Manifests.created(session, image));
+    }
+
+    NewerTags newerTags(ImageReference image, RegistryAuth auth) throws RegistryException {
+        return VersionTag.parse(image.tag()).isEmpty() ? NewerTags.getDefaultInstance()
+                : ask(image, auth, session -> TagLists.newer(session, image));
     }
 
     private interface Question<T> {

@@ -20,6 +20,7 @@ final class RegistrySession {
     private static final String HTTP = "http";
     private static final String AUTHORIZATION = "Authorization";
     private static final int OK = 200;
+    private static final Pattern NEXT_PAGE = Pattern.compile("<[^<>?]*+\\?([^<>]*+)>[^<]*?rel=\"?next");
 
     private final RegistryHttp http;
     private final URI api;
@@ -104,6 +105,16 @@ final class RegistrySession {
         return body(request(URI.create(api + path), authorization).header("Accept", accept));
     }
 
+    /** @param nextQuery asks for the next page; empty after the last one */
+    record Page(JsonObject content, String nextQuery) {}
+
+    /** Only the query of the link to the next page is used, so that the credentials go to no other server. */
+    Page page(String path) throws RegistryException {
+        HttpResponse<byte[]> response = http.send(request(URI.create(api + path), authorization));
+        Matcher next = NEXT_PAGE.matcher(String.join(",", response.headers().allValues("Link")));
+        return new Page(Json.object(body(response), "a list of " + api.getAuthority()), next.find() ? next.group(1) : "");
+    }
+
     /** Empty if the registry does not tell it, or denies access. */
     String digest(String path, String accept) throws RegistryException {
         HttpResponse<byte[]> response =
@@ -120,7 +131,10 @@ final class RegistrySession {
     }
 
     private byte[] body(HttpRequest.Builder request) throws RegistryException {
-        HttpResponse<byte[]> response = http.send(request);
+        return body(http.send(request));
+    }
+
+    private byte[] body(HttpResponse<byte[]> response) throws RegistryException {
         String server = api.getAuthority();
         return switch (response.statusCode()) {
             case OK -> response.body();

@@ -172,6 +172,30 @@ class RegistryClientTest {
     }
 
     @Test
+    void newerTagsHaveTheSameFormAndComeFromAllPages() throws Exception {
+        String registry = serve(exchange -> {
+            boolean last = "last=x".equals(exchange.getRequestURI().getQuery());
+            if (!last) {
+                exchange.getResponseHeaders().add("Link", "</v2/app/tags/list?last=x>; rel=\"next\"");
+            }
+            send(exchange, 200, last ? "{tags: ['v1.2.9-slim', 'v1.3.0-slim', 'v10.0.0-slim', 'v2.0.0-slim', {}]}"
+                    : "{tags: ['v1.2.10-slim', 'v1.2.11', '1.2.12-slim', 'v1.4-slim', 'v1.2.13-rc1-slim', 'v0.9.9-slim',"
+                            + " 'v2026.1.1-slim', 'v1.2.99999999999999999999-slim', 'latest']}");
+        });
+
+        assertThat(client().newerTags(ImageReference.parse(registry + "/app:v1.2.3-slim").orElseThrow(), ANNA))
+                .extracting("patch", "minor", "major").containsExactly("v1.2.10-slim", "v1.3.0-slim", "v10.0.0-slim");
+    }
+
+    @Test
+    void anEndlessListOfTagsIsGivenUp() throws Exception {
+        String registry = serve(HttpHandlers.of(200, Headers.of("Link", "<?last=x>; rel=next", "Connection", "close"), "{}"));
+
+        assertThatThrownBy(() -> client().newerTags(ImageReference.parse(registry + "/app:1").orElseThrow(), ANNA))
+                .hasMessageEndingWith("has more than 100 pages of tags");
+    }
+
+    @Test
     void anUnchangedManifestIsFetchedOnce() throws Exception {
         List<String> methods = new CopyOnWriteArrayList<>();
         AtomicReference<String> digest = new AtomicReference<>("");

@@ -1,0 +1,47 @@
+package io.osmia.control.internal.registry;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import io.osmia.model.ImageReference;
+import io.osmia.model.VersionTag;
+import io.osmia.model.VersionTag.Step;
+import io.osmia.wire.osmia.NewerTags;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the later versions of a tag in the list of its repository. */
+final class TagLists {
+
+    private static final int MOST_PAGES = 100;
+
+    private TagLists() {}
+
+    /** Fails for a list that is too long, since a part of it may lack the newest version. */
+    static NewerTags newer(RegistrySession registry, ImageReference image) throws RegistryException {
+        Map<Step, String> newest = new EnumMap<>(Step.class);
+        String query = "n=1000";
+        for (int pages = 0; !query.isEmpty(); pages++) {
+            if (pages == MOST_PAGES) {
+                throw new RegistryException(image.repository() + " has more than " + MOST_PAGES + " pages of tags");
+            }
+            RegistrySession.Page page = registry.page(image.path() + "/tags/list?" + query);
+            for (String tag : tags(page)) {
+                VersionTag.step(image.tag(), tag).ifPresent(step -> newest.merge(step, tag, TagLists::later));
+            }
+            query = page.nextQuery();
+        }
+        return NewerTags.newBuilder().setPatch(newest.getOrDefault(Step.PATCH, ""))
+                .setMinor(newest.getOrDefault(Step.MINOR, "")).setMajor(newest.getOrDefault(Step.MAJOR, "")).build();
+    }
+
+    private static List<String> tags(RegistrySession.Page page) {
+        return page.content().get("tags") instanceof JsonArray tags
+                ? tags.asList().stream().filter(JsonElement::isJsonPrimitive).map(JsonElement::getAsString).toList()
+                : List.of();
+    }
+
+    private static String later(String one, String other) {
+        return VersionTag.step(one, other).isPresent() ? other : one;
+    }
+}
