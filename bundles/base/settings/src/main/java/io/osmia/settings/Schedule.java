@@ -57,7 +57,8 @@ public record Schedule(DueTimes times, Overlap overlap, boolean catchesUp, Durat
                 suspended ? "suspended" : when + " " + zone);
     }
 
-    static DueTimes dueTimes(String text, ZoneId zone) {
+    /** @throws IllegalArgumentException with advice for the user */
+    public static DueTimes dueTimes(String text, ZoneId zone) {
         List<String> words = List.of(text.strip().toLowerCase(Locale.ROOT).split("\\s+"));
         if (words.size() == 2 && words.getFirst().equals("@every")) {
             return new DueTimes.Interval(Times.of(GoDuration.parse(words.getLast())));

@@ -84,7 +84,7 @@ public final class ServiceSettings {
             .refusedIf(_ -> true, "only an update that waits for promotion takes this label, with the value now")
             .describe("Makes an update request a promotion. It is never stored.", "now"));
 
-    /** The add-on images acts on this label and the next. The cluster can have them too. */
+    /** The add-on images acts on the labels of {@link #AUTO_UPDATES}. */
     public static final Setting<String> AUTO_UPDATE =
             add(label(UPDATES, "osmia.auto-update", oneOf("off", "notify", "deploy"))
                     .flag("--auto-update").level(6, "an automatic update of images")
@@ -95,8 +95,31 @@ public final class ServiceSettings {
             ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
             .flag("--auto-update-schedule").level(6)
             .describe(
-                    "When new images are deployed, as a cron expression in UTC. Otherwise as the cluster says, or at 04:00.",
+                    "When new images are deployed, as a cron expression. Otherwise as the cluster says, or at 04:00.",
                     "0 4 * * sun"));
+
+    public static final Setting<ZoneId> AUTO_UPDATE_ZONE =
+            add(label(UPDATES, "osmia.auto-update.zone", ValueType.of("ZONE", Schedule::zone))
+                    .flag("--auto-update-zone").level(7, "a time zone for automatic updates")
+                    .describe("Time zone of the schedule for new images. Otherwise as the cluster says, or UTC.",
+                            "Europe/Berlin"));
+
+    public static final Setting<Duration> AUTO_UPDATE_MIN_AGE = add(label(UPDATES, "osmia.auto-update.min-age", TIME)
+            .flag("--auto-update-min-age").level(7, "a minimum age of images")
+            .describe("A new image is deployed only when its tag has had it for this long.", "72h"));
+
+    public static final Setting<String> AUTO_UPDATE_TAGS =
+            add(label(UPDATES, "osmia.auto-update.tags", oneOf("same", "patch"))
+                    .flag("--auto-update-tags").level(7, "a choice of tags for automatic updates")
+                    .describe("patch: a tag such as 1.2.4 counts as a new image of 1.2.3. same: other tags are ignored.",
+                            "patch"));
+
+    public static final Setting<String> PATCHED = add(label(HIDDEN, "osmia.auto-update.patched", text("IMAGE")).level(7)
+            .describe("The patch that an automatic update has put in place of the stack file's tag.", "app:1.2.4"));
+
+    /** The cluster can have these labels too. */
+    public static final List<Setting<?>> AUTO_UPDATES =
+            List.of(AUTO_UPDATE, AUTO_UPDATE_SCHEDULE, AUTO_UPDATE_ZONE, AUTO_UPDATE_MIN_AGE, AUTO_UPDATE_TAGS);
 
     // Rules 3.12.1, 3.13.1, 3.14.1
 

@@ -184,8 +184,10 @@ public record Feature(int level, String text) {
         if (combinesStrategies(spec.getAnnotations())) {
             used.add(COMBINED_STRATEGIES);
         }
-        if (spec.getAnnotations().containsLabels(ServiceSettings.AUTO_UPDATE.key())) {
-            used.add(of(ServiceSettings.AUTO_UPDATE.gate()));
+        for (Setting<?> setting : ServiceSettings.AUTO_UPDATES) {
+            if (spec.getAnnotations().containsLabels(setting.key()) && !setting.gate().feature().isEmpty()) {
+                used.add(of(setting.gate()));
+            }
         }
         if (ClusterLimit.isAnySet(spec)) {
             used.add(LIMITS);

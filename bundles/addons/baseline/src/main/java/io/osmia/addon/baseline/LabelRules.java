@@ -18,7 +18,7 @@ final class LabelRules {
             Pattern.compile("osmia\\.(update\\..*|promote|depends-on|min-running|on-node-lost|volumes|schedule.*"
                     + "|volumes\\.(first-node|former-writers|writers)|stack\\.compose"
                     + "|stack\\.(run|stopped)"
-                    + "|auto-update(\\.schedule)?"
+                    + "|auto-update(\\.(schedule|zone|min-age|tags|patched))?"
                     + "|depends-on\\.started|min-start-period|volumes\\.adopted|selinux-relabel"
                     + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"
                     + "|docker-socket|docker-socket\\.default|docker-api\\.old-networks|on-secret-renewal|stop-delay|backup(\\.command|\\.keep)?)");

@@ -18,7 +18,6 @@ import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Checks of a cluster spec (rule 1.8.1). */
 public final class ClusterRules {
@@ -61,7 +60,7 @@ public final class ClusterRules {
     }
 
     private static void parseAutoUpdate(Map<String, String> labels) {
-        Stream.of(ServiceSettings.AUTO_UPDATE, ServiceSettings.AUTO_UPDATE_SCHEDULE)
+        ServiceSettings.AUTO_UPDATES.stream()
                 .filter(setting -> labels.containsKey(setting.key())).forEach(setting -> setting.parse(labels));
     }
 
