@@ -58,7 +58,7 @@ public final class Images {
     private Optional<ResolveImageRequest> prepare(ServiceSpec.Builder service, ServiceSpec stored) {
         ContainerSpec.Builder container = service.getTaskBuilder().getContainerBuilder();
         ContainerSpec former = stored.getTask().getContainer();
-        String written = container.getImage();
+        String written = AutomaticPatches.image(container.getImage(), stored);
         ImageReference image = ImageReference.parse(written).orElseThrow();
         credentials(image, former, options).ifPresent(container::setPullOptions);
         boolean same = (former.getImage() + "@").startsWith(written + "@");

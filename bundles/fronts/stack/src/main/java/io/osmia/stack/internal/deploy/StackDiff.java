@@ -181,6 +181,8 @@ public final class StackDiff {
                 specs.services().stream().map(service -> withReferences(service.spec())).toList();
         completion.complete(wanted,
                 name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec());
+        wanted.forEach(spec -> AutomaticPatches.note(spec,
+                stored.getOrDefault(spec.getAnnotations().getName(), Service.getDefaultInstance()).getSpec(), findings::warn));
         VolumePolicy.advice(wanted.stream().map(ServiceSpec.Builder::build)
                 .filter(spec -> !stored.containsKey(spec.getAnnotations().getName())).toList(),
                 () -> client.clusters().list())

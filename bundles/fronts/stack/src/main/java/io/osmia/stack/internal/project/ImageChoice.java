@@ -8,6 +8,7 @@ import io.osmia.stack.BuiltImage;
 import io.osmia.stack.DeployOptions.Resolve;
 import io.osmia.stack.LocalPlatforms;
 import io.osmia.stack.RunningService;
+import io.osmia.stack.internal.deploy.AutomaticPatches;
 import io.osmia.stack.internal.deploy.Images;
 import io.osmia.stack.internal.spec.ContainerSpecs;
 import io.osmia.stack.internal.spec.Namespace;
@@ -45,7 +46,7 @@ final class ImageChoice {
         this.project = project;
         this.service = service;
         this.machines = machines;
-        this.written = service.get("image").parse(ContainerSpecs::image);
+        this.written = AutomaticPatches.image(service.get("image").parse(ContainerSpecs::image), project.former(service));
         this.image = ImageReference.parse(written).orElseThrow();
         this.policy = project.options().resolve() == Resolve.DEFAULT ? policy(service.get("pull_policy"))
                 : project.options().resolve();

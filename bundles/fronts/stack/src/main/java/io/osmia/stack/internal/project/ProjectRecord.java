@@ -57,6 +57,7 @@ public record ProjectRecord(Namespace namespace, Secret stored) {
         String[] fields = labels().getOrDefault(SERVICE + service, "").split(";", -1);
         if (fields.length >= 2) {
             spec.getAnnotationsBuilder().putLabels(Namespace.IMAGE_LABEL, fields[0]);
+            ServiceSettings.PATCHED.set(spec, fields.length % 2 == 1 ? fields[fields.length - 1] : "");
             ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder().setImage(fields[1]);
             for (int i = 2; i + 1 < fields.length; i += 2) {
                 container.addMountsBuilder().setType(Mount.Type.VOLUME).setTarget(fields[i]).setSource(fields[i + 1]);
@@ -106,6 +107,7 @@ public record ProjectRecord(Namespace namespace, Secret stored) {
                 fields.add(mount.getTarget()).add(mount.getSource());
             }
         }
+        ServiceSettings.PATCHED.find(spec).ifPresent(fields::add); // last and alone, so that release 1.1.0 skips it
         return fields.toString();
     }
 

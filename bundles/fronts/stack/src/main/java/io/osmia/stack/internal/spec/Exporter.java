@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.spec;
 
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.yaml.YamlWriter;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ConfigReference;
@@ -71,7 +72,8 @@ public final class Exporter {
 
     private static Map<String, String> labels(Map<String, String> all) {
         Map<String, String> own = new HashMap<>(all);
-        own.keySet().removeAll(Set.of(Namespace.LABEL, Namespace.IMAGE_LABEL, Namespace.VERSION_LABEL));
+        own.keySet().removeAll(Set.of(Namespace.LABEL, Namespace.IMAGE_LABEL, Namespace.VERSION_LABEL,
+                ServiceSettings.PATCHED.key()));
         return own;
     }
 
