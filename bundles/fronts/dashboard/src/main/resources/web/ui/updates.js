@@ -23,6 +23,7 @@ const IMAGES = [
   { name: 'Image', from: 'medium', cell: ({ words }) => words[1] },
   { name: 'Age', width: '7rem', cell: ({ words }) => words[2] },
   { name: 'Update', from: 'medium', cell: ({ words }) => words[5] },
+  { name: 'Newer tags', from: 'medium', cell: ({ words }) => words[6] },
 ];
 
 /** @param {{services: Wire.ServiceSummary[]}} props */

@@ -16,7 +16,7 @@ class DashboardUpdatesIT extends OneManager {
     void aStackShowsItsCommitItsDifferenceAndItsOutdatedImage() throws Exception {
         try (GitServer git = new GitServer(dir.resolve("git"));
                 PrivateRegistry registry = PrivateRegistry.withPassword(dir.resolve("registry"))) {
-            registry.images().pushIndex("app", "linux/amd64");
+            registry.images().push("app", new byte[0], "1");
             String auth =
                     new RegistryAuth(PrivateRegistry.USER, PrivateRegistry.PASSWORD, "").encode(registry.address());
             RegistriesGrpc.newBlockingStub(node.channel())
@@ -26,7 +26,7 @@ class DashboardUpdatesIT extends OneManager {
             osmia("secret create token " + git.file("token"));
             osmia("git add shop " + git.source("shop"));
             osmia("service update shop_web --env BY=hand");
-            registry.images().pushIndex("app", "linux/amd64", "linux/arm64");
+            registry.images().push("app", new byte[0], "2");
             osmia("image outdated");
 
             browser.go("/services").await("Outdated images", " days");

@@ -47,7 +47,7 @@ class UnattendedUpdatesIT {
                 deploy:
                   replicas: 2
                   update_config: {order: start-first, failure_action: rollback, monitor: 1s}
-                  labels: {osmia.route: "shop.localhost:80", osmia.auto-update: deploy}""";
+                  labels: {osmia.route: "shop.localhost:80", osmia.auto-update: deploy, osmia.update.observe: 2s}""";
 
     private static final String CURL = "curl -sSk -m 30 --noproxy '*' --http1.1 --connect-to ::10.0.5.1: ";
 
@@ -151,6 +151,14 @@ class UnattendedUpdatesIT {
 
         awaitImage("db", next);
         assertThat(osmia.runs("volume backups db")).contains("db.1");
+
+        // Without a command, the backup stops the task.
+        push("files", "1");
+        osmia.runs("service create --name files --wait --auto-update deploy --stop-signal KILL --backup @yearly"
+                + " --mount type=volume,src=files,dst=/data " + registry.address() + "/files", "sh", "-c",
+                "cp /etc/passwd /data; exec sleep 9999");
+        awaitImage("files", push("files", "2"));
+        assertThat(osmia.runs("volume backups files")).contains("files.1");
     }
 
     private void awaitImage(String service, String digest) {

@@ -1,67 +1,81 @@
 package io.osmia.addon.images;
 
-import io.osmia.client.OsmiaClient;
-import io.osmia.client.plugin.Records;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The last automatic update of a service. Each step is stored before its work, so a new leader continues there.
+ * The last automatic update of a service. A leader of release 1.1.0 reads and writes these records too, without {@code content}.
  *
- * @param began in milliseconds since 1970
+ * @param began in milliseconds since 1970; the services of one deployment have the same time
  * @param revision of the service before the update
  * @param reason why it is postponed or has failed
- * @param rejected earlier digests that have failed, or were rolled back by hand
+ * @param rejected the digests and contents of earlier images that have failed, or were rolled back by hand
+ * @param content see {@link NodePlatforms#content}; a failed image returns under a new digest when another platform is rebuilt
  */
 record Attempt(String serviceId, String digest, long began, long revision, Step step, String reason,
-        List<String> rejected) {
+        List<String> rejected, String content) {
 
-    private static final int MOST_REJECTED = 50;
+    private static final int MOST_REJECTED = 100;
 
-    /** PREPARING leads to POSTPONED or UPDATING, and UPDATING to ENDED. Only a postponed digest gets another attempt. */
+    /**
+     * PREPARING lasts until the first write, and leads to POSTPONED or UPDATING. UPDATING lasts until the verdict. Only a postponed
+     * digest gets another attempt.
+     */
     enum Step {
         PREPARING, POSTPONED, UPDATING, ENDED
     }
 
-    static Records<Attempt> in(OsmiaClient client) {
-        return new Records<>(client, "images.update", Attempt.class, false);
-    }
-
-    static Map<String, Attempt> byService(OsmiaClient client) {
-        return in(client).all().stream().collect(Collectors.toMap(Attempt::serviceId, attempt -> attempt));
+    Attempt {
+        content = Objects.requireNonNullElse(content, "");
     }
 
     static Attempt none(String serviceId) {
-        return new Attempt(serviceId, "", 0, 0, Step.POSTPONED, "", List.of());
+        return new Attempt(serviceId, "", 0, 0, Step.POSTPONED, "", List.of(), "");
+    }
+
+    /** Derived from a field that a leader of release 1.1.0 keeps. */
+    String deploymentId() {
+        return "image-" + began;
     }
 
     boolean isActive() {
         return step == Step.PREPARING || step == Step.UPDATING;
     }
 
-    /** For a digest that the service does not run. */
-    boolean rejects(String other) {
-        return rejected.contains(other) || (step == Step.ENDED && digest.equals(other));
+    boolean isOlderThan(Duration age) {
+        return Instant.ofEpochMilli(began).plus(age).isBefore(Instant.now());
     }
 
-    Attempt next(String running, String latest, Instant now, long lastRevision) {
-        Stream<String> last = step == Step.ENDED && !digest.equals(running) ? Stream.of(digest) : Stream.empty();
-        return new Attempt(serviceId, latest, now.toEpochMilli(), lastRevision, Step.PREPARING, "",
-                Stream.concat(last, rejected.stream()).limit(MOST_REJECTED).toList());
+    /** For an image that the service does not run. */
+    boolean rejects(NewImage image) {
+        return rejected.contains(image.digest()) || rejected.contains(image.content())
+                || (step == Step.ENDED && isFor(image));
+    }
+
+    private boolean isFor(NewImage image) {
+        return digest.equals(image.digest()) || (!content.isEmpty() && content.equals(image.content()));
+    }
+
+    /** @param kept whether the service still runs the image of this attempt */
+    Attempt next(boolean kept, NewImage image, long time, long lastRevision) {
+        Stream<String> last = step == Step.ENDED && !kept ? Stream.of(digest, content) : Stream.empty();
+        List<String> all = Stream.concat(last, rejected.stream()).filter(text -> !text.isEmpty()).distinct()
+                .limit(MOST_REJECTED).toList();
+        return new Attempt(serviceId, image.digest(), time, lastRevision, Step.PREPARING, "", all, image.content());
     }
 
     Attempt at(Step next, String why) {
-        return new Attempt(serviceId, digest, began, revision, next, why, rejected);
+        return new Attempt(serviceId, digest, began, revision, next, why, rejected, content);
     }
 
-    /** Why the service does not get this digest; empty if nothing speaks against it. */
-    Optional<String> obstacle(String latest) {
-        String why = digest.equals(latest) && !reason.isEmpty() ? ": " + reason : "";
-        if (rejects(latest)) {
+    /** Why the service has not got this image; empty if it was not tried. */
+    Optional<String> failure(NewImage image) {
+        String why = isFor(image) && !reason.isEmpty() ? ": " + reason : "";
+        if (rejects(image)) {
             return Optional.of("not tried again" + (why.isEmpty() ? ": its update was rolled back" : why));
         }
         return why.isEmpty() ? Optional.empty() : Optional.of("postponed" + why);

@@ -42,7 +42,7 @@ public final class ImageController implements Controller {
     @Override
     public void run(ControllerContext context) throws InterruptedException {
         OsmiaClient client = context.client().linearizable().retryingFor(OsmiaClient.RETRY_TIME);
-        TagChecks checks = new TagChecks(Duration.ofSeconds(seconds));
+        TagChecks checks = new TagChecks(Duration.ofSeconds(seconds), false);
         while (true) {
             ImagePass pass = new ImagePass(client);
             context.report(pass.run(checks));

@@ -1,158 +1,156 @@
 package io.osmia.addon.images;
 
 import io.grpc.StatusRuntimeException;
+import io.osmia.addon.images.Attempt.Step;
 import io.osmia.api.notification.Problem;
+import io.osmia.client.ConvergenceWatch;
+import io.osmia.client.DeploymentCatalog;
 import io.osmia.client.OsmiaClient;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.DeploymentFailure;
+import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** One pass over the services: checks the tags that are due, takes a step in each update, and collects the problems. */
+/** One pass over the services: notes the verdicts of deployments, checks the tags that are due, and begins updates. */
 final class ImagePass {
 
-    /** Problem: the tag of a service with {@code osmia.auto-update=notify} has a newer image. */
-    private static final String IMAGE_OUTDATED = "image-outdated";
-
-    /** Problem: the automatic update of an image was rolled back, or could not begin. */
-    private static final String IMAGE_UPDATE_FAILED = "image-update-failed";
-
-    /** Problem: a registry has failed three checks in a row, or a service with {@code osmia.auto-update} follows no tag. */
-    private static final String IMAGE_UNCHECKED = "image-unchecked";
-
-    /** How long an update holds back the other services of its stack. */
-    private static final Duration TURN = Duration.ofMinutes(10);
+    /** A later update would restart the service far from its schedule. */
+    private static final Duration LONGEST_PREPARATION = Duration.ofHours(3);
 
     private final OsmiaClient client;
-    private final List<Service> services;
-    private final Map<String, String> cluster;
-    private final Map<String, Attempt> attempts;
+    private final Survey survey;
+    private final Attempts attempts;
     private final List<Problem> problems = new ArrayList<>();
+
+    /** The attempts that are stored, and have no deployment yet. */
+    private final Set<Attempt> unsubmitted = new HashSet<>();
+
+    /** The ids of the services that a deployment may have changed since the survey. */
+    private final Set<String> moving = new HashSet<>();
 
     ImagePass(OsmiaClient client) {
         this.client = client;
-        this.services = client.services().list();
-        this.cluster = client.clusters().list().getFirst().getSpec().getAnnotations().getLabelsMap();
-        this.attempts = new HashMap<>(Attempt.byService(client));
+        this.survey = Survey.of(client);
+        this.attempts = new Attempts(client);
     }
 
     List<Problem> run(TagChecks checks) {
-        List<Service> watched = services.stream()
-                .filter(service -> policy(service).action() != Policy.Action.OFF || attempt(service).isActive())
-                .toList();
-        TagChecks.Known known = checks.check(client, watched, services);
-        Set<String> obsolete = new HashSet<>(attempts.keySet());
-        services.stream().filter(service -> PinnedImage.of(service.getSpec()).isPresent())
-                .forEach(service -> obsolete.remove(service.getId()));
-        obsolete.forEach(Attempt.in(client)::remove);
-        for (Service service : watched) {
-            PinnedImage.of(service.getSpec()).ifPresentOrElse(image -> {
-                update(service, image, known.of(image.tag()));
-                report(service, image, known.of(image.tag()));
-            }, () -> reportUnpinned(service));
+        attempts.keepOnly(survey.services().stream().filter(service -> PinnedImage.of(service.getSpec()).isPresent()).toList());
+        List<Service> watched = survey.watched();
+        TagChecks.Known known = checks.check(client, survey, watched);
+        List<UpdateGroup> groups = UpdateGroup.all(survey, known);
+        for (Service service : survey.services()) {
+            if (attempts.of(service).isActive()) {
+                step(service, () -> follow(service, groups));
+            }
         }
+        groups.forEach(group -> step(group.initiator().service(), () -> beginIfDue(group)));
+        ImageProblems found = new ImageProblems(survey, known, attempts, groups);
+        watched.stream().filter(service -> !moving.contains(service.getId()))
+                .forEach(service -> found.ofImage(service).ifPresent(problems::add));
+        watched.forEach(service -> problems.addAll(found.ofTags(service)));
         return problems;
     }
 
+    /** Whether the next pass should follow soon. */
     boolean isUpdating() {
-        return attempts.values().stream().anyMatch(ImagePass::hasItsTurn);
+        return survey.services().stream().filter(service -> moving.contains(service.getId())).map(attempts::of)
+                .anyMatch(attempt -> !attempt.isActive() || !attempt.isOlderThan(Turns.TURN));
     }
 
-    private static boolean hasItsTurn(Attempt attempt) {
-        return attempt.isActive() && Instant.ofEpochMilli(attempt.began()).plus(TURN).isAfter(Instant.now());
-    }
-
-    private void update(Service service, PinnedImage image, TagState tag) {
-        Attempt before = attempt(service);
-        Attempt after = before;
-        ImageUpdate update = new ImageUpdate(client, service, image);
+    /** The next pass repeats a step that has failed. A stale version or a new leader needs no attention. */
+    private void step(Service service, Runnable step) {
         try {
-            if (before.isActive()) {
-                after = update.advance(before, policy(service));
-            } else if (tag.isOutdated(image.digest()) && isDue(service, tag)) {
-                after = update.begin(before, tag.latest(), Instant.now());
-            }
+            step.run();
         } catch (StatusRuntimeException e) {
-            // The next pass repeats the step. A stale version or a new leader needs no attention.
-            if (ImageUpdate.isRefusal(e) || (before.isActive() && !hasItsTurn(before))) {
-                problems.add(Problem.warning(IMAGE_UPDATE_FAILED, "service", service.getId(), name(service),
-                        "Its automatic update cannot continue: " + e.getMessage())
-                        .next("Look at its tasks, and update it by hand.", "osmia service ps " + name(service)));
+            Attempt attempt = attempts.of(service);
+            if (ImageUpdate.isRefusal(e) || (attempt.isActive() && attempt.isOlderThan(Turns.TURN))) {
+                problems.add(ImageProblems.stuck(service, String.valueOf(e.getMessage())));
             }
         }
-        if (!after.equals(before)) {
-            if (attempts.isEmpty()) {
-                Attempt.in(client).register("automatic updates of images");
-            }
-            Attempt.in(client).put(service.getId(), after);
-            attempts.put(service.getId(), after);
+    }
+
+    private void follow(Service service, List<UpdateGroup> groups) {
+        moving.add(service.getId());
+        Attempt attempt = attempts.of(service);
+        Optional<Deployment> deployment = client.deployments().find(Services.stack(service), attempt.deploymentId());
+        FormerUpdate former = new FormerUpdate(client, service, attempt);
+        if (deployment.isPresent() && updates(deployment.get(), service)) {
+            attempts.put(mirror(service, attempt, deployment.get()));
+        } else if (former.isWritten()) {
+            attempts.put(former.advance(survey.platforms()));
+        } else if (deployment.isPresent()
+                || groups.stream().noneMatch(group -> group.has(Services.name(service)) && group.veto(attempts).isEmpty())) {
+            attempts.put(attempt.at(Step.POSTPONED, ""));
+        } else if (attempt.isOlderThan(LONGEST_PREPARATION)) {
+            attempts.put(attempt.at(Step.POSTPONED, "it could not begin within " + LONGEST_PREPARATION.toHours() + " hours"));
+        } else {
+            unsubmitted.add(attempt);
         }
+    }
+
+    /** False also if a user, or a leader of release 1.1.0, has superseded the deployment before its first write. */
+    private static boolean updates(Deployment deployment, Service service) {
+        return deployment.getChangesList().stream().anyMatch(change -> change.getName().equals(Services.name(service)))
+                && (deployment.getState() != Deployment.State.SUPERSEDED || hasWritten(deployment));
+    }
+
+    private static boolean hasWritten(Deployment deployment) {
+        return deployment.getTakenBackCount() > 0 || deployment.getChangesLeft() < deployment.getChangesCount();
+    }
+
+    private Attempt mirror(Service service, Attempt attempt, Deployment deployment) {
+        if (!deployment.hasEnded()) {
+            return attempt.at(hasWritten(deployment) ? Step.UPDATING : Step.PREPARING, "");
+        }
+        if (!deployment.hasFailure()) {
+            return attempt.at(Step.ENDED, "");
+        }
+        String why = DeploymentCatalog.reasonText(deployment).replace("service " + Services.name(service) + ": ", "");
+        return attempt.at(isToBlame(attempt, deployment.getFailure()) ? Step.ENDED : Step.POSTPONED, why);
+    }
+
+    /** The other images of a group get another attempt, together with the successor of the one that has failed. */
+    private boolean isToBlame(Attempt attempt, DeploymentFailure failure) {
+        return failure.getCause() != DeploymentFailure.Cause.REFUSED && failure.getCause() != DeploymentFailure.Cause.NO_BACKUP
+                && survey.services().stream().filter(service -> Services.name(service).equals(failure.getService()))
+                        .allMatch(failed -> attempts.of(failed).digest().equals(attempt.digest()));
     }
 
     /** A service gets one attempt in each window. */
-    private boolean isDue(Service service, TagState tag) {
-        Attempt last = attempt(service);
-        return tag.failures() == 0 && !last.rejects(tag.latest())
-                && policy(service).window(Instant.now()).filter(start -> start.toEpochMilli() > last.began())
-                        .isPresent()
-                && services.stream()
-                        .noneMatch(other -> stack(other).equals(stack(service)) && hasItsTurn(attempt(other)));
-    }
-
-    private void report(Service service, PinnedImage image, TagState tag) {
-        String name = name(service);
-        if (tag.failures() == TagState.LASTING) {
-            problems.add(Problem.warning(IMAGE_UNCHECKED, "service", service.getId(), name,
-                    image.tag().name() + " cannot be checked for a newer image: " + tag.error())
-                    .next("The service keeps running. Check the registry and its login.", "osmia image outdated"));
-        }
-        if (!tag.isOutdated(image.digest())) {
-            return;
-        }
-        String command = name.equals("routes_proxy") ? "osmia route upgrade"
-                : "osmia service update " + name + " --image " + image.tag().name();
-        Optional<String> obstacle = attempt(service).obstacle(tag.latest());
-        if (obstacle.isPresent()) {
-            problems.add(Problem.warning(IMAGE_UPDATE_FAILED, "service", service.getId(), name,
-                    "The newer image of " + image.tag().name() + " is " + obstacle.get())
-                    .next("Remove the cause, or wait for the next image. This deploys it anyway.", command));
-        } else if (policy(service).action() == Policy.Action.NOTIFY) {
-            problems.add(Problem.warning(IMAGE_OUTDATED, "service", service.getId(), name, image.tag().name()
-                    + " has a newer image. Age of the running one: " + tag.age(image.digest(), Instant.now()) + ".")
-                    .next("This deploys it in a rolling update.", command));
+    private void beginIfDue(UpdateGroup group) {
+        Instant now = Instant.now();
+        List<Attempt> last = group.members().stream().map(member -> attempts.of(member.service())).toList();
+        Optional<Attempt> interrupted = last.stream().filter(unsubmitted::contains).findFirst();
+        boolean free = last.stream().allMatch(attempt -> unsubmitted.contains(attempt) || !moving.contains(attempt.serviceId()));
+        boolean due = interrupted.isPresent() || group.timing().window(now)
+                .filter(start -> start.toEpochMilli() > attempts.of(group.initiator().service()).began()).isPresent();
+        if (free && due && mayBegin(group, now)) {
+            long began = interrupted.map(Attempt::began).orElseGet(attempts::uniqueTime);
+            unsubmitted.removeIf(attempt -> attempt.began() == began || last.contains(attempt));
+            last.forEach(attempt -> moving.add(attempt.serviceId()));
+            new ImageUpdate(client, attempts, group).begin(began);
         }
     }
 
-    /** The cluster's label also reaches processes and local images, for which this is no fault. */
-    private void reportUnpinned(Service service) {
-        if (service.getSpec().getAnnotations().containsLabels(Policy.LABEL)) {
-            String tag = service.getSpec().getTask().getContainer().getImage().replaceFirst("@.*", "");
-            problems.add(Problem.warning(IMAGE_UNCHECKED, "service", service.getId(), name(service),
-                    "Its image follows no tag: no registry has given it a digest, or its author has fixed one.")
-                    .next("Deploy it by its tag alone, or remove the label " + Policy.LABEL + ".",
-                            "osmia service update " + name(service) + " --image " + tag));
+    private boolean mayBegin(UpdateGroup group, Instant now) {
+        return group.veto(attempts).isEmpty() && group.delay(now).isEmpty()
+                && client.deployments().list(group.stack()).stream().noneMatch(other -> Turns.waitsFor(group, other, now))
+                && group.members().stream().allMatch(member -> member.image().state().failures() == 0
+                        && (survey.platforms().excludedBy(member.service()) || isHealthy(member.service())));
+    }
+
+    /** Only a healthy service is updated, so that a failure is the new image's. */
+    private boolean isHealthy(Service service) {
+        try (ConvergenceWatch watch = client.watchConvergence(service.getId())) {
+            return watch.state().getState() == ServiceConvergence.State.CONVERGED;
         }
-    }
-
-    private Policy policy(Service service) {
-        return Policy.of(service.getSpec(), cluster);
-    }
-
-    private Attempt attempt(Service service) {
-        return attempts.getOrDefault(service.getId(), Attempt.none(service.getId()));
-    }
-
-    private static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
-    }
-
-    private static String stack(Service service) {
-        return service.getSpec().getAnnotations().getLabelsOrDefault("com.docker.stack.namespace", service.getId());
     }
 }

@@ -6,9 +6,7 @@ import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.ContainerSpec;
-import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -25,6 +23,10 @@ record PinnedImage(Tag tag, String digest) {
         /** Wrong credentials of one service must not hide the answer from others. */
         String key() {
             return UUID.nameUUIDFromBytes((name + " " + auth).getBytes(UTF_8)).toString();
+        }
+
+        Tag withVersion(String version) {
+            return new Tag(name.substring(0, name.lastIndexOf(':') + 1) + version, auth);
         }
 
         ResolveImageResponse resolve(OsmiaClient client, String suffix, ResolveImageRequest.Builder request) {
@@ -45,9 +47,5 @@ record PinnedImage(Tag tag, String digest) {
         }
         Tag tag = new Tag(tagged ? parts[0] : parts[0] + ":latest", container.getPullOptions().getRegistryAuth());
         return Optional.of(new PinnedImage(tag, parts[1]));
-    }
-
-    static List<PinnedImage> of(List<Service> services) {
-        return services.stream().flatMap(service -> of(service.getSpec()).stream()).toList();
     }
 }

@@ -3,6 +3,7 @@ package io.osmia.addon.images;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -44,10 +45,35 @@ class PolicyTest {
 
     @Test
     void aFailedDigestStaysRejectedAfterAGoodOne() {
-        Attempt failed = Attempt.none("id").next("a", "bad", Instant.EPOCH, 1).at(Attempt.Step.ENDED, "");
-        Attempt good = failed.next("a", "b", Instant.EPOCH, 3).at(Attempt.Step.ENDED, "");
+        Attempt failed = Attempt.none("id").next(false, image("bad", "x"), 0, 1).at(Attempt.Step.ENDED, "");
+        Attempt good = failed.next(false, image("b", "y"), 0, 3).at(Attempt.Step.ENDED, "");
+        Attempt last = good.next(true, image("c", "z"), 0, 4);
 
-        assertThat(good.next("b", "c", Instant.EPOCH, 4).rejected()).containsExactly("bad");
+        assertThat(last.rejected()).containsExactly("bad", "x");
+        assertThat(last.rejects(image("rebuilt for another platform", "x"))).isTrue();
+    }
+
+    @Test
+    void theScheduleFollowsItsTimeZone() {
+        Policy policy = Policy.of(spec.build(), Map.of("osmia.auto-update.zone", "Europe/Berlin"));
+
+        assertThat(policy.window(Instant.parse("2026-05-02T02:30:00Z"))).isPresent();
+        assertThat(policy.window(Instant.parse("2026-01-02T02:30:00Z"))).isEmpty();
+    }
+
+    @Test
+    void higherVersionsOfTheProxyAreNoProblem() {
+        Map<String, String> notify = Map.of(Policy.LABEL, "notify");
+        assertThat(Policy.of(spec.build(), notify).tags()).isEqualTo(Policy.Tags.REPORTED);
+
+        spec.getAnnotationsBuilder().putLabels("osmia.route.proxy", "true");
+        assertThat(Policy.of(spec.build(), Map.of()).action()).isEqualTo(Policy.Action.NOTIFY);
+        assertThat(Policy.of(spec.build(), notify).tags()).isEqualTo(Policy.Tags.SAME);
+    }
+
+    private static NewImage image(String digest, String content) {
+        TagState state = new TagState("", digest, Map.of(), 0, "", 0, Map.of(), NewerVersions.NONE);
+        return new NewImage(new PinnedImage.Tag("app:1", ""), state, content, List.of());
     }
 
     private Optional<String> tag(String image, String inStackFile) {
