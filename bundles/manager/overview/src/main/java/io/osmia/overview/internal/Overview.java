@@ -82,6 +82,7 @@ public final class Overview {
 
     /** By the id of a service that lacks tasks. */
     private final Map<String, Instant> shortSince = new HashMap<>();
+    private final UpdateOutages outages = new UpdateOutages();
     private final Set<String> globalServices = new HashSet<>();
 
     /** By constraints. Each review forgets them, because an evaluator may have come or gone. */
@@ -279,12 +280,16 @@ public final class Overview {
                 problems.derive(id, List.of());
                 unsettled.remove(id);
                 shortSince.remove(id);
+                outages.forget(id);
             } else {
                 ServiceProblems rules = new ServiceProblems(facts, service);
                 // A new leader does not begin the wait again.
                 Instant since = shortSince.getOrDefault(id, first ? index.service(id).lastChange(service) : now);
                 shortSince.compute(id, (_, _) -> rules.isShort() ? since : null);
-                problems.derive(id, rules.all(since));
+                if (first) {
+                    outages.resume(id, rules, since);
+                }
+                problems.derive(id, rules.all(since, outages.observe(id, rules, now).orElse(null)));
                 mark(unsettled, id, rules.isUnsettled());
             }
         }

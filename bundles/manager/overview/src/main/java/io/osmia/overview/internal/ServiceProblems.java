@@ -80,6 +80,9 @@ final class ServiceProblems {
     /** A slow crash loop is not critical during a restart of up to this time. */
     private static final Duration RESTART = Duration.ofMinutes(1);
 
+    /** An update may leave a service without a running task for this time, whatever its start period. */
+    private static final Duration UPDATE_OUTAGE = Duration.ofMinutes(2);
+
     /** @param suitableNodes the ids of the nodes that should have a task of a global service */
     record Facts(View view, TaskIndex index, Function<Service, List<String>> suitableNodes, Instant now,
             Duration patience) {}
@@ -106,9 +109,30 @@ final class ServiceProblems {
         return census.isShort();
     }
 
-    /** @param shortSince since when {@link #isShort} has held */
-    List<Concern> all(Instant shortSince) {
+    boolean hasRunningTask() {
+        return counts.getRunning() > 0;
+    }
+
+    /** False for a job, without replicas, and for a task that is meant to end and to be repeated. */
+    boolean shouldRunNow() {
+        boolean rests = TaskIndex.isRepeated(service.getSpec().getTask()) && !Census.isServer(service.getSpec());
+        return census.wanted() > 0 && !ConvergenceRules.isJob(service) && !rests;
+    }
+
+    /** Whether a stopping task still uses its grace period. A server gets no traffic in that time, so it is down already. */
+    boolean isFinishingWork() {
+        return !Census.isServer(service.getSpec()) && tasks.stopping.values().stream()
+                .anyMatch(task -> task.getStatus().getState() == TaskState.RUNNING && !Ticker
+                        .hasPassed(gracePeriod(task.getSpec()), Times.of(task.getMeta().getUpdatedAt()), facts.now()));
+    }
+
+    /**
+     * @param shortSince since when {@link #isShort} has held
+     * @param outageSince see {@link UpdateOutages}; null without an outage
+     */
+    List<Concern> all(Instant shortSince, @Nullable Instant outageSince) {
         Optional<Concern> ofTasks = unobserved().or(ConvergenceRules.isJob(service) ? this::failedJob : this::failing)
+                .or(() -> outage(outageSince))
                 .or(this::waiting).or(this::lost).or(() -> missing(shortSince)).or(this::slowLoop);
         Optional<Concern> ofUpdate = ofUpdate().or(() -> ofTasks.isEmpty() ? stalled() : Optional.empty());
         return Stream.of(ofUpdate, ofTasks, overdue(), notStopping()).flatMap(Optional::stream).toList();
@@ -120,7 +144,7 @@ final class ServiceProblems {
                 || loops.latest() != null || Schedule.isPeriodic(service.getSpec());
     }
 
-    private boolean isUpdating() {
+    boolean isUpdating() {
         UpdateStatus.UpdateState state = service.getUpdateStatus().getState();
         return state == UpdateStatus.UpdateState.UPDATING || state == UpdateStatus.UpdateState.ROLLBACK_STARTED;
     }
@@ -271,6 +295,19 @@ final class ServiceProblems {
     private Optional<Concern> slowLoop() {
         return Optional.ofNullable(loops.latest()).filter(_ -> loops.slow() > 0 && census.wanted() > 0)
                 .flatMap(task -> withLogs(problem(TASKS_FAILING, false, "Tasks keep ending; " + failure(task)), task));
+    }
+
+    /** A known cause has a problem with a better text. */
+    private Optional<Concern> outage(@Nullable Instant since) {
+        if (since == null || !tasks.held.isEmpty() || census.fitsNoNode() || census.abandoned() != null
+                || !Ticker.hasPassed(UPDATE_OUTAGE, since, facts.now())) {
+            return Optional.empty();
+        }
+        String cause = "An update has stopped its last task, and none has run for more than "
+                + GoDuration.format(Times.of(UPDATE_OUTAGE)) + ".";
+        return withTask(problem(TASKS_MISSING, true, cause)
+                .next("Look at the output and the health check of the new task, or roll back.", command("logs")),
+                tasks.starting.values().stream().findFirst().orElse(null));
     }
 
     private Optional<Concern> missing(Instant shortSince) {
