@@ -128,8 +128,8 @@ class PublishedPortsIT {
     @Test
     @Order(1)
     void ipv6IsClosedUntilTheClusterOpensIt() throws Exception {
-        assertThat(ask("[2001:db8::2]:8080") + ask("[2001:db8::2]:7011") + ask("10.0.5.2:7011")).isEmpty();
-        awaitStatus("port 7011/tcp is published on [::], which needs 'osmia cluster update --publish-ipv6'");
+        assertThat(ask("[2001:db8::2]:8080") + ask("[2001:db8::2]:7011")).isEmpty();
+        awaitServed("10.0.5.2:7011");
         assertThat(cluster.manager().cli("cluster", "update", "--label-add", "osmia.publish-ipv6=yes").err())
                 .contains("is true or false");
 

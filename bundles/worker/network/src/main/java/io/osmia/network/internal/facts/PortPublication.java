@@ -51,6 +51,11 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
             return addresses.contains(PortAddresses.IPV6);
         }
 
+        /** In a cluster without IPv6, a port with only {@code [::]} would be closed altogether. */
+        private Port withIpv4Fallback() {
+            return addresses.equals(List.of(PortAddresses.IPV6)) ? on(List.of()) : this;
+        }
+
         /** Only counts in a cluster that publishes on IPv6. */
         public boolean isOpenOnIpv6() {
             return (addresses.isEmpty() || namesIpv6()) && !protocol.equals("sctp");
@@ -76,6 +81,10 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
                 .toList();
     }
 
+    public static boolean isIpv6On(List<KnownNetwork> networks) {
+        return networks.stream().anyMatch(network -> network.info().orElseThrow().getPublishIpv6());
+    }
+
     private static boolean isPort(int number) {
         return number > 0 && number <= HIGHEST;
     }
@@ -98,8 +107,10 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
         }
         all.addAll(ofTasks);
         Set<String> seen = new HashSet<>();
-        all.replaceAll(one -> new PortPublication(
-                one.name, one.ports.stream().filter(port -> seen.add(port.key())).toList(), one.backends));
+        // A node learns the cluster's setting with its networks.
+        boolean ipv6IsOff = !networks.isEmpty() && !isIpv6On(networks);
+        all.replaceAll(one -> new PortPublication(one.name, one.ports.stream().filter(port -> seen.add(port.key()))
+                .map(port -> ipv6IsOff ? port.withIpv4Fallback() : port).toList(), one.backends));
         all.removeIf(one -> one.ports.isEmpty());
         return all;
     }

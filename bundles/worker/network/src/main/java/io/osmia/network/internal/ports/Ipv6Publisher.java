@@ -64,23 +64,20 @@ public final class Ipv6Publisher {
         this.yielded = new YieldedPorts(folder.resolve("yielded-ipv6"));
     }
 
-    private static boolean isOn(List<KnownNetwork> networks) {
-        return networks.stream().anyMatch(network -> network.info().orElseThrow().getPublishIpv6());
-    }
-
     public void keep(List<KnownNetwork> networks, List<PortPublication> publications)
             throws IOException, InterruptedException {
+        boolean on = PortPublication.isIpv6On(networks);
         Optional<KnownNetwork> ingress = networks.stream().filter(KnownNetwork::ingress).findFirst();
-        if (isOn(networks) && ingress.isPresent()) {
+        if (on && ingress.isPresent()) {
             guard(ingress.get().info().orElseThrow());
         }
-        List<Forward> wanted = isOn(networks) ? forwards(ingress.orElse(networks.getFirst()), publications) : List.of();
+        List<Forward> wanted = on ? forwards(ingress.orElse(networks.getFirst()), publications) : List.of();
         if (!wanted.equals(applied) || !yielded.ports().isEmpty()) {
             applied = null;
             apply(wanted, wanted.isEmpty() ? List.of() : publications);
             applied = wanted;
         }
-        if (!isOn(networks)) {
+        if (!on) {
             publications.stream().flatMap(one -> one.ports().stream()).filter(Port::namesIpv6).findFirst()
                     .ifPresent(port -> Defects.recurs("port " + port.published() + "/" + port.protocol()
                             + " is published on [::], which needs 'osmia cluster update --publish-ipv6'",

@@ -53,6 +53,20 @@ class GatewayRulesTest {
     }
 
     @Test
+    void aPortOnlyForIpv6IsOpenOnIpv4WhileIpv6IsOff() {
+        Port port = new Port("tcp", 7011, 80, false);
+        PortPublication task = new PortPublication("t_x",
+                List.of(port.on(List.of("::")), port.publishedAt(7012).on(List.of("::", "127.0.0.1"))), List.of());
+        assertThat(publications(task).getLast().ports()).map(one -> one.isOpenOn("192.168.0.1"))
+                .containsExactly(true, false);
+        assertThat(PortPublication.all(List.of(), List.of(task))).as("the setting is unknown").containsExactly(task);
+
+        state.learn(Facts.news(Facts.INGRESS.toBuilder()
+                .setNetwork(Facts.INGRESS.getNetwork().toBuilder().setPublishIpv6(true)).build()));
+        assertThat(publications(task)).contains(task);
+    }
+
+    @Test
     void portsThatNoKernelCanHaveAndPortsOfOthersAreLeftOut() {
         state.learn(Facts
                 .news(Facts.publishing("odd", Facts.tcp(1, 1).setProtocolValue(7), Facts.tcp(2, 0), Facts.tcp(3, 3))));
