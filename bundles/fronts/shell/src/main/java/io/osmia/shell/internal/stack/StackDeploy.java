@@ -90,6 +90,10 @@ final class StackDeploy extends SessionCommand {
         boolean planned = preview.isAsked(wait.isAsked());
         Stack stack = read();
         name = stack.name();
+        MovedTags tags = new MovedTags(steps());
+        if (!planned) {
+            tags.ask(stack, imageOptions.options(session, prune, Map.of()));
+        }
         Optional<ComposeMove> move = ComposeMove.find(steps(), stack);
         if (!keys.isEmpty()) {
             move.ifPresent(ComposeMove::refusePart);
@@ -117,6 +121,7 @@ final class StackDeploy extends SessionCommand {
                 .addAllWarnings(files.warnings()).addAllWarnings(warnings);
         move.ifPresentOrElse(project -> project.run(deployment, settings, () -> rollout.awaitServices(true)),
                 () -> rollout.run(settings.setAtomic(atomic)));
+        tags.report(deployment);
     }
 
     /** A single argument has always named the stack. */
