@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two managers of a release, with every kind of record of local data, are upgraded one after the other. */
 @ExtendWith(NodeLogs.class)
@@ -43,6 +45,54 @@ class DataUpgradeIT {
     @LongTest
     void theRecordsOfStateFormat5AreConverted() throws Throwable {
         upgrade(Release.named("1.0.0"));
+    }
+
+    /** Under 1.1.0 the second project waits. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1.0.0", "1.1.0"})
+    @LongTest
+    void projectsThatShareDataRunWithTheirStoredSpecs(Release release) throws Throwable {
+        try (VolumeHosts hosts = new VolumeHosts(dir, 2)) {
+            hosts.cluster().of(release.launcher());
+            HostCluster cluster = hosts.start(JoinTokens::getManager);
+            hosts.osmia("cluster update --heartbeat-period 40s");
+            hosts.engine(1).post("/volumes/create", "{\"Name\": \"library\"}");
+            deploySharing(hosts, release.launcher().toString(), "player");
+            Task first = hosts.task("player_app");
+            deploySharing(hosts, release.launcher().toString(), "loader");
+            hosts.awaitOutput("service ps loader_app", release.name().equals("1.0.0") ? "n1" : "player_app");
+            List<String> tasks = taskIds(cluster);
+
+            for (int host : List.of(2, 1)) {
+                cluster.whileStopped(host, () -> cluster.on(host).of(Path.of(Distribution.launcher())));
+                hosts.awaitOutput("volume local", "player_app.1");
+                for (String project : List.of("player", "loader")) {
+                    assertThat(deploySharing(hosts, Distribution.launcher(), project)).contains("up to date");
+                }
+            }
+            hosts.task("loader_app");
+            assertThat(taskIds(cluster)).isEqualTo(tasks);
+
+            hosts.osmia("stack rm --wait player");
+            deploySharing(hosts, Distribution.launcher(), "player");
+            hosts.task("player_app", first);
+        }
+    }
+
+    private String deploySharing(VolumeHosts hosts, String launcher, String project) throws Exception {
+        Path file = Files.writeString(Files.createDirectories(dir.resolve(project)).resolve("compose.yaml"), """
+                volumes: {library: {external: true}}
+                services:
+                  app:
+                    image: %s
+                    command: sleep 9999
+                    stop_signal: KILL
+                    volumes: [%s/media:/media, library:/library]
+                    deploy: {placement: {constraints: [node.hostname==n1]}}
+                """.formatted(PrivateDocker.IMAGE, hosts.ownFolder()));
+        return hosts.cluster().hosts().sh(1, "DOCKER_HOST=unix://" + hosts.engine(1).socket() + " " + launcher
+                + " --socket " + dir
+                + "/n1/osmia.sock stack deploy --compose --resolve-image never -c " + file + " " + project);
     }
 
     private void upgrade(Release release) throws Throwable {

@@ -65,6 +65,13 @@ class VolumesIT {
     }
 
     @Nested
+    class Sharing extends SharingCases {
+        Sharing() {
+            super(VolumesIT.hosts);
+        }
+    }
+
+    @Nested
     class RunningMove extends RunningMoveCase {
         RunningMove() {
             super(VolumesIT.hosts);

@@ -1,6 +1,5 @@
 package io.osmia.settings;
 
-import io.osmia.model.Ownership;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -21,6 +20,9 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
     /** The end of each message about a second writer. */
     public static final String REMEDY = "if several writers are fine, set the label osmia.volumes.writers=several";
 
+    /** The end of each warning about a second writer that the files have asked for. */
+    public static final String CAUTION = "that is fine for shared files, but destroys a database";
+
     /** Asks for the cluster only if the service has such mounts. */
     public static VolumeWriters of(ServiceSpec spec, Supplier<List<Cluster>> clusters) {
         if (!NamedVolumes.anyMounted(spec.getTask()) || areSeveral(spec)) {
@@ -33,17 +35,6 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
 
     public static boolean areSeveral(ServiceSpec spec) {
         return ServiceSettings.VOLUME_WRITERS.of(spec).equals("several");
-    }
-
-    /** Whether the other service is no part of the deployment that has made this one (rule 4.9.8). */
-    public static boolean isUnknown(ServiceSpec spec, ServiceSpec other) {
-        String former = ServiceSettings.FORMER_WRITERS.find(spec).orElse("");
-        return !stack(spec).equals(stack(other))
-                || List.of(former.split(",")).contains(other.getAnnotations().getName());
-    }
-
-    private static String stack(ServiceSpec spec) {
-        return spec.getAnnotations().getLabelsOrDefault(Ownership.STACK_LABEL, "");
     }
 
     /** The data that the container writes, and that another one could write too. */

@@ -163,6 +163,10 @@ public final class DataAssignment {
         DataClaim.Builder claim =
                 DataClaim.newBuilder().setExclusive(use.isExclusive()).addAllAfterTaskIds(predecessors())
                         .setStay(use.stays() || anyUserStays(tx, mounted));
+        claim.addAllShared(use.sharedWithContainers(tx));
+        if (claim.getSharedCount() > 0) {
+            claim.setProjectFolder(use.sharing(tx).folders().root());
+        }
         for (LocalData copy : mounted) {
             boolean own = copy.getUsersList().contains(use.user()) && use.isUser();
             claim.addCopies((own ? copy : demanded(copy)).toBuilder().clearUsers().clearMissedBy());

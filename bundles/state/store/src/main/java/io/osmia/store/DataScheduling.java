@@ -122,7 +122,10 @@ public final class DataScheduling {
         }
         DataClaim claim = DataClaims.of(task);
         if (claim.getExclusive()) {
-            return !DataUse.of(view, task).isExclusive();
+            DataUse use = DataUse.of(view, task);
+            // The claims of releases up to 1.1.0 share nothing.
+            return !use.isExclusive() || (task.getStatus().getErr().contains(VolumeWriters.REMEDY)
+                    && !claim.getSharedList().containsAll(use.sharedWithContainers(view)));
         }
         boolean superseded = claim.getCopiesList().stream().anyMatch(
                 copy -> new DataRecord(view, copy.getName()).present(copy).getGeneration() != copy.getGeneration());

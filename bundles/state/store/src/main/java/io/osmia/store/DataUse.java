@@ -1,11 +1,14 @@
 package io.osmia.store;
 
+import io.osmia.model.Ownership;
+import io.osmia.settings.DataSharing;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.Service;
@@ -130,6 +133,18 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
         ReplicatedJob job = service.getReplicatedJob();
         return service.getReplicated().getReplicas() > 1
                 || (job.getTotalCompletions() > 1 && job.getMaxConcurrent() != 1);
+    }
+
+    DataSharing sharing(View view) {
+        List<Config> configs = ServiceSettings.COMPOSE.isSet(service)
+                ? view.find(Table.CONFIGS, new By.Stack(Ownership.stack(service.getAnnotations())))
+                : List.of();
+        return DataSharing.of(service, NamedVolumes.mounts(task, true), configs.stream().map(Config::getSpec).toList());
+    }
+
+    /** The data that containers of other Compose projects may write beside the task (rule 4.9.7). */
+    List<String> sharedWithContainers(View view) {
+        return ServiceSettings.COMPOSE.isSet(service) ? sharing(view).names() : List.of();
     }
 
     public boolean isExclusive() {

@@ -1,6 +1,7 @@
 package io.osmia.store;
 
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.DataSharing;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumeWriters;
@@ -87,9 +88,10 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         if (!ServiceSettings.COMPOSE.isSet(use.service()) || !use.isExclusive()) {
             return Optional.empty();
         }
+        DataSharing sharing = use.sharing(view);
         for (String name : use.written()) {
             for (DataUse other : sharesAlready(name, nodeId) ? List.<DataUse>of() : activeWriters(name, nodeId)) {
-                if (VolumeWriters.isUnknown(use.service(), other.service())) {
+                if (!sharing.allows(other.sharing(view), name)) {
                     return Optional.of(everywhere(("service %s, which is not in its Compose file, writes %s;"
                             + " 'osmia service rm %1$s' lets it start; %s")
                             .formatted(other.service().getAnnotations().getName(),

@@ -59,6 +59,7 @@ public final class Script {
      * cluster volume-policy=stay       the policy of the services that set none
      * nodes a b c                      three machines join
      * networks back ingress            two networks are made; published ports lead through 'ingress'
+     * project shop /shop/data          the folder is within the project of the services with compose=shop
      * machine a has memory=8g ...      also: cpus=4, gpus=2, platform=linux/arm64, software=docker for a stock engine
      * machine a uses podman            its node restarts with that engine
      * machine a loses data             it reboots without that volume or folder of a running writer
@@ -132,6 +133,7 @@ public final class Script {
             case "nodes" -> words.subList(1, words.size()).forEach(users::join);
             case "networks" -> words.subList(1, words.size())
                     .forEach(network -> users.network(network, network.equals("ingress")));
+            case "project" -> users.projectFolder(name, more.getFirst());
             case "node" -> node(name, more);
             case "machine" -> machine(cluster.agent(name), more);
             case "agent" -> fate(more, () -> cluster.agent(name).kill(), () -> cluster.agent(name).start());

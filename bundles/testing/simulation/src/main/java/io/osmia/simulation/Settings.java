@@ -75,11 +75,7 @@ final class Settings {
             case "replicas" -> spec.getReplicatedBuilder().setReplicas(Long.parseLong(value));
             case "local-volume" -> {
                 ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder().clearMounts();
-                Stream.of(value.split(","))
-                        .forEach(volume -> container.addMountsBuilder()
-                                .setType(volume.startsWith("/") ? Mount.Type.BIND : Mount.Type.VOLUME)
-                                .setSource(volume.replace(":ro", "")).setReadonly(volume.endsWith(":ro"))
-                                .setTarget("/data" + container.getMountsCount()));
+                Stream.of(value.split(",")).forEach(volume -> mount(container, volume));
             }
             case "name" -> spec.getAnnotationsBuilder().setName(value);
             case "compose" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.COMPOSE.key(), "true")
@@ -110,6 +106,17 @@ final class Settings {
             }
         }
         return true;
+    }
+
+    /** @param volume a name or a path, which may end with {@code :ro} or {@code :external} */
+    private static void mount(ContainerSpec.Builder container, String volume) {
+        Mount.Builder mount = container.addMountsBuilder()
+                .setType(volume.startsWith("/") ? Mount.Type.BIND : Mount.Type.VOLUME)
+                .setSource(volume.replaceFirst(":(ro|external)$", "")).setReadonly(volume.endsWith(":ro"))
+                .setTarget("/data" + container.getMountsCount());
+        if (volume.endsWith(":external")) {
+            mount.setVolumeOptions(Mount.VolumeOptions.getDefaultInstance());
+        }
     }
 
     private static void label(ServiceSpec.Builder spec, String key, String value) {

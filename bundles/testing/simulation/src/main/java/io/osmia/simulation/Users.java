@@ -1,7 +1,9 @@
 package io.osmia.simulation;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.osmia.control.RefusedException;
+import io.osmia.control.calls.ConfigCalls;
 import io.osmia.control.calls.JobCalls;
 import io.osmia.control.calls.NetworkCalls;
 import io.osmia.control.calls.NodeCalls;
@@ -11,6 +13,7 @@ import io.osmia.control.calls.StoreAccess;
 import io.osmia.control.calls.TeamCalls;
 import io.osmia.control.calls.VolumeCalls;
 import io.osmia.model.NodeCondition;
+import io.osmia.model.Ownership;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.Schedule;
@@ -26,6 +29,7 @@ import io.osmia.wire.osmia.SetTeamRequest;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
+import io.osmia.wire.swarmkit.CreateConfigRequest;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateVolumeRequest;
@@ -166,6 +170,15 @@ final class Users {
         CreateNetworkRequest.Builder network = CreateNetworkRequest.newBuilder();
         network.getSpecBuilder().setIngress(ingress).getAnnotationsBuilder().setName(name);
         new NetworkCalls(access(name)).create(network.build());
+    }
+
+    /** The config with which each release records a bind mount within a Compose project. */
+    void projectFolder(String stack, String path) {
+        CreateConfigRequest.Builder config = CreateConfigRequest.newBuilder();
+        config.getSpecBuilder().setData(ByteString.copyFromUtf8("FOLDER recorded " + path)).getAnnotationsBuilder()
+                .setName("osmia." + stack + "_folder-data").putLabels(Ownership.STACK_LABEL, stack)
+                .putLabels("osmia.stack.folder", "./data");
+        new ConfigCalls(access()).create(config.build());
     }
 
     /** A volume for one node at a time, which its driver has made. */

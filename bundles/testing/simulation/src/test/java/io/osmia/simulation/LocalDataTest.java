@@ -8,17 +8,21 @@ import io.osmia.localdata.internal.DataProblems;
 import io.osmia.localdata.internal.DataUpkeep;
 import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.ContainerTasks;
+import io.osmia.model.DataClaims;
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.DataMigration;
 import io.osmia.store.DataRecord;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.DataSlots;
 import io.osmia.store.RecordKind;
 import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.osmia.EngineContainer;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
@@ -258,6 +262,7 @@ class LocalDataTest {
 
     @Test
     void aJobThatHasSharedAFolderWithoutARecordRunsAgain() {
+        users.projectFolder("tools", "/files");
         users.create("job", "compose=tools", "completions=1", "image=finishing", "local-volume=/files",
                 "volume-policy=stay");
         settle();
@@ -267,6 +272,19 @@ class LocalDataTest {
         users.set("job", "image=finishing-2");
         settle();
         assertThat(reasons()).isEmpty();
+    }
+
+    @Test
+    void onlyATaskThatWaitsWithTheClaimOfAnEarlierReleaseIsReplaced() {
+        users.create("player", "compose=tv", "local-volume=/srv/media", "volume-policy=stay");
+        settle();
+        Task running = cluster.view().find(Table.TASKS, By.service("player")).getFirst();
+        Task waiting = running.toBuilder()
+                .setStatus(TaskStatus.newBuilder().setState(TaskState.STARTING).setErr(VolumeWriters.REMEDY)).build();
+        DataClaim earlier = DataClaims.of(running).toBuilder().clearShared().build();
+
+        assertThat(List.of(DataClaims.with(waiting, earlier), DataClaims.with(running, earlier), waiting))
+                .map(task -> DataScheduling.hasStaleClaim(cluster.view(), task)).containsExactly(true, false, false);
     }
 
     @Test

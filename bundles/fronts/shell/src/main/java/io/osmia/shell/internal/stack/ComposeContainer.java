@@ -25,6 +25,12 @@ record ComposeContainer(JsonElement inspection) {
                 .lines().toList();
     }
 
+    /** The running containers of all projects. */
+    static List<ComposeContainer> running(UserEngine engine) throws IOException {
+        List<String> ids = engine.run(LISTING, "ps", "--quiet", "--filter", "label=" + LABELS + "project").lines().toList();
+        return ids.isEmpty() ? List.of() : inspect(engine, ids);
+    }
+
     /** Without those of {@code compose run}, and those that only have the labels of an image which Compose has built. */
     static List<ComposeContainer> inspect(UserEngine engine, List<String> ids) throws IOException {
         return JsonParser.parseString(engine.run(List.of("container", "inspect"), ids)).getAsJsonArray().asList()
@@ -58,6 +64,10 @@ record ComposeContainer(JsonElement inspection) {
 
     int number() {
         return Integer.parseInt(label("container-number"));
+    }
+
+    String project() {
+        return label("project");
     }
 
     String folder() {
@@ -111,6 +121,13 @@ record ComposeContainer(JsonElement inspection) {
                 .filter(mount -> GoJson.text(mount, "Type").equals("bind") && GoJson.flag(mount, "RW"))
                 .forEach(mount -> paths.put(GoJson.text(mount, "Destination"), GoJson.text(mount, "Source")));
         return paths;
+    }
+
+    /** The names of the volumes and the paths that it may write. */
+    List<String> writtenData() {
+        return GoJson.list(inspection, "Mounts").stream().filter(mount -> GoJson.flag(mount, "RW"))
+                .map(mount -> GoJson.text(mount, GoJson.text(mount, "Type").equals("volume") ? "Name" : "Source"))
+                .map(NamedVolumes::normalized).sorted().toList();
     }
 
     boolean answersOnIpv6() {

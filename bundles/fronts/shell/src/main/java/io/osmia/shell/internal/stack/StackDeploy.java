@@ -154,6 +154,7 @@ final class StackDeploy extends SessionCommand {
 
     private StackChanges deployment(Stack stack, DeployOptions options) {
         StackChanges changes = steps().prepare(() -> stack.changes(session.client(), options, this::warn));
+        new OtherProjects(steps()).warnings(changes).forEach(this::warn);
         changes.mounts().stream().map(VisibleText::line).forEach(report()::println);
         session.out().flush();
         return changes;

@@ -1,11 +1,18 @@
 package io.osmia.stack.internal.deploy;
 
+import io.osmia.client.OsmiaClient;
+import io.osmia.settings.DataSharing;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.ProjectFolders;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumeWriters;
+import io.osmia.stack.StackChange;
 import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.wire.swarmkit.ConfigSpec;
+import io.osmia.wire.swarmkit.ListConfigsRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +21,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/**
- * Names the services outside a deployment that write its volumes and bind mounts (rule 4.9.8).
- *
- * @param stored the present services of the stack, by name
- */
-record OtherWriters(Map<String, Service> stored, boolean prune, Findings findings) {
+/** Names the services outside a deployment that write its volumes and bind mounts (rule 4.9.8). */
+final class OtherWriters {
+
+    /** @param names the data that both services write */
+    private record Overlap(ServiceSpec wanted, ServiceSpec other, List<String> names) {}
+
+    private final Map<String, Service> stored;
+    private final boolean prune;
+    private final Findings findings;
+    private final List<Overlap> overlaps = new ArrayList<>();
+
+    /** @param stored the present services of the stack, by name */
+    OtherWriters(Map<String, Service> stored, boolean prune, Findings findings) {
+        this.stored = Map.copyOf(stored);
+        this.prune = prune;
+        this.findings = findings;
+    }
 
     /** @param all asked only if the deployment adds a writer */
     void note(List<ServiceSpec.Builder> wanted, Supplier<List<Service>> all) {
@@ -46,10 +64,7 @@ record OtherWriters(Map<String, Service> stored, boolean prune, Findings finding
             if (shared.isEmpty()) {
                 continue;
             }
-            findings.warn("service " + name + ", which the files do not have, also writes " + NamedVolumes.text(shared)
-                    + (compose ? ", so " + spec.getAnnotations().getName() + " does not start beside it"
-                            : ", which destroys a database")
-                    + "; remove it with 'osmia service rm " + name + "'; " + VolumeWriters.REMEDY);
+            overlaps.add(new Overlap(spec.build(), other, shared));
             if (compose && stored.containsKey(name)) {
                 former.add(name);
             }
@@ -57,6 +72,46 @@ record OtherWriters(Map<String, Service> stored, boolean prune, Findings finding
         if (!former.isEmpty()) {
             ServiceSettings.FORMER_WRITERS.set(spec, String.join(",", former));
         }
+    }
+
+    /** Called after {@link #note}, with all changes: their configs tell which folders are the project's own. */
+    void warn(OsmiaClient client, List<StackChange> changes) {
+        if (overlaps.isEmpty()) {
+            return;
+        }
+        List<ConfigSpec> configs = new ArrayList<>();
+        client.control().listConfigs(ListConfigsRequest.newBuilder()
+                .setFilters(ListConfigsRequest.Filters.newBuilder().putLabels(ProjectFolders.PATH_LABEL, "")).build())
+                .getConfigsList().forEach(config -> configs.add(config.getSpec()));
+        for (StackChange change : changes) {
+            if (change.request().hasCreateConfig()) {
+                configs.add(change.request().getCreateConfig().getSpec());
+            } else if (change.request().hasUpdateConfig()) {
+                configs.add(change.request().getUpdateConfig().getSpec());
+            }
+        }
+        overlaps.forEach(overlap -> findings.warn(warning(overlap, configs)));
+    }
+
+    private String warning(Overlap overlap, List<ConfigSpec> configs) {
+        String other = overlap.other().getAnnotations().getName();
+        String start = "service " + other + ", which the files do not have, also writes ";
+        DataSharing ours = sharing(overlap.wanted(), configs);
+        DataSharing theirs = sharing(overlap.other(), configs);
+        List<String> contested = stored.containsKey(other) ? overlap.names()
+                : overlap.names().stream().filter(name -> !ours.allows(theirs, name)).toList();
+        if (contested.isEmpty()) {
+            return start + NamedVolumes.text(overlap.names()) + "; " + VolumeWriters.CAUTION;
+        }
+        String result = ServiceSettings.COMPOSE.isSet(overlap.wanted())
+                ? ", so " + overlap.wanted().getAnnotations().getName() + " does not start beside it"
+                : ", which destroys a database";
+        return start + NamedVolumes.text(contested) + result + "; remove it with 'osmia service rm " + other + "'; "
+                + VolumeWriters.REMEDY;
+    }
+
+    private static DataSharing sharing(ServiceSpec spec, List<ConfigSpec> configs) {
+        return DataSharing.of(spec, spec.getTask().getContainer().getMountsList(), configs);
     }
 
     /** Sharing that is deployed already goes on, unless the service still waits. */

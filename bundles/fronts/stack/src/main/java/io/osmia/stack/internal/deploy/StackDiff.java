@@ -111,9 +111,13 @@ public final class StackDiff {
         findings.throwIfAny();
         changes.addAll(secrets.changes());
         changes.addAll(configs.changes());
-        services(completion);
+        Map<String, Service> stored = new StoredStack(client, specs.namespace()).services();
+        stored.keySet().removeAll(left);
+        OtherWriters writers = new OtherWriters(stored, options.prune(), findings);
+        services(completion, stored, writers);
         removeOldVersions();
         changes.addAll(0, preceding.apply(changes));
+        writers.warn(client, changes);
         return checked(client, changes, findings, this::position);
     }
 
@@ -174,9 +178,7 @@ public final class StackDiff {
         }
     }
 
-    private void services(Completion completion) {
-        Map<String, Service> stored = new StoredStack(client, specs.namespace()).services();
-        stored.keySet().removeAll(left);
+    private void services(Completion completion, Map<String, Service> stored, OtherWriters writers) {
         List<ServiceSpec.Builder> wanted =
                 specs.services().stream().map(service -> withReferences(service.spec())).toList();
         completion.complete(wanted,
@@ -187,7 +189,7 @@ public final class StackDiff {
                 .filter(spec -> !stored.containsKey(spec.getAnnotations().getName())).toList(),
                 () -> client.clusters().list())
                 .ifPresent(findings::warn);
-        new OtherWriters(stored, options.prune(), findings).note(wanted, () -> client.services().list().stream()
+        writers.note(wanted, () -> client.services().list().stream()
                 .filter(other -> !left.contains(other.getSpec().getAnnotations().getName())
                         && !OneOffJobs.is(other.getSpec().getTask()))
                 .toList());

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.trial.PayloadKind;
 import io.osmia.model.ExecutorNeed;
+import io.osmia.settings.ProjectFolders;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackException;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
 public record ProjectRecord(Namespace namespace, Secret stored) {
 
     private static final String KEY = "osmia-project";
-    private static final String ORIGIN = "origin";
+    private static final String ORIGIN = ProjectFolders.ORIGIN_LABEL;
     private static final String SERVICE = "service.";
 
     public static ProjectRecord read(OsmiaClient client, Namespace namespace) {

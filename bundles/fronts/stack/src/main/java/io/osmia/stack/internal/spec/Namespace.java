@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.spec;
 
 import io.osmia.model.Sha256;
+import io.osmia.settings.ProjectFolders;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.swarmkit.Annotations;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ public record Namespace(String name) {
     public static final String VERSION_LABEL = "osmia.stack.version-of";
 
     /** The label of a config with the place of a mounted folder. Its value is the folder as the file names it. */
-    public static final String FOLDER_LABEL = "osmia.stack.folder";
+    public static final String FOLDER_LABEL = ProjectFolders.PATH_LABEL;
 
     /** With the stack's name, a key of this length leaves room for a version or a prefix in the name of an object. */
     private static final int LONGEST_DERIVED = 55;

@@ -6,6 +6,7 @@ import io.osmia.agent.MachineDisk;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.model.DataClaims;
+import io.osmia.model.Ownership;
 import io.osmia.settings.DataChecks;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumeWriters;
@@ -32,6 +33,7 @@ public final class DataGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataGuard.class);
     private static final String COMPOSE_PROJECT = "com.docker.compose.project";
+    private static final String COMPOSE_FOLDER = COMPOSE_PROJECT + ".working_dir";
 
     private final DataChecks checks = new DataChecks();
     private volatile Consumer<LocalData> engineInUse = _ -> {};
@@ -60,7 +62,7 @@ public final class DataGuard {
         List<String> written = VolumeWriters.written(container, claim.getStay());
         try {
             if (claim.getExclusive() && !written.isEmpty()) {
-                requireNoOtherWriter(executor, written,
+                requireNoOtherWriter(task, executor, written,
                         id -> wanted.test(id) && !claim.getAfterTaskIdsList().contains(id));
             }
             Task checked = checkable(task, executor);
@@ -125,15 +127,26 @@ public final class DataGuard {
                 || executor.describe().filter(own -> !own.kind().equals(copy.getEngine())).isEmpty();
     }
 
-    private static void requireNoOtherWriter(InstalledExecutor executor, List<String> names, Predicate<String> wanted)
-            throws ExecutorException, IOException {
+    private static void requireNoOtherWriter(Task task, InstalledExecutor executor, List<String> names,
+            Predicate<String> wanted) throws ExecutorException, IOException {
         for (JsonElement other : containers(executor)) {
-            List<String> shared = EngineMounts.mounted(other, true).filter(names::contains).toList();
-            if (!shared.isEmpty() && !isAskedFor(GoJson.member(other, "Labels"), wanted)) {
+            JsonElement labels = GoJson.member(other, "Labels");
+            List<String> allowed = isOfAnotherProject(labels, task) ? DataClaims.of(task).getSharedList() : List.of();
+            List<String> contested = EngineMounts.mounted(other, true)
+                    .filter(name -> names.contains(name) && !allowed.contains(name)).toList();
+            if (!contested.isEmpty() && !isAskedFor(labels, wanted)) {
                 throw ExecutorException.temporary("it waits until container " + EngineMounts.name(other)
-                        + " has stopped, which writes " + NamedVolumes.text(shared) + "; " + VolumeWriters.REMEDY);
+                        + " has stopped, which writes " + NamedVolumes.text(contested) + "; " + VolumeWriters.REMEDY);
             }
         }
+    }
+
+    /** An image that Compose has built passes the name of its project on to any container, but not the folder. */
+    private static boolean isOfAnotherProject(JsonElement labels, Task task) {
+        String folder = GoJson.text(labels, COMPOSE_FOLDER);
+        return GoJson.text(labels, EngineLabels.TASK_ID).isEmpty()
+                && !folder.isEmpty() && !folder.equals(DataClaims.of(task).getProjectFolder())
+                && !GoJson.text(labels, COMPOSE_PROJECT).equalsIgnoreCase(Ownership.stack(task.getServiceAnnotations()));
     }
 
     /** A Compose project at the cluster's socket is usually the predecessor of the stack. */
