@@ -206,7 +206,7 @@ class MountPlacesTest {
     private Stack ofRepository(String mount) {
         Map<String, String> contents =
                 Map.of("a.yml", StackFolder.service("volumes: [" + mount + "]"), "conf/a.conf", "new");
-        TreeFiles tree = new TreeFiles(new FileTree() {
+        FileTree tree = new FileTree() {
             @Override
             public Map<String, FileTree.Kind> files() {
                 return contents.keySet().stream().collect(Collectors.toMap(path -> path, _ -> FileTree.Kind.FILE));
@@ -216,10 +216,8 @@ class MountPlacesTest {
             public byte[] read(String path) {
                 return contents.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8);
             }
-        });
-        return Stack.read("s",
-                new StackInput(List.of(Path.of("a.yml")), List.of(), Map.of(), InputStream.nullInputStream(), tree,
-                        true),
+        };
+return Stack.read("s", TreeFiles.input(tree, Path.of(""), List.of("a.yml"), Map.of(), false).withCompose(true),
                 warnings::add);
     }
 

@@ -97,6 +97,15 @@ final class Rollback {
         }
     }
 
+    /** Follows a write. The Control service calls each rollback manually requested. */
+    static void explain(Tx tx, ServiceWrite write) {
+        if (Specs.service(tx, ServiceWrites.name(write)).orElse(null) instanceof Service service
+                && service.getUpdateStatus().getState() == UpdateStatus.UpdateState.ROLLBACK_STARTED) {
+            tx.update(Table.SERVICES, service.toBuilder()
+                    .setUpdateStatus(service.getUpdateStatus().toBuilder().setMessage("rollback of a failed deployment")).build());
+        }
+    }
+
     private static boolean changesSomething(ServiceWrite write) {
         return !Specs.same(write.getBefore(), write.getAfter())
                 || !write.getBefore().getReplicated().equals(write.getAfter().getReplicated());

@@ -38,7 +38,12 @@ record WriteStep(DeploymentParts parts, StoredDeployment stored) {
                 .withValue(Caller.KEY, new Caller(stored.getCaller(), stored.getRole(), "", "", false)).attach();
         try {
             for (Map.Entry<String, ServiceWrite> next : pending(parts.view()).entrySet()) {
-                Finding finding = write(next.getValue(), tx -> DeploymentRecords.WRITES.remove(tx, next.getKey()));
+                Finding finding = write(next.getValue(), tx -> {
+                    DeploymentRecords.WRITES.remove(tx, next.getKey());
+                    if (rollsBack()) {
+                        Rollback.explain(tx, next.getValue());
+                    }
+                });
                 if (!finding.equals(Finding.DONE)) {
                     return finding;
                 }
