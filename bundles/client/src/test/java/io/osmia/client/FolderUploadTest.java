@@ -31,7 +31,8 @@ class FolderUploadTest {
         write("data/large", 4_000_001);
         assertThatThrownBy(() -> StackCatalog.request("shop", folder, "link")).hasMessageContaining("is a link");
         assertThatThrownBy(() -> StackCatalog.request("shop", folder, "data")).hasMessageContaining("4 MB");
-        assertThatThrownBy(() -> StackCatalog.request("shop", folder.resolve("data"), "..")).hasMessageContaining("outside");
+        assertThatThrownBy(() -> StackCatalog.request("shop", folder.resolve("data"), ".."))
+                .hasMessageContaining("outside");
         assertThat(StackCatalog.request("shop", folder, "compose.yaml").getFilesMap()).containsOnlyKeys("compose.yaml");
     }
 

@@ -103,14 +103,16 @@ class StackApiIT {
         assertThat(osmia("stack history shop")).containsPattern("3 \\(current\\).* ci .*rollback to revision 1");
         assertThat(osmia("stack history shop --revision 1")).containsPattern("succeeded +api")
                 .contains("Mounts of revision 1:").doesNotContain("current");
-        assertThat(osmia("audit")).containsPattern("ci .*DeployStack +shop").containsPattern("ci .*CreateService +shop_web");
+        assertThat(osmia("audit")).containsPattern("ci .*DeployStack +shop")
+                .containsPattern("ci .*CreateService +shop_web");
     }
 
     @Test
     void theFilesSeeNothingOfTheManager() throws IOException {
         Path own = Files.writeString(dir.resolve("own.env"), "A=b");
         for (String key : List.of("    env_file: %s", "include: [%s]", "    secrets: [s]\nsecrets: {s: {file: %s}}")) {
-            assertRefused(request("blind", IDLE + key.formatted(own)).setCompose(true), "INVALID_ARGUMENT", "is outside");
+            assertRefused(request("blind", IDLE + key.formatted(own)).setCompose(true), "INVALID_ARGUMENT",
+                    "is outside");
         }
         assertRefused(request("blind", IDLE.replace("$VERSION", "'${PATH:?unset}'")), "INVALID_ARGUMENT", "PATH");
     }
@@ -120,7 +122,8 @@ class StackApiIT {
         String file = IDLE + "    volumes: ['%1$s:/data']\nvolumes: {%1$s: {}}";
         admin.stacks().deploy(request("kept", file.formatted("one")).build());
 
-        assertRefused(request("kept", file.formatted("two")).setUnattended(true), "INVALID_ARGUMENT", "would start on kept_two");
+        assertRefused(request("kept", file.formatted("two")).setUnattended(true), "INVALID_ARGUMENT",
+                "would start on kept_two");
         assertThat(admin.stacks().deploy(request("kept", file.formatted("two")).build()).hasDeployment()).isTrue();
     }
 
@@ -154,7 +157,8 @@ class StackApiIT {
             assertThatThrownBy(() -> ci.deployments().submit(creation(large).build())).hasMessageContaining("quota");
             ServiceSpec.Builder mighty = spec("shop2");
             mighty.getTaskBuilder().getContainerBuilder().addCapabilityAdd("CAP_SYS_ADMIN");
-            assertThatThrownBy(() -> ci.deployments().submit(creation(mighty).build())).hasMessageContaining("baseline");
+            assertThatThrownBy(() -> ci.deployments().submit(creation(mighty).build()))
+                    .hasMessageContaining("baseline");
         }
         assertThat(admin.deployments().list("shop2")).isEmpty();
         assertThat(admin.services().named("shop2_web")).isEmpty();
@@ -174,13 +178,14 @@ class StackApiIT {
         assertThat(resources(admin)).contains("c2VzYW1l");
         try (OsmiaClient vera = client("vera")) {
             assertThat(resources(vera)).contains("osmia.deployment-writes").doesNotContain("c2VzYW1l");
-            assertThat(vera.deployments().list("private").toString()).contains("private_web").doesNotContain("c2VzYW1l");
+            assertThat(vera.deployments().list("private").toString()).contains("private_web")
+                    .doesNotContain("c2VzYW1l");
         }
     }
 
     @Test
-@LongTest
-void statusAndHistoryShowAnUnattendedDeploymentAndItsRollback() {
+    @LongTest
+    void statusAndHistoryShowAnUnattendedDeploymentAndItsRollback() {
         admin.stacks().deploy(request("night", IDLE).putVariables("VERSION", "1").build());
         Deployment second = admin.stacks().deploy(request("night", IDLE).putVariables("OBSERVE", "1h").setAtomic(true)
                 .setUnattended(true).setSource("job \033[2J").build()).getDeployment();
@@ -196,7 +201,8 @@ void statusAndHistoryShowAnUnattendedDeploymentAndItsRollback() {
                 .getAsJsonObject();
         assertThat(revision.get("deployment").getAsString()).isEqualTo(second.getId());
         assertThat(revision.getAsJsonObject("result").get("state").getAsString()).isEqualTo("ROLLED_BACK");
-        assertThat(cluster.node("m2").cli("stack", "history", "night", "--revision", "9").err()).contains("no revision 9");
+        assertThat(cluster.node("m2").cli("stack", "history", "night", "--revision", "9").err())
+                .contains("no revision 9");
     }
 
     @Test
@@ -245,7 +251,8 @@ void statusAndHistoryShowAnUnattendedDeploymentAndItsRollback() {
     }
 
     private static OsmiaClient client(String holder) {
-        return OsmiaClient.connect(new ManagerAddress.Remote(cluster.apiAddress(cluster.node("m2")), dir.resolve(holder)));
+        return OsmiaClient
+                .connect(new ManagerAddress.Remote(cluster.apiAddress(cluster.node("m2")), dir.resolve(holder)));
     }
 
     private static String osmia(String line) {

@@ -104,7 +104,8 @@ class DashboardManagementIT {
                     command: [sh, -c, "until test -e %s; do sleep 0.1; done; exit 7"]
                     environment: {MODE: $UNSET}
                     deploy: {labels: {osmia.update.observe: 1h}}
-                """.formatted(crash)).click("Take all back if a service fails").click("Show the plan").confirm("Deploy");
+                """.formatted(crash)).click("Take all back if a service fails").click("Show the plan")
+                .confirm("Deploy");
         browser.await("Last deployment", "observing", "dashboard").click("1 warning").await("UNSET")
                 .picture("stack-deployment").click("Deployments").await("brief_web: create");
         Files.createFile(crash);

@@ -53,7 +53,8 @@ class OlderLeaderStacksIT {
             assertThat(Links.run(current, "status")).contains("Services: 1");
 
             older.kill();
-            assertTimeout(Duration.ofSeconds(5), () -> assertThat(Links.run(current, "status")).contains("Services: 1"));
+            assertTimeout(Duration.ofSeconds(5),
+                    () -> assertThat(Links.run(current, "status")).contains("Services: 1"));
         }
     }
 

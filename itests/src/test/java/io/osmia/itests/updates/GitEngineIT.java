@@ -52,8 +52,10 @@ class GitEngineIT {
                 assertThat(osmia.tries(add + flags).err())
                         .contains("an empty /uploads", "m1 has the Compose project shop", "'osmia stack up'");
             }
-            Distribution.Result up = Distribution.run(Map.of("DOCKER_HOST", engine.host().toString()), List.of(Distribution.launcher(),
-                    "--socket", node.socket().toString(), "stack", "up", "-c", file.toString(), "--compose", "shop"));
+            Distribution.Result up = Distribution.run(Map.of("DOCKER_HOST", engine.host().toString()),
+                    List.of(Distribution.launcher(),
+                            "--socket", node.socket().toString(), "stack", "up", "-c", file.toString(), "--compose",
+                            "shop"));
             assertThat(up.code()).as("%s", up).isZero();
             osmia.runs(add);
             assertThat(osmia.runs("git ls --mounts")).contains("stays in " + project.resolve("uploads"));

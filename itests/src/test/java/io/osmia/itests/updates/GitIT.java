@@ -106,7 +106,8 @@ class GitIT {
                     "ask an operator");
             assertThat(osmia.tries("git sync --wait shop" + as).err().contains("is refused: ")).as(role)
                     .isEqualTo(role.equals("deployer --team shop"));
-            assertThat(osmia.tries("git sync shop-admin" + as).err()).as(role).containsAnyOf("only operators", "ask an operator");
+            assertThat(osmia.tries("git sync shop-admin" + as).err()).as(role).containsAnyOf("only operators",
+                    "ask an operator");
         }
     }
 
@@ -121,7 +122,7 @@ class GitIT {
         osmia.runs("git add bad " + git.source("bad") + " --prune --paused");
         osmia.runs("git sync bad");
         osmia.awaits("stack history bad", "observing");
-String history = osmia.runs("stack history bad --format json");
+        String history = osmia.runs("stack history bad --format json");
 
         refuses(WEB + "    env_file: link", "line 5", "not followed");
         refuses(WEB + "    env_file: " + outside, "line 5", "outside of the repository");
@@ -196,7 +197,8 @@ String history = osmia.runs("stack history bad --format json");
         try (PrivateRegistry registry = PrivateRegistry.withPassword(dir.resolve("early"))) {
             logIn(osmia.manager(), registry);
             String image = registry.address() + "/app:latest";
-            String file = WEB.replace("localhost/web", image) + "  job: {image: '" + image + "', deploy: {mode: replicated-job}}\n";
+            String file = WEB.replace("localhost/web", image) + "  job: {image: '" + image
+                    + "', deploy: {mode: replicated-job}}\n";
             git.commit("early", "stack.yml", file);
             assertThat(osmia.tries("git add early " + git.source("early") + " --file stack.yml").err())
                     .contains("waits for the image " + image);
@@ -236,7 +238,8 @@ String history = osmia.runs("stack history bad --format json");
         osmia.runs("stack rollback same --to 1");
         osmia.runs("stack stop -p same");
 
-        osmia.awaits("git ls", git.commit("same", "echo text >README; sed -i '1i# note' compose.yaml") + " +(starting|deployed)");
+        osmia.awaits("git ls",
+                git.commit("same", "echo text >README; sed -i '1i# note' compose.yaml") + " +(starting|deployed)");
         assertThat(container("same_web").getEnvList()).containsExactly("A=good");
         assertThat(osmia.runs("git ls")).contains("same_web: env, labels");
 
@@ -268,7 +271,8 @@ String history = osmia.runs("stack history bad --format json");
     @ParameterizedTest
     @CsvSource({"project, ''", "plain, ' --file compose.yaml'"})
     void variablesAreReadAsADotEnvAndServeAsOne(String stack, String flags) throws Exception {
-        osmia.runs("secret create " + stack + " " + Files.writeString(dir.resolve(stack), "PW=\"x\" # note\nCUT=a$hidden\n"));
+        osmia.runs("secret create " + stack + " "
+                + Files.writeString(dir.resolve(stack), "PW=\"x\" # note\nCUT=a$hidden\n"));
         String commit = git.commit(stack, "compose.yaml", WEB + "    env_file: .env\n    environment: {OTHER: $UNSET}");
         osmia.runs("git add " + stack + " " + git.source(stack) + " --variables " + stack + flags);
 
@@ -300,7 +304,8 @@ String history = osmia.runs("stack history bad --format json");
         String source = git.source("first");
         String withoutCa = source.replaceFirst(" --ca.*", "");
         assertThat(osmia.tries("git add first " + git.source("moved")).err()).contains("ends with .git", "not added");
-        assertThat(osmia.tries("shell", "git add first " + withoutCa + " --file compose.yaml").err()).contains("with --ca");
+        assertThat(osmia.tries("shell", "git add first " + withoutCa + " --file compose.yaml").err())
+                .contains("with --ca");
         assertThat(osmia.tries("git add first " + source + " --path absent").err()).contains("is refused");
 
         git.user = "anna@example.org";

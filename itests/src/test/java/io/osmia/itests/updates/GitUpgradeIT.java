@@ -84,7 +84,8 @@ class GitUpgradeIT {
         client = OsmiaClient.over(osmia.manager().channel());
         Path released = Release.last().home().resolve("plugins/osmia-addon-git.jar");
         cluster.awaitAllReady();
-        osmia.runs("plugin update --all " + Files.write(dir.resolve("git.jar"), PluginJars.withVersion(released, "9.0.0")));
+        osmia.runs("plugin update --all "
+                + Files.write(dir.resolve("git.jar"), PluginJars.withVersion(released, "9.0.0")));
         osmia.runs("secret create token " + git.file("token"));
         osmia.runs("plugin set git seconds=1 polls=60");
         git.commit("shop", "stack.yml", JOB.formatted(dir));
@@ -132,7 +133,8 @@ class GitUpgradeIT {
             String json = record.getPayload().unpack(StringValue.class).getValue();
             if (json.contains("writing_job")) {
                 Any payload = Any.pack(StringValue.of(json.replace("STARTING", "WRITING")));
-                client.resources("git.stack").update(record.getId(), stored -> stored.toBuilder().setPayload(payload).build());
+                client.resources("git.stack").update(record.getId(),
+                        stored -> stored.toBuilder().setPayload(payload).build());
             }
         }
         osmia.awaits("git ls", "starting .* starting.*\nwriting .* writing");

@@ -59,7 +59,8 @@ class GitVerdictIT {
         osmia.awaits("git ls", readme + " +deployed");
 
         Files.createFile(dir.resolve("web2"));
-        osmia.awaits("git ls", readme + " +failed .*stack.yml, line \\d+: service shop_web.*" + bad + " was taken back");
+        osmia.awaits("git ls",
+                readme + " +failed .*stack.yml, line \\d+: service shop_web.*" + bad + " was taken back");
         osmia.awaits("git ls", git.commit("shop", "README", "two") + " +failed");
         assertThat(versions()).containsExactlyInAnyOrder("VERSION=web1", "VERSION=api1");
         assertThat(osmia.runs("problem ls")).contains("git-commit-failed").doesNotContain("deployment-failed");

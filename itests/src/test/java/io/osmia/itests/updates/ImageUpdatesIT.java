@@ -155,8 +155,10 @@ class ImageUpdatesIT {
         assertThat(awaitUpdate(1, State.SUCCEEDED).getSource()).isEqualTo("image " + app + ":latest");
         Task web = osmia.manager().running().getFirst();
         assertThat(web.getSpec().getContainer().getImage()).endsWith(second);
-        assertThat(osmia.manager().tasks()).filteredOn(task -> task.hasJobIteration() && task.toString().contains(second))
-                .singleElement().matches(job -> Times.of(job.getStatus().getTimestamp()).isBefore(Times.of(web.getStatus().getTimestamp())));
+        assertThat(osmia.manager().tasks())
+                .filteredOn(task -> task.hasJobIteration() && task.toString().contains(second))
+                .singleElement().matches(job -> Times.of(job.getStatus().getTimestamp())
+                        .isBefore(Times.of(web.getStatus().getTimestamp())));
 
         push("broken");
         awaitUpdate(2, State.ROLLED_BACK);
@@ -211,7 +213,8 @@ class ImageUpdatesIT {
 
         pushIndex(FOREIGN + 3);
         awaitChecks();
-        assertThat(osmia.runs("image outdated --cached")).contains("has no image for linux/" + RegistryImages.architecture());
+        assertThat(osmia.runs("image outdated --cached"))
+                .contains("has no image for linux/" + RegistryImages.architecture());
         assertThat(updates()).isEmpty();
 
         String complete = pushIndex(OWN + 3, FOREIGN + 3);
@@ -229,13 +232,15 @@ class ImageUpdatesIT {
             registry.images().tag("app", version, push(version));
         }
         up(app + ":1.2.3", UNOBSERVED, WITH_MIGRATION);
-        Path plain = Files.writeString(dir.resolve("plain.yml"), "services: {web: {image: '" + app + ":1.2.3', deploy: {replicas: 0}}}");
+        Path plain = Files.writeString(dir.resolve("plain.yml"),
+                "services: {web: {image: '" + app + ":1.2.3', deploy: {replicas: 0}}}");
         osmia.runs("stack deploy -c " + plain + " plain");
         assertThat(osmia.runs("image outdated")).contains("1.2.10 (patch), 1.3.0 (minor), 2.0.0 (major)");
         assertThat(osmia.runs("image outdated -q")).isEmpty();
         osmia.runs("cluster update --label-add osmia.auto-update=notify");
         osmia.awaits("problem ls", "image-newer-tag.*shop_web.*1.2.10");
-        assertThat(osmia.tries("cluster update --label-add osmia.auto-update.zone=Mars").err()).contains("unknown time zone");
+        assertThat(osmia.tries("cluster update --label-add osmia.auto-update.zone=Mars").err())
+                .contains("unknown time zone");
 
         osmia.runs("cluster update --label-add osmia.auto-update.tags=patch --label-add osmia.auto-update.min-age=1h");
         deployAtOnce();
@@ -252,18 +257,21 @@ class ImageUpdatesIT {
         assertThat(osmia.manager().running()).map(Task::getId).containsExactly(web.getId());
         osmia.runs("stack rm --wait shop");
         up(app + ":1.2.3", UNOBSERVED, WITH_MIGRATION);
-        assertThat(List.of(image("shop_web"), image("shop_migrate"), image("plain_web"))).allMatch(image -> image.contains(":1.2.10@"));
+        assertThat(List.of(image("shop_web"), image("shop_migrate"), image("plain_web")))
+                .allMatch(image -> image.contains(":1.2.10@"));
     }
 
     @Test
     @LongTest
     void updatesPassBetweenThisLeaderAndOneOfRelease110() throws Exception {
-        Node older = cluster.newcomer("m2", cluster.tokens().getManager()).inJvm(false).of(Release.named("1.1.0").launcher());
+        Node older = cluster.newcomer("m2", cluster.tokens().getManager()).inJvm(false)
+                .of(Release.named("1.1.0").launcher());
         older.launch();
         cluster.awaitManager(older);
         String first = push("1");
         registry.images().push("stranded", busybox, "1");
-        String create = "service create --wait --constraint node.hostname==m1 --stop-signal KILL --update-monitor 1s --name ";
+        String create =
+                "service create --wait --constraint node.hostname==m1 --stop-signal KILL --update-monitor 1s --name ";
         osmia.runs(create + "stranded " + registry.address() + "/stranded sleep 9999");
         osmia.runs(create + "web " + app, "sh", "-c", "until [ -e /tmp/crash ]; do sleep 0.2; done; exit 1");
         osmia.runs("service update web --update-monitor 1h");
@@ -284,7 +292,8 @@ class ImageUpdatesIT {
 
         cluster.leadBy(older);
         Awaitility.await().atMost(Node.SOON).untilAsserted(
-                () -> assertThat(client().resources("images.update").list().toString()).doesNotContain("PREPARING", "UPDATING"));
+                () -> assertThat(client().resources("images.update").list().toString()).doesNotContain("PREPARING",
+                        "UPDATING"));
         osmia.awaits("problem ls", "image-update-failed.*web");
     }
 
@@ -299,7 +308,8 @@ class ImageUpdatesIT {
                 .put(id, Map.of("serviceId", id, "digest", second, "began", System.currentTimeMillis(), "revision", 1,
                         "step", "PREPARING", "reason", "", "rejected", List.of()));
 
-        osmia.runs("cluster update --label-add osmia.auto-update=deploy --label-add", "osmia.auto-update.schedule=@every 900000h");
+        osmia.runs("cluster update --label-add osmia.auto-update=deploy --label-add",
+                "osmia.auto-update.schedule=@every 900000h");
 
         assertThat(awaitUpdate(1, State.SUCCEEDED).getChangesCount()).isEqualTo(2);
     }
@@ -315,7 +325,8 @@ class ImageUpdatesIT {
 
     private void deployAtOnce() {
         osmia.runs("plugin set images seconds=1");
-        osmia.runs("cluster update --label-add osmia.auto-update=deploy --label-add", "osmia.auto-update.schedule=@every 1s");
+        osmia.runs("cluster update --label-add osmia.auto-update=deploy --label-add",
+                "osmia.auto-update.schedule=@every 1s");
     }
 
     private OsmiaClient client() {
@@ -327,17 +338,20 @@ class ImageUpdatesIT {
     }
 
     private List<Deployment> updates() {
-        return client().deployments().list("shop").stream().filter(each -> each.getAuthor().equals("plugin:images")).toList();
+        return client().deployments().list("shop").stream().filter(each -> each.getAuthor().equals("plugin:images"))
+                .toList();
     }
 
     /** @param number counts the automatic updates of the stack from 1 */
     private Deployment awaitUpdate(int number, State state) {
         return Awaitility.await().atMost(Node.SOON).pollInterval(Duration.ofMillis(250))
-                .until(this::updates, all -> all.size() >= number && all.get(number - 1).getState() == state).get(number - 1);
+                .until(this::updates, all -> all.size() >= number && all.get(number - 1).getState() == state)
+                .get(number - 1);
     }
 
     private void awaitRunning(String digest) {
-        Awaitility.await().atMost(Node.SOON).untilAsserted(() -> assertThat(osmia.manager().running()).asString().contains(digest));
+        Awaitility.await().atMost(Node.SOON)
+                .untilAsserted(() -> assertThat(osmia.manager().running()).asString().contains(digest));
     }
 
     /** Waits until the controller has made a whole pass. */

@@ -53,7 +53,8 @@ class MovedTagIT {
             String second = registry.images().push("app", busybox, "2");
             // On a busy machine, an answer can come too late.
             Awaitility.await().atMost(Node.SOON).untilAsserted(
-                    () -> assertThat(osmia.tries(up).err()).contains("app:latest has moved", "shop_web", "--pull always"));
+                    () -> assertThat(osmia.tries(up).err()).contains("app:latest has moved", "shop_web",
+                            "--pull always"));
             assertThat(osmia.runs("service inspect shop_web")).contains(first);
             assertThat(osmia.tries(up + " --pull never").err()).doesNotContain("has moved");
 

@@ -111,7 +111,8 @@ public final class ServiceSettings {
     public static final Setting<String> AUTO_UPDATE_TAGS =
             add(label(UPDATES, "osmia.auto-update.tags", oneOf("same", "patch"))
                     .flag("--auto-update-tags").level(7, "a choice of tags for automatic updates")
-                    .describe("patch: a tag such as 1.2.4 counts as a new image of 1.2.3. same: other tags are ignored.",
+                    .describe(
+                            "patch: a tag such as 1.2.4 counts as a new image of 1.2.3. same: other tags are ignored.",
                             "patch"));
 
     public static final Setting<String> PATCHED = add(label(HIDDEN, "osmia.auto-update.patched", text("IMAGE")).level(7)

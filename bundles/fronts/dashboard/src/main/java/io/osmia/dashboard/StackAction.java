@@ -163,8 +163,10 @@ final class StackAction {
             operation.deployOnLeader(changes, settings.setAtomic(true));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                throw Status.FAILED_PRECONDITION.withDescription("no service was changed: taking a deployment back needs"
-                        + " Osmia 1.2 on all managers; upgrade them, or deploy without that option").asRuntimeException();
+                throw Status.FAILED_PRECONDITION
+                        .withDescription("no service was changed: taking a deployment back needs"
+                                + " Osmia 1.2 on all managers; upgrade them, or deploy without that option")
+                        .asRuntimeException();
             }
             throw e;
         }

@@ -217,7 +217,7 @@ class MountPlacesTest {
                 return contents.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8);
             }
         };
-return Stack.read("s", TreeFiles.input(tree, Path.of(""), List.of("a.yml"), Map.of(), false).withCompose(true),
+        return Stack.read("s", TreeFiles.input(tree, Path.of(""), List.of("a.yml"), Map.of(), false).withCompose(true),
                 warnings::add);
     }
 

@@ -45,7 +45,8 @@ public record RegistryImages(Path data) {
 
     /** The same with an index of empty images, for platforms such as {@code linux/arm64}. */
     public String pushIndex(String repository, String... platforms) throws IOException {
-        return pushIndex(repository, new byte[0], Stream.of(platforms).map(platform -> platform + "=").toArray(String[]::new));
+        return pushIndex(repository, new byte[0],
+                Stream.of(platforms).map(platform -> platform + "=").toArray(String[]::new));
     }
 
     /** The same for images with files, each given by its platform and its version: {@code linux/arm64=2}. */

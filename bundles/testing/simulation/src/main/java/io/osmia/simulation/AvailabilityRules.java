@@ -78,7 +78,9 @@ final class AvailabilityRules {
     /** {@link Rules#sameSlot} takes slot 0 of a replicated job for that of a node, and so misses its earlier attempts. */
     private static boolean isNextAttempt(View view, Service job, Task task) {
         return job.getSpec().hasReplicatedJob() && view.find(Table.TASKS, By.service(job.getId())).stream()
-                .filter(other -> other.getSlot() == task.getSlot() && other.getJobIteration().equals(task.getJobIteration())).count() > 1;
+                .filter(other -> other.getSlot() == task.getSlot()
+                        && other.getJobIteration().equals(task.getJobIteration()))
+                .count() > 1;
     }
 
     /** Rules 3.12.1 and 3.12.5. */

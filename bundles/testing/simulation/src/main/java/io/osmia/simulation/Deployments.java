@@ -67,8 +67,10 @@ final class Deployments {
     }
 
     DeploymentDriver driver(Store store, long term) {
-        StoreAccess access = new StoreAccess(new CrashingStore(store, () -> --untilDeath == 0), term, cluster.clock(), cluster.ids());
-        return new DeploymentDriver(new DeploymentParts(access, cluster.placement(), Policies.NONE, NO_BACKUPS), found -> problems = found, _ -> {});
+        StoreAccess access = new StoreAccess(new CrashingStore(store, () -> --untilDeath == 0), term, cluster.clock(),
+                cluster.ids());
+        return new DeploymentDriver(new DeploymentParts(access, cluster.placement(), Policies.NONE, NO_BACKUPS),
+                found -> problems = found, _ -> {});
     }
 
     /** The leader dies at this step of its loop for deployments: 1 is before the next transaction, 2 after it, and so on. */
@@ -88,7 +90,8 @@ final class Deployments {
         cluster.history().add("%s", line);
         enable();
         List<String> parts = List.of(line.split("; "));
-        SubmitDeploymentRequest.Builder request = SubmitDeploymentRequest.newBuilder().setStack(STACK).setId(Integer.toString(++submitted))
+        SubmitDeploymentRequest.Builder request = SubmitDeploymentRequest.newBuilder().setStack(STACK)
+                .setId(Integer.toString(++submitted))
                 .setAtomic(parts.getFirst().contains("atomic")).setUnattended(parts.getFirst().contains("unattended"));
         parts.stream().skip(1).forEach(part -> request.addWrites(write(List.of(part.split(" ")))));
         call(driver -> driver.submit(request.build()));
@@ -100,7 +103,8 @@ final class Deployments {
         if (present != null) {
             write.setBefore(present).setAfter(present);
         } else {
-            Settings.set(Settings.usual(write.getAfterBuilder()), List.of("name=" + words.getFirst(), "stack=" + STACK, "image=steady", "replicas=1"));
+            Settings.set(Settings.usual(write.getAfterBuilder()),
+                    List.of("name=" + words.getFirst(), "stack=" + STACK, "image=steady", "replicas=1"));
         }
         if (words.contains("remove")) {
             return write.clearAfter().build();
@@ -135,7 +139,8 @@ final class Deployments {
     /** By name. A service that a deployment has created does not have its name as its id. */
     static SortedMap<String, ServiceSpec> specs(View view) {
         SortedMap<String, ServiceSpec> specs = new TreeMap<>();
-        view.find(Table.SERVICES, By.ALL).forEach(service -> specs.put(service.getSpec().getAnnotations().getName(), service.getSpec()));
+        view.find(Table.SERVICES, By.ALL)
+                .forEach(service -> specs.put(service.getSpec().getAnnotations().getName(), service.getSpec()));
         return specs;
     }
 
@@ -149,8 +154,11 @@ final class Deployments {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (Deployment deployment : all()) {
-            lines.add(Stream.of(deployment.getId() + " " + deployment.getState(), deployment.getFailure().getReason(), deployment.getReason())
-                    .filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")).replaceAll("task 0\\w+", "task ID"));
+            lines.add(Stream
+                    .of(deployment.getId() + " " + deployment.getState(), deployment.getFailure().getReason(),
+                            deployment.getReason())
+                    .filter(text -> !text.isEmpty()).collect(Collectors.joining("; "))
+                    .replaceAll("task 0\\w+", "task ID"));
         }
         lines.add("specs: " + images(cluster.view()));
         problems.forEach(problem -> lines.add(problem.severity() + " " + problem.code()));

@@ -50,8 +50,8 @@ final class Leader implements AutoCloseable {
     private final SteppedLoop dispatcher;
     private @Nullable SteppedLoop autoscaler;
     private @Nullable DeploymentDriver driver;
-private @Nullable SteppedLoop deploying;
-private boolean alive = true;
+    private @Nullable SteppedLoop deploying;
+    private boolean alive = true;
 
     Leader(SimulatedCluster cluster, long term) {
         this.cluster = cluster;

@@ -37,9 +37,12 @@ final class RandomDeploymentRun extends SeededRun {
     void play() {
         FaultInjector.NODES.forEach(users::join);
         cluster.run(Duration.ofSeconds(3));
-        users.create("db", "stack=shop", "local-volume=data", "volume-policy=stay", "observe=90s", "deadline=3m", failureAction());
-        users.create("migrate", "stack=shop", "image=finishing", "completions=1", "depends-on=db", "restart=on-failure", "deadline=3m");
-        users.create("web", "stack=shop", "replicas=3", "depends-on=migrate", "observe=90s", "deadline=3m", failureAction(),
+        users.create("db", "stack=shop", "local-volume=data", "volume-policy=stay", "observe=90s", "deadline=3m",
+                failureAction());
+        users.create("migrate", "stack=shop", "image=finishing", "completions=1", "depends-on=db", "restart=on-failure",
+                "deadline=3m");
+        users.create("web", "stack=shop", "replicas=3", "depends-on=migrate", "observe=90s", "deadline=3m",
+                failureAction(),
                 oneOf("order=stop-first", "order=start-first", "canary=1", "blue-green"));
         cluster.run(Duration.ofMinutes(1));
 
@@ -50,10 +53,14 @@ final class RandomDeploymentRun extends SeededRun {
         injector.activateNodes();
         awaitVerdicts();
 
-        deployments.submit("deploy atomic unattended; db image=steady-%1$d; migrate image=finishing-%1$d; web image=steady-%1$d".formatted(++version));
+        deployments.submit(
+                "deploy atomic unattended; db image=steady-%1$d; migrate image=finishing-%1$d; web image=steady-%1$d"
+                        .formatted(++version));
         awaitVerdicts();
-        Rules.require(deployments.all().getLast().getState() == State.SUCCEEDED, "a good deployment succeeds", deployments.lines());
-        Rules.require(cluster.view().find(Table.RESOURCES, new By.Kind("osmia.deployment-writes")).isEmpty(), "no write outlives its deployment", "");
+        Rules.require(deployments.all().getLast().getState() == State.SUCCEEDED, "a good deployment succeeds",
+                deployments.lines());
+        Rules.require(cluster.view().find(Table.RESOURCES, new By.Kind("osmia.deployment-writes")).isEmpty(),
+                "no write outlives its deployment", "");
         checkVerdicts();
     }
 
@@ -80,7 +87,8 @@ final class RandomDeploymentRun extends SeededRun {
 
     private void deploy() {
         version++;
-        StringJoiner line = new StringJoiner("; ").add(oneOf("deploy atomic unattended", "deploy atomic", "deploy unattended"));
+        StringJoiner line =
+                new StringJoiner("; ").add(oneOf("deploy atomic unattended", "deploy atomic", "deploy unattended"));
         if (chance.in(3)) {
             line.add("db image=" + image());
         }
@@ -89,13 +97,15 @@ final class RandomDeploymentRun extends SeededRun {
         }
         line.add("web image=" + image());
         if (chance.in(4)) {
-            line.add(Deployments.specs(cluster.view()).containsKey("extra") ? "extra remove" : "extra observe=90s deadline=3m image=" + image());
+            line.add(Deployments.specs(cluster.view()).containsKey("extra") ? "extra remove"
+                    : "extra observe=90s deadline=3m image=" + image());
         }
         users.attempt(() -> deployments.submit(line.toString()));
     }
 
     private String image() {
-        return (chance.in(2) ? "steady" : oneOf("slow", "initializing", "missing", "broken", "unhealthy", "late")) + "-" + version;
+        return (chance.in(2) ? "steady" : oneOf("slow", "initializing", "missing", "broken", "unhealthy", "late")) + "-"
+                + version;
     }
 
     /** No user helps, except with promotions. */
@@ -129,9 +139,12 @@ final class RandomDeploymentRun extends SeededRun {
         List<String> own = images.values().stream().filter(image -> image.endsWith("-" + deployment.getId())).toList();
         String seen = deployment.getId() + " is " + deployment.getState() + " with " + images;
         if (deployment.getState() == State.SUCCEEDED) {
-            Rules.require(own.size() == deployment.getChangesList().stream().filter(change -> change.getAction() != DeployedService.Action.REMOVE).count(),
+            Rules.require(
+                    own.size() == deployment.getChangesList().stream()
+                            .filter(change -> change.getAction() != DeployedService.Action.REMOVE).count(),
                     "a success has made all its changes", seen);
-            Rules.require(own.stream().noneMatch(image -> image.matches("(missing|broken|unhealthy|crashing|late).*")), "no bad version succeeds", seen);
+            Rules.require(own.stream().noneMatch(image -> image.matches("(missing|broken|unhealthy|crashing|late).*")),
+                    "no bad version succeeds", seen);
         } else if (deployment.getAtomic() && deployment.getState() != State.SUPERSEDED) {
             Rules.require(own.isEmpty(), "an atomic deployment that fails leaves none of its specs", seen);
         }

@@ -181,7 +181,7 @@ public final class Script {
         String[] parts = setting.split("=", 2);
         switch (parts[0]) {
             case "deployments" -> cluster.deployments().enable();
-case "history" -> users.keepHistory(Long.parseLong(parts[1]));
+            case "history" -> users.keepHistory(Long.parseLong(parts[1]));
             case "volume-policy" -> users.labelCluster(ServiceSettings.VOLUMES.key(), parts[1]);
             default -> throw new IllegalArgumentException("a cluster has no setting '" + parts[0] + "'");
         }
@@ -244,7 +244,7 @@ case "history" -> users.keepHistory(Long.parseLong(parts[1]));
             case "show scaling" -> scaling();
             case "show alerts" -> Objects.requireNonNull(problems, "no command 'alerts'").takeAlerts();
             case "show deployments" -> cluster.deployments().lines();
-case "show runs" -> runs();
+            case "show runs" -> runs();
             case "show history" -> history();
             default -> tasks(line.equals("show all"));
         };

@@ -97,7 +97,8 @@ final class Settings {
                 spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key() + "." + name, value);
             case "depends-on", "depends-on.started", "on-node-lost", "min-running", "min-start-period" ->
                 label(spec, "osmia." + name, value);
-            case "canary", "promote-after", "keep-old", "deadline", "observe" -> label(spec, "osmia.update." + name, value);
+            case "canary", "promote-after", "keep-old", "deadline", "observe" ->
+                label(spec, "osmia.update." + name, value);
             case "blue-green" -> label(spec, ServiceSettings.ORDER.key(), value.equals("no") ? "" : name);
             case "port" -> port(spec, PortConfig.PublishMode.HOST, value);
             case "publish" -> port(spec, PortConfig.PublishMode.INGRESS, value);

@@ -41,7 +41,7 @@ final class SimulatedCluster {
     private final Storage storage = new Storage(this);
     private final Load load = new Load(this);
     private final Deployments deployments = new Deployments(this);
-private final Rules rules;
+    private final Rules rules;
 
     private @Nullable Leader leader;
     private long term;
@@ -258,10 +258,10 @@ private final Rules rules;
     }
 
     Deployments deployments() {
-return deployments;
-}
+        return deployments;
+    }
 
-Storage storage() {
+    Storage storage() {
         return storage;
     }
 

@@ -24,14 +24,16 @@ class DeploymentTest {
             steady,    finishing, late,      ROLLED_BACK, 2
             late,      finishing, steady,    ROLLED_BACK, 2
             steady,    crashing,  steady,    ROLLED_BACK, 2""")
-    void theVerdictStandsWithinFifteenMinutesUnderAnyLeader(String db, String migrate, String web, Deployment.State verdict, long runs) {
+    void theVerdictStandsWithinFifteenMinutesUnderAnyLeader(String db, String migrate, String web,
+            Deployment.State verdict, long runs) {
         for (int step = 1;; step++) {
             SimulatedCluster cluster = shop();
             Deployments deployments = cluster.deployments();
             Map<String, ServiceSpec> before = Deployments.specs(cluster.view());
 
             deployments.killLeaderAt(step);
-            deployments.submit("deploy atomic unattended; db image=%s-2; migrate image=%s-2; web image=%s-2".formatted(db, migrate, web));
+            deployments.submit("deploy atomic unattended; db image=%s-2; migrate image=%s-2; web image=%s-2"
+                    .formatted(db, migrate, web));
             cluster.run(Duration.ofMinutes(15));
 
             String seen = "step " + step + ": " + deployments.lines();
@@ -39,8 +41,10 @@ class DeploymentTest {
             boolean succeeded = verdict == Deployment.State.SUCCEEDED;
             assertThat(Deployments.specs(cluster.view()).equals(before)).as(seen).isNotEqualTo(succeeded);
             assertThat(cluster.agents().stream().flatMap(agent -> agent.workloads().stream())).as(seen)
-                    .map(task -> task.getSpec().getContainer().getImage()).hasSize(4).containsOnly(succeeded ? "steady-2" : "steady");
-            assertThat(cluster.view().get(Table.SERVICES, "migrate").getJobStatus().getJobIteration().getIndex()).as(seen).isEqualTo(runs);
+                    .map(task -> task.getSpec().getContainer().getImage()).hasSize(4)
+                    .containsOnly(succeeded ? "steady-2" : "steady");
+            assertThat(cluster.view().get(Table.SERVICES, "migrate").getJobStatus().getJobIteration().getIndex())
+                    .as(seen).isEqualTo(runs);
             if (!deployments.hasKilledLeader()) {
                 assertThat(step).isGreaterThan(10);
                 return;
@@ -54,7 +58,8 @@ class DeploymentTest {
         users.join("a");
         users.create("db", "compose=shop", "local-volume=data", "volume-policy=stay");
         users.create("migrate", "compose=shop", "image=finishing", "completions=1", "restart=none", "depends-on=db");
-        users.create("web", "compose=shop", "replicas=3", "order=start-first", "on-failure=rollback", "depends-on=migrate");
+        users.create("web", "compose=shop", "replicas=3", "order=start-first", "on-failure=rollback",
+                "depends-on=migrate");
         cluster.run(Duration.ofMinutes(1));
         return cluster;
     }

@@ -55,7 +55,8 @@ final class Commit implements FileTree {
         String refs = new String(git.run("the repository", 1, SHORT, "ls-remote", remote.isTag() ? "--tags" : "--heads",
                 "--", remote.url(), remote.ref(), peeled), UTF_8);
         String named =
-                idOf(remote.ref(), refs).orElseThrow(() -> new GitException("the repository has no " + remote.refText()));
+                idOf(remote.ref(), refs)
+                        .orElseThrow(() -> new GitException("the repository has no " + remote.refText()));
         return new Commit(git, remote, mostMib, idOf(peeled, refs).orElse(named), named);
     }
 
@@ -119,7 +120,8 @@ final class Commit implements FileTree {
         }
         byte[] content = git.run(path, FILE_MIB, SHORT, "cat-file", "blob", Objects.requireNonNull(blobs.get(path)));
         if (content.length < LONGEST_LFS_POINTER && new String(content, UTF_8).startsWith(LFS_POINTER)) {
-            throw new IOException(path + " is in Git LFS, which is not read; commit the file itself, or put it into the image");
+            throw new IOException(
+                    path + " is in Git LFS, which is not read; commit the file itself, or put it into the image");
         }
         return content;
     }

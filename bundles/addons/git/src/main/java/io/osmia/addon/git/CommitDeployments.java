@@ -28,7 +28,8 @@ record CommitDeployments(OsmiaClient client, String stack) {
 
     static String failureText(Deployment failed) {
         return DeploymentCatalog.reasonText(failed)
-                + (failed.getState() == Deployment.State.ROLLED_BACK ? "; " + failed.getSource() + " was taken back" : "");
+                + (failed.getState() == Deployment.State.ROLLED_BACK ? "; " + failed.getSource() + " was taken back"
+                        : "");
     }
 
     /** Those that the leader still keeps. */

@@ -117,6 +117,8 @@ record Followed(Source source, boolean paused, Request request, LastCommit deplo
 
     /** Unchanged unless that request is still open. */
     Followed answering(Request asked, Answer answer) {
-        return asked.isOpen() && asked.equals(request) ? with(new Request(asked.id, asked.plan, asked.allowsOtherData, answer)) : this;
+        return asked.isOpen() && asked.equals(request)
+                ? with(new Request(asked.id, asked.plan, asked.allowsOtherData, answer))
+                : this;
     }
 }

@@ -30,7 +30,8 @@ public final class GitCommand implements Command {
     private static final String STACK = "STACK";
     private static final String STACK_HELP = "Name of the stack.";
     private static final String OTHER_DATA = "--allow-other-data";
-    private static final String OTHER_DATA_HELP = "Deploy this commit even if a service starts on other data than it has now.";
+    private static final String OTHER_DATA_HELP =
+            "Deploy this commit even if a service starts on other data than it has now.";
     private static final String ATOMIC_HELP = "Take a commit back as a whole if one of its services fails.";
 
     /** Reaches the records, which are closed to viewers and teams. */
@@ -40,7 +41,8 @@ public final class GitCommand implements Command {
     @Override
     public Syntax syntax() {
         return Syntax.group("git", "Deploy stacks from git repositories.",
-                Syntax.command("add", "Deploy a stack from a branch or a tag, now and after each commit.", GitCommand::add)
+                Syntax.command("add", "Deploy a stack from a branch or a tag, now and after each commit.",
+                        GitCommand::add)
                         .argument(STACK, STACK_HELP)
                         .argument("URL", "The repository, by HTTPS or SSH.")
                         .option("--branch", "NAME", "The branch to follow. Default: main.")
@@ -100,7 +102,8 @@ public final class GitCommand implements Command {
         boolean paused = call.isSet("--paused");
         Request first = paused ? Request.NONE : newRequest(call);
         records.put(source.stack(), new Followed(source, paused, first, LastCommit.NONE, Outage.NONE, Notes.NONE));
-        String follows = "stack " + source.stack() + " follows " + source.remote().branch() + " of " + source.remote().url();
+        String follows =
+                "stack " + source.stack() + " follows " + source.remote().branch() + " of " + source.remote().url();
         if (paused) {
             call.println(follows);
             return;
@@ -191,9 +194,11 @@ public final class GitCommand implements Command {
                 Followed.in(reader).all().stream().filter(stack -> call.seesTeam(stack.source().team()))
                         .sorted(Comparator.comparing(Followed::name)).toList();
         List<String> columns =
-                List.of("Stack", "Repository", "Branch", "Commit", "State", "Difference", "Problem", "Warnings", "Mounts");
+                List.of("Stack", "Repository", "Branch", "Commit", "State", "Difference", "Problem", "Warnings",
+                        "Mounts");
         int shown = call.isSet("--mounts") ? columns.size() : columns.size() - 1;
-        call.table(columns.subList(0, shown), visible.stream().map(stack -> row(reader, stack).subList(0, shown)).toList());
+        call.table(columns.subList(0, shown),
+                visible.stream().map(stack -> row(reader, stack).subList(0, shown)).toList());
     }
 
     private static List<String> row(OsmiaClient client, Followed stack) {

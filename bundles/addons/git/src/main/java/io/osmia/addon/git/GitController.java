@@ -94,7 +94,8 @@ public final class GitController implements Controller {
     private static void copyVerdict(OsmiaClient client, Records<Followed> records, Followed stack) {
         LastCommit before = stack.deployment();
         if (before.state() != LastCommit.State.WRITING && !before.verdict().isFinal()) {
-            LastCommit after = before.with(client.retry(() -> new CommitDeployments(client, stack.name()).verdict(before)));
+            LastCommit after =
+                    before.with(client.retry(() -> new CommitDeployments(client, stack.name()).verdict(before)));
             records.update(stack.name(), stored -> stored.deployment().equals(before) ? stored.with(after) : stored);
         }
     }

@@ -154,7 +154,8 @@ final class GitProgram implements AutoCloseable {
             return new GitException("the server's key differs from that of --host-key");
         }
         return new GitException(
-                subject + " cannot be read: " + errors.replaceAll("(fatal: |[\\s\\p{Cntrl}])++", " ").strip() + advice(errors));
+                subject + " cannot be read: " + errors.replaceAll("(fatal: |[\\s\\p{Cntrl}])++", " ").strip()
+                        + advice(errors));
     }
 
     private String advice(String errors) {

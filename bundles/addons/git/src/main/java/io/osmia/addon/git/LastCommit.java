@@ -62,11 +62,13 @@ record LastCommit(String commit, long began, State state, String reason, Map<Str
 
     /** A commit that asks for the same as the last one shares its verdict. */
     LastCommit unchangedBy(String head, List<String> files) {
-        return new LastCommit(head, began, verdict.state(), verdict.failure(), watched, specs, files, checksum, verdict);
+        return new LastCommit(head, began, verdict.state(), verdict.failure(), watched, specs, files, checksum,
+                verdict);
     }
 
     LastCommit writing(String head, Instant time, Map<String, String> services) {
-        return new LastCommit(head, time.toEpochMilli(), State.WRITING, "", services, specs, implicitFiles, "", verdict);
+        return new LastCommit(head, time.toEpochMilli(), State.WRITING, "", services, specs, implicitFiles, "",
+                verdict);
     }
 
     LastCommit written(Fingerprints stored, List<String> files, String sum, Verdict first) {

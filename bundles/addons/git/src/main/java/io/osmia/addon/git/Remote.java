@@ -36,7 +36,8 @@ record Remote(String url, String branch, String secret, String hostKey, String c
         Source.require(!call.isSet("--tag") || !call.isSet("--branch"), "give either --branch or --tag");
         String name = call.option("--tag").or(() -> call.option("--branch")).orElse("main");
         Matcher login = HTTPS_USER.matcher(call.value("URL"));
-        String user = login.find() && call.isSet("--secret") ? URLDecoder.decode(login.group(1), StandardCharsets.UTF_8) : "";
+        String user =
+                login.find() && call.isSet("--secret") ? URLDecoder.decode(login.group(1), StandardCharsets.UTF_8) : "";
         Remote remote = new Remote(login.replaceFirst("https://"), call.isSet("--tag") ? TAG + name : name,
                 call.option("--secret").orElse(""), call.option("--host-key").map(Remote::hostKey).orElse(""),
                 call.option("--ca").orElse(""), user);

@@ -44,7 +44,8 @@ record SecretVariables(ControllerContext context, Source source) {
     /** A stack of release 1.1.0 must not get another password because it is removed and added again. */
     void requireSameValues(Map<String, Service> running) {
         ambiguous().forEach((name, literal) -> running.forEach((serviceName, service) -> {
-            if (service.getSpec().getTask().getContainer().getEnvList().stream().anyMatch(pair -> pair.contains(literal))) {
+            if (service.getSpec().getTask().getContainer().getEnvList().stream()
+                    .anyMatch(pair -> pair.contains(literal))) {
                 throw new GitException("service " + serviceName + " has another value of " + name
                         + " than the syntax of .env gives; create secret " + source.variables()
                         + " again, with the wanted value in single quotes");

@@ -124,10 +124,12 @@ final class StackSync {
             warnings.addAll(found);
             return;
         }
-        boolean adds = stack.deployment().state() == LastCommit.State.NEW && stack.request().isOpen() && !stack.paused();
+        boolean adds =
+                stack.deployment().state() == LastCommit.State.NEW && stack.request().isOpen() && !stack.paused();
         throw new GitException(String.join("; ", lines(found, 2)) + "; to start on other data, "
                 + (adds ? "repeat 'osmia git add' with --allow-other-data"
-                        : "run 'osmia git sync --allow-other-data " + stack.name() + "'"), true);
+                        : "run 'osmia git sync --allow-other-data " + stack.name() + "'"),
+                true);
     }
 
     private void refuseRemovalsBy(List<String> lostFiles, StackPlan plan) {
@@ -147,7 +149,8 @@ final class StackSync {
     private Optional<LastCommit> begin(Commit commit, Instant began, StackPlan plan) {
         Map<String, Service> services = services();
         update(stored -> stored.paused() && !stack.request().isOpen() ? stored
-                : stored.with(stored.deployment().writing(commit.id(), began, watched(stored.deployment(), plan, services))));
+                : stored.with(
+                        stored.deployment().writing(commit.id(), began, watched(stored.deployment(), plan, services))));
         return Followed.in(context.client()).find(stack.name()).map(Followed::deployment)
                 .filter(last -> last.state() == LastCommit.State.WRITING && last.began() == began.toEpochMilli());
     }
@@ -183,7 +186,8 @@ final class StackSync {
         Set<String> watched = new TreeSet<>(writing.watched().keySet());
         watched.retainAll(services().keySet());
         SubmitDeploymentRequest settings = CommitDeployments.settings(writing.commit())
-                .setAtomic(stack.source().atomic()).addAllWatched(watched).addAllWarnings(lines(warnings, MOST_LINES)).build();
+                .setAtomic(stack.source().atomic()).addAllWatched(watched).addAllWarnings(lines(warnings, MOST_LINES))
+                .build();
         CommitDeployments deployments = new CommitDeployments(context.client(), stack.name());
         return plan.deploy(settings).map(submitted -> deployments.begunWith(submitted, writing.watched()))
                 .orElse(new Verdict(List.of(), writing.watched().isEmpty(), ""));
@@ -200,7 +204,8 @@ final class StackSync {
 
     /** The first lines, without the values of variables. */
     private List<String> lines(List<String> lines, int most) {
-        Stream<String> rest = lines.size() > most ? Stream.of("and " + (lines.size() - most) + " more") : Stream.empty();
+        Stream<String> rest =
+                lines.size() > most ? Stream.of("and " + (lines.size() - most) + " more") : Stream.empty();
         return Stream.concat(lines.stream().limit(most).map(line -> Secrets.hidden(line, variables.values())), rest)
                 .toList();
     }
@@ -209,7 +214,8 @@ final class StackSync {
         String reason = Secrets.hidden(message, variables.values());
         if (obstacle == Obstacle.COMMIT) {
             finish(stored -> onlyPlans ? stored : stored.with(stored.deployment().refused(commit.id(), reason)),
-                    Answer.failure(obstacle, "commit " + LastCommit.abbreviated(commit.id()) + " is refused: " + reason));
+                    Answer.failure(obstacle,
+                            "commit " + LastCommit.abbreviated(commit.id()) + " is refused: " + reason));
         } else {
             postpone(obstacle, reason);
         }

@@ -95,7 +95,8 @@ final class SyncWait {
             if (!failed.hasEnded() || last.verdict().deployments().contains(failed.getId())) {
                 return Optional.empty();
             }
-            throw new CommandException(commit + " has failed: " + CommitDeployments.failureText(failed), exitCode(failed));
+            throw new CommandException(commit + " has failed: " + CommitDeployments.failureText(failed),
+                    exitCode(failed));
         }
         if (last.state() == LastCommit.State.FAILED) {
             throw new CommandException(commit + " has failed: " + last.reason(), NOT_UPDATED);
@@ -114,14 +115,16 @@ final class SyncWait {
         DeploymentFailure.Cause cause = failed.getFailure().getCause();
         return switch (failed.getState()) {
             case ROLLED_BACK -> NOT_UPDATED;
-            case FAILED -> cause == DeploymentFailure.Cause.ENDED || cause == DeploymentFailure.Cause.REFUSED ? REFUSED : NOT_UPDATED;
+            case FAILED -> cause == DeploymentFailure.Cause.ENDED || cause == DeploymentFailure.Cause.REFUSED ? REFUSED
+                    : NOT_UPDATED;
             default -> REFUSED;
         };
     }
 
     private void pause() {
         if (System.nanoTime() - end >= 0) {
-            throw new CommandException("the leader has not finished yet; see 'osmia git ls' and 'osmia status'", TIMED_OUT);
+            throw new CommandException("the leader has not finished yet; see 'osmia git ls' and 'osmia status'",
+                    TIMED_OUT);
         }
         client.sleep(Duration.ofMillis(200));
     }

@@ -16,7 +16,8 @@ record FormerUpdate(OsmiaClient client, Service service, Attempt attempt) {
 
     /** The leader may have ended between its write and its note of it. */
     boolean isWritten() {
-        return attempt.step() == Step.UPDATING || Services.runs(service, attempt.digest()) || Services.revisions(client, service).stream()
+        return attempt.step() == Step.UPDATING || Services.runs(service, attempt.digest()) || Services
+                .revisions(client, service).stream()
                 .anyMatch(each -> each.getNumber() > attempt.revision() && each.getAuthor().equals(ImageUpdate.AUTHOR));
     }
 
@@ -43,9 +44,11 @@ record FormerUpdate(OsmiaClient client, Service service, Attempt attempt) {
             TaskSpec former = (before.hasSpec() ? before.getSpec() : service.getPreviousSpec()).getTask();
             ServiceSpec.Builder spec = service.getSpec().toBuilder();
             spec.getTaskBuilder().getContainerBuilder().setImage(former.getContainer().getImage());
-            spec.getTaskBuilder().getPlacementBuilder().clearPlatforms().addAllPlatforms(former.getPlacement().getPlatformsList());
+            spec.getTaskBuilder().getPlacementBuilder().clearPlatforms()
+                    .addAllPlatforms(former.getPlacement().getPlatformsList());
             client.deployments().submit(request("-back")
-                    .addWrites(ServiceWrite.newBuilder().setBefore(service.getSpec()).setAfter(spec).setRollback(true)).build());
+                    .addWrites(ServiceWrite.newBuilder().setBefore(service.getSpec()).setAfter(spec).setRollback(true))
+                    .build());
         }
         return attempt.at(Step.ENDED, why);
     }

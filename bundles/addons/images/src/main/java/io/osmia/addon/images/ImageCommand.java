@@ -29,7 +29,8 @@ public final class ImageCommand implements Command {
     @Override
     public Syntax syntax() {
         return Syntax.group("image", "Find newer images.",
-                Syntax.command("outdated", "List the services whose tag has a newer image, or a higher version.", this::list)
+                Syntax.command("outdated", "List the services whose tag has a newer image, or a higher version.",
+                        this::list)
                         .flag("--cached", "Ask no registry, and show the results of the last checks.").listing());
     }
 
@@ -41,7 +42,8 @@ public final class ImageCommand implements Command {
         }
         Survey survey = Survey.of(reader);
         List<Service> visible = visible(call, survey);
-        TagChecks.Known known = call.isSet("--cached") ? TagChecks.stored(reader) : checks.check(reader, survey, visible);
+        TagChecks.Known known =
+                call.isSet("--cached") ? TagChecks.stored(reader) : checks.check(reader, survey, visible);
         Attempts attempts = new Attempts(reader);
         OutdatedTable table = new OutdatedTable(survey, known, attempts, UpdateGroup.all(survey, known));
         table.errors(visible).forEach(call::warn);

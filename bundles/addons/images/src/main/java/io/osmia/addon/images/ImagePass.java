@@ -42,7 +42,8 @@ final class ImagePass {
     }
 
     List<Problem> run(TagChecks checks) {
-        attempts.keepOnly(survey.services().stream().filter(service -> PinnedImage.of(service.getSpec()).isPresent()).toList());
+        attempts.keepOnly(
+                survey.services().stream().filter(service -> PinnedImage.of(service.getSpec()).isPresent()).toList());
         List<Service> watched = survey.watched();
         TagChecks.Known known = checks.check(client, survey, watched);
         List<UpdateGroup> groups = UpdateGroup.all(survey, known);
@@ -87,10 +88,12 @@ final class ImagePass {
         } else if (former.isWritten()) {
             attempts.put(former.advance(survey.platforms()));
         } else if (deployment.isPresent()
-                || groups.stream().noneMatch(group -> group.has(Services.name(service)) && group.veto(attempts).isEmpty())) {
+                || groups.stream()
+                        .noneMatch(group -> group.has(Services.name(service)) && group.veto(attempts).isEmpty())) {
             attempts.put(attempt.at(Step.POSTPONED, ""));
         } else if (attempt.isOlderThan(LONGEST_PREPARATION)) {
-            attempts.put(attempt.at(Step.POSTPONED, "it could not begin within " + LONGEST_PREPARATION.toHours() + " hours"));
+            attempts.put(attempt.at(Step.POSTPONED,
+                    "it could not begin within " + LONGEST_PREPARATION.toHours() + " hours"));
         } else {
             unsubmitted.add(attempt);
         }
@@ -119,7 +122,8 @@ final class ImagePass {
 
     /** The other images of a group get another attempt, together with the successor of the one that has failed. */
     private boolean isToBlame(Attempt attempt, DeploymentFailure failure) {
-        return failure.getCause() != DeploymentFailure.Cause.REFUSED && failure.getCause() != DeploymentFailure.Cause.NO_BACKUP
+        return failure.getCause() != DeploymentFailure.Cause.REFUSED
+                && failure.getCause() != DeploymentFailure.Cause.NO_BACKUP
                 && survey.services().stream().filter(service -> Services.name(service).equals(failure.getService()))
                         .allMatch(failed -> attempts.of(failed).digest().equals(attempt.digest()));
     }
@@ -129,7 +133,8 @@ final class ImagePass {
         Instant now = Instant.now();
         List<Attempt> last = group.members().stream().map(member -> attempts.of(member.service())).toList();
         Optional<Attempt> interrupted = last.stream().filter(unsubmitted::contains).findFirst();
-        boolean free = last.stream().allMatch(attempt -> unsubmitted.contains(attempt) || !moving.contains(attempt.serviceId()));
+        boolean free = last.stream()
+                .allMatch(attempt -> unsubmitted.contains(attempt) || !moving.contains(attempt.serviceId()));
         boolean due = interrupted.isPresent() || group.timing().window(now)
                 .filter(start -> start.toEpochMilli() > attempts.of(group.initiator().service()).began()).isPresent();
         if (free && due && mayBegin(group, now)) {
@@ -142,7 +147,8 @@ final class ImagePass {
 
     private boolean mayBegin(UpdateGroup group, Instant now) {
         return group.veto(attempts).isEmpty() && group.delay(now).isEmpty()
-                && client.deployments().list(group.stack()).stream().noneMatch(other -> Turns.waitsFor(group, other, now))
+                && client.deployments().list(group.stack()).stream()
+                        .noneMatch(other -> Turns.waitsFor(group, other, now))
                 && group.members().stream().allMatch(member -> member.image().state().failures() == 0
                         && (survey.platforms().excludedBy(member.service()) || isHealthy(member.service())));
     }

@@ -34,13 +34,15 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
     /** The problem of a service that has a newer image. */
     Optional<Problem> ofImage(Service service) {
         return survey.newImage(service, known).filter(_ -> survey.policy(service).action() != Policy.Action.OFF)
-                .flatMap(image -> image.lacking().isEmpty() ? ofComplete(service, image) : ofIncomplete(service, image));
+                .flatMap(
+                        image -> image.lacking().isEmpty() ? ofComplete(service, image) : ofIncomplete(service, image));
     }
 
     private static Optional<Problem> ofIncomplete(Service service, NewImage image) {
         return image.lack().filter(_ -> image.firstSeen().plus(LONGEST_BUILD).isBefore(Instant.now()))
                 .map(lack -> warning(IMAGE_UPDATE_FAILED, service, lack + ".")
-                        .next("The service keeps running. Choose a tag that is built for your nodes.", "osmia image outdated"));
+                        .next("The service keeps running. Choose a tag that is built for your nodes.",
+                                "osmia image outdated"));
     }
 
     private Optional<Problem> ofComplete(Service service, NewImage image) {
@@ -48,19 +50,22 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
         Optional<UpdateGroup> group = UpdateGroup.of(service, groups, attempts);
         Optional<String> failure = failure(service, image);
         if (failure.isPresent()) {
-            List<String> order = group.stream().flatMap(one -> one.members().stream()).map(UpdateGroup.Member::name).toList();
+            List<String> order =
+                    group.stream().flatMap(one -> one.members().stream()).map(UpdateGroup.Member::name).toList();
             String advice = order.size() < 2 ? "This deploys it anyway."
                     : "To deploy it anyway, update these in order: " + String.join(", ", order) + ".";
             String command = group.map(one -> one.members().getFirst())
                     .map(first -> command(first.service(), first.image().tag().name())).orElse(command(service, tag));
-            return Optional.of(warning(IMAGE_UPDATE_FAILED, service, "The newer image of " + tag + " is " + failure.get())
-                    .next("Remove the cause, or wait for the next image. " + advice, command));
+            return Optional
+                    .of(warning(IMAGE_UPDATE_FAILED, service, "The newer image of " + tag + " is " + failure.get())
+                            .next("Remove the cause, or wait for the next image. " + advice, command));
         }
         if (survey.policy(service).action() != Policy.Action.NOTIFY || group.isPresent()) {
             return Optional.empty();
         }
         return PinnedImage.of(service.getSpec()).map(running -> warning(IMAGE_OUTDATED, service,
-                tag + " has a newer image. Age of the running one: " + image.state().age(running.digest(), Instant.now()) + ".")
+                tag + " has a newer image. Age of the running one: "
+                        + image.state().age(running.digest(), Instant.now()) + ".")
                 .next("This deploys it in a rolling update.", command(service, tag)));
     }
 
@@ -80,14 +85,17 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
         NewerVersions newer = known.of(image.tag()).newer();
         PinnedImage.Tag followed = survey.followed(service, known).orElse(image).tag();
         if (known.of(followed).failures() == TagState.LASTING) {
-            problems.add(unchecked(service, followed.name() + " cannot be checked for a newer image: " + known.of(followed).error()));
+            problems.add(unchecked(service,
+                    followed.name() + " cannot be checked for a newer image: " + known.of(followed).error()));
         } else if (policy.tags() == Policy.Tags.PATCH && newer.failures() == TagState.LASTING) {
             problems.add(unchecked(service, image.tag().name() + " cannot be checked for patches: " + newer.error()));
         }
         if (policy.tags() == Policy.Tags.REPORTED) {
             newer.nearest().ifPresent(version -> problems
-                    .add(warning(IMAGE_NEWER_TAG, service, image.tag().name() + " has newer tags: " + newer.text() + ".")
-                            .next("Read the release notes, and deploy one. The label " + Policy.TAGS + "=same ends these reports.",
+                    .add(warning(IMAGE_NEWER_TAG, service,
+                            image.tag().name() + " has newer tags: " + newer.text() + ".")
+                            .next("Read the release notes, and deploy one. The label " + Policy.TAGS
+                                    + "=same ends these reports.",
                                     command(service, image.tag().withVersion(version).name()))));
         }
         return problems;

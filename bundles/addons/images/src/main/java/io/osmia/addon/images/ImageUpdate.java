@@ -48,7 +48,8 @@ record ImageUpdate(OsmiaClient client, Attempts attempts, UpdateGroup group) {
     }
 
     static SubmitDeploymentRequest.Builder request(Service service, String id, String tag) {
-        return SubmitDeploymentRequest.newBuilder().setStack(Services.stack(service)).setId(id).setSource("image " + tag)
+        return SubmitDeploymentRequest.newBuilder().setStack(Services.stack(service)).setId(id)
+                .setSource("image " + tag)
                 .setUnattended(true).setReportsFailure(true);
     }
 
@@ -64,7 +65,8 @@ record ImageUpdate(OsmiaClient client, Attempts attempts, UpdateGroup group) {
                 postpone(answer.getProblem());
                 return;
             }
-            request.addWrites(ServiceWrite.newBuilder().setBefore(member.service().getSpec()).setAfter(updated(member, answer)));
+            request.addWrites(
+                    ServiceWrite.newBuilder().setBefore(member.service().getSpec()).setAfter(updated(member, answer)));
         }
         client.deployments().submit(request.setAtomic(true).setBackUp(true).build());
     }

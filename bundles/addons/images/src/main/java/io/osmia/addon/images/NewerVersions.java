@@ -18,7 +18,8 @@ record NewerVersions(String patch, String minor, String major, int failures, Str
 
     NewerVersions after(ResolveImageResponse answer) {
         NewerTags tags = answer.getNewerTags();
-        return answer.getProblem().isEmpty() ? new NewerVersions(tags.getPatch(), tags.getMinor(), tags.getMajor(), 0, "")
+        return answer.getProblem().isEmpty()
+                ? new NewerVersions(tags.getPatch(), tags.getMinor(), tags.getMajor(), 0, "")
                 : new NewerVersions(patch, minor, major, Math.min(TagState.LASTING, failures + 1), answer.getProblem());
     }
 

@@ -18,7 +18,8 @@ record OutdatedTable(Survey survey, TagChecks.Known known, Attempts attempts, Li
     List<List<String>> rows(List<Service> services, boolean higherVersions) {
         List<List<String>> rows = new ArrayList<>();
         for (Service service : services) {
-            PinnedImage.of(service.getSpec()).flatMap(running -> row(service, running, higherVersions)).ifPresent(rows::add);
+            PinnedImage.of(service.getSpec()).flatMap(running -> row(service, running, higherVersions))
+                    .ifPresent(rows::add);
         }
         rows.sort(Comparator.comparing(List::getFirst));
         return rows;

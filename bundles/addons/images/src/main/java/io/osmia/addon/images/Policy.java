@@ -83,14 +83,16 @@ record Policy(Action action, Tags tags, String schedule, String zone, Duration m
         if (patch && "same".equals(own.get(TAGS))) {
             return Optional.of("has the label " + TAGS + "=same");
         }
-        return hasData(spec) && !own.containsKey(LABEL) ? Optional.of("has data, and lacks the label " + LABEL + "=deploy")
+        return hasData(spec) && !own.containsKey(LABEL)
+                ? Optional.of("has data, and lacks the label " + LABEL + "=deploy")
                 : Optional.empty();
     }
 
     /** A rollback undoes neither a new version's changes to data nor the run of a job. */
     private static boolean needsOwnLabel(ServiceSpec spec) {
         boolean runsAtUpdate =
-                (spec.hasReplicatedJob() || spec.hasGlobalJob()) && !spec.getAnnotations().containsLabels("osmia.schedule");
+                (spec.hasReplicatedJob() || spec.hasGlobalJob())
+                        && !spec.getAnnotations().containsLabels("osmia.schedule");
         return runsAtUpdate || hasData(spec);
     }
 

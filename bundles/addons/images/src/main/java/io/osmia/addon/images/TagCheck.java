@@ -24,7 +24,8 @@ record TagCheck(OsmiaClient client, Tag tag, TagState before) {
         ResolveImageResponse answer = tag.resolve(client, "", ResolveImageRequest.newBuilder().setDigestOnly(true));
         String latest = answer.getDigest();
         if (latest.isEmpty()) {
-            return before.failed(answer.getProblem().isEmpty() ? "the leader asks no registry for it" : answer.getProblem());
+            return before
+                    .failed(answer.getProblem().isEmpty() ? "the leader asks no registry for it" : answer.getProblem());
         }
         Map<String, Long> older = older(latest, running);
         Set<String> compared = new TreeSet<>(older.keySet());
@@ -57,7 +58,9 @@ record TagCheck(OsmiaClient client, Tag tag, TagState before) {
         older.remove(latest);
         for (String digest : running) {
             if (!digest.equals(latest) && !older.containsKey(digest)) {
-                older.put(digest, tag.resolve(client, "@" + digest, ResolveImageRequest.newBuilder().setCreatedOnly(true)).getCreated());
+                older.put(digest,
+                        tag.resolve(client, "@" + digest, ResolveImageRequest.newBuilder().setCreatedOnly(true))
+                                .getCreated());
             }
         }
         return older;
@@ -65,6 +68,7 @@ record TagCheck(OsmiaClient client, Tag tag, TagState before) {
 
     /** The second flag keeps a leader of release 1.1.0, which ignores the first, from pulling the manifest. */
     private NewerVersions newer() {
-        return before.newer().after(tag.resolve(client, "", ResolveImageRequest.newBuilder().setNewerTagsOnly(true).setDigestOnly(true)));
+        return before.newer().after(
+                tag.resolve(client, "", ResolveImageRequest.newBuilder().setNewerTagsOnly(true).setDigestOnly(true)));
     }
 }

@@ -76,7 +76,8 @@ final class TagChecks {
         wanted.forEach(service -> PinnedImage.of(service.getSpec()).map(PinnedImage::tag)
                 .filter(tag -> needsList(survey.policy(service), tag)).ifPresent(lists::add));
         List<TagState> answers = due.stream().gather(Gatherers.mapConcurrent(AT_ONCE,
-                tag -> new TagCheck(client, tag, before.of(tag)).run(running.getOrDefault(tag, Set.of()), lists.contains(tag))))
+                tag -> new TagCheck(client, tag, before.of(tag)).run(running.getOrDefault(tag, Set.of()),
+                        lists.contains(tag))))
                 .toList();
         due.forEach(tag -> checked.put(tag, now));
         due.stream().filter(lists::contains).forEach(tag -> listed.put(tag, now));
@@ -96,8 +97,10 @@ final class TagChecks {
     /** The digests of the services, by their own tags and by the patches that they follow. */
     private static Map<Tag, Set<String>> running(Survey survey, List<Service> services, Known known) {
         return services.stream()
-                .flatMap(service -> Stream.concat(PinnedImage.of(service.getSpec()).stream(), survey.followed(service, known).stream()))
-                .collect(Collectors.groupingBy(PinnedImage::tag, Collectors.mapping(PinnedImage::digest, Collectors.toSet())));
+                .flatMap(service -> Stream.concat(PinnedImage.of(service.getSpec()).stream(),
+                        survey.followed(service, known).stream()))
+                .collect(Collectors.groupingBy(PinnedImage::tag,
+                        Collectors.mapping(PinnedImage::digest, Collectors.toSet())));
     }
 
     private static void store(Records<TagState> records, Known before, List<TagState> answers) {

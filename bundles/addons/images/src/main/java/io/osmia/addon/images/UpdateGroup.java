@@ -66,7 +66,8 @@ record UpdateGroup(Member initiator, List<Member> members) {
     static Optional<UpdateGroup> of(Service service, List<UpdateGroup> groups, Attempts attempts) {
         return groups.stream().filter(group -> group.initiator.service().getId().equals(service.getId())).findFirst()
                 .or(() -> groups.stream()
-                        .filter(group -> group.has(Services.name(service)) && group.veto(attempts).isEmpty()).findFirst());
+                        .filter(group -> group.has(Services.name(service)) && group.veto(attempts).isEmpty())
+                        .findFirst());
     }
 
     String stack() {
@@ -118,7 +119,8 @@ record UpdateGroup(Member initiator, List<Member> members) {
                 return image.lack();
             }
             if (member.policy().minAge().isPositive() && mature.isAfter(now)) {
-                return Optional.of(image.tag().name() + " has its minimum age at " + mature.truncatedTo(ChronoUnit.SECONDS));
+                return Optional
+                        .of(image.tag().name() + " has its minimum age at " + mature.truncatedTo(ChronoUnit.SECONDS));
             }
         }
         return Optional.empty();

@@ -23,7 +23,8 @@ class UpdateGroupTest {
         add("proxy", "nginx:1", "web");
         add("db", "postgres:1", "");
 
-        assertThat(groups().stream().map(group -> group.members().stream().map(UpdateGroup.Member::name).toList()).distinct())
+        assertThat(groups().stream().map(group -> group.members().stream().map(UpdateGroup.Member::name).toList())
+                .distinct())
                 .containsExactly(List.of("db"), List.of("migrate-job", "seed-job", "web", "worker"), List.of("proxy"));
     }
 
@@ -38,7 +39,8 @@ class UpdateGroupTest {
         assertThat(Turns.waitsFor(web, other.setState(Deployment.State.OBSERVING).build(), Instant.EPOCH)).isFalse();
         assertThat(Turns.waitsFor(web, other.setAuthor("plugin:git@1").build(), Instant.MAX)).isTrue();
         assertThat(Turns.waitsFor(web, Deployment.getDefaultInstance(), Instant.EPOCH)).isTrue();
-        assertThat(Turns.waitsFor(web, Deployment.getDefaultInstance(), Instant.MAX)).as("an abandoned command").isFalse();
+        assertThat(Turns.waitsFor(web, Deployment.getDefaultInstance(), Instant.MAX)).as("an abandoned command")
+                .isFalse();
     }
 
     @Test

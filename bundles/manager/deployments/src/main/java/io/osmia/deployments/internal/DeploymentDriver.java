@@ -61,7 +61,7 @@ public final class DeploymentDriver implements Reactor {
     private final SortedMap<String, Instant> lastStep = new TreeMap<>();
 
     private Instant quietFrom = Instant.MIN;
-private @Nullable Instant cleanUpAt;
+    private @Nullable Instant cleanUpAt;
     private @Nullable List<Problem> reported;
 
     /** @param recordChanged gets the key of each deployment whose record may have changed */
@@ -157,8 +157,10 @@ private @Nullable Instant cleanUpAt;
     private void wake(String key, Instant now) {
         if (runs.get(key) instanceof DeploymentRun run && lastStep.putIfAbsent(key, now) == null) {
             List<ServiceProgress> services = run.present().getServicesList();
-            due.set(key, now.plus(now.isAfter(quietFrom) ? QUIET_INTERVAL : INTERVAL).plus(PER_SERVICE.multipliedBy(services.size()))
-                    .plus(PER_TASK.multipliedBy(services.stream().mapToLong(ServiceProgress::getDone).sum())));
+            due.set(key,
+                    now.plus(now.isAfter(quietFrom) ? QUIET_INTERVAL : INTERVAL)
+                            .plus(PER_SERVICE.multipliedBy(services.size()))
+                            .plus(PER_TASK.multipliedBy(services.stream().mapToLong(ServiceProgress::getDone).sum())));
         }
     }
 

@@ -41,7 +41,8 @@ final class Rollback {
         for (ServiceWrite write : request.getWritesList()) {
             String name = ServiceWrites.name(write);
             ServiceSpec present = Specs.present(view, name);
-            ServiceSpec former = Specs.service(view, name).map(service -> lastThatRan(view, service, check)).orElse(present);
+            ServiceSpec former =
+                    Specs.service(view, name).map(service -> lastThatRan(view, service, check)).orElse(present);
             undo.put(name, write(Specs.target(write, present), former));
             if (!Specs.same(present, write.getAfter())) {
                 changed.add(name);
@@ -63,8 +64,11 @@ final class Rollback {
     /** As for the rollback of one service, a spec that has never run, has paused or was not promoted is no way back. */
     private static ServiceSpec lastThatRan(View view, Service service, DirtyCheck check) {
         boolean unproven = service.getUpdateStatus().getState() == UpdateStatus.UpdateState.PAUSED
-                || Staging.isUnpromoted(RecordKind.STAGED_UPDATE.get(view, service.getId())) || Revision.hasNeverRun(view, service, check);
-        return unproven && service.hasPreviousSpec() && !ServiceSettings.STOPPED.isSet(service.getSpec()) ? service.getPreviousSpec() : service.getSpec();
+                || Staging.isUnpromoted(RecordKind.STAGED_UPDATE.get(view, service.getId()))
+                || Revision.hasNeverRun(view, service, check);
+        return unproven && service.hasPreviousSpec() && !ServiceSettings.STOPPED.isSet(service.getSpec())
+                ? service.getPreviousSpec()
+                : service.getSpec();
     }
 
     /** The writes that are needed now, in their order. A service may not have been written yet, or have rolled back by itself. */
@@ -102,7 +106,9 @@ final class Rollback {
         if (Specs.service(tx, ServiceWrites.name(write)).orElse(null) instanceof Service service
                 && service.getUpdateStatus().getState() == UpdateStatus.UpdateState.ROLLBACK_STARTED) {
             tx.update(Table.SERVICES, service.toBuilder()
-                    .setUpdateStatus(service.getUpdateStatus().toBuilder().setMessage("rollback of a failed deployment")).build());
+                    .setUpdateStatus(
+                            service.getUpdateStatus().toBuilder().setMessage("rollback of a failed deployment"))
+                    .build());
         }
     }
 

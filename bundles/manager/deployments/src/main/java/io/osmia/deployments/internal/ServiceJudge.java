@@ -80,7 +80,8 @@ final class ServiceJudge {
             }
             case PROMOTABLE -> {
                 progress.clearWaited();
-                yield rollsBack ? Finding.DONE : new Finding.Waiting("service " + progress.getName() + " waits for its promotion", true);
+                yield rollsBack ? Finding.DONE
+                        : new Finding.Waiting("service " + progress.getName() + " waits for its promotion", true);
             }
             case PAUSED, ROLLED_BACK -> failedUpdate("its new tasks have failed");
             case ENDED -> failed(Cause.ENDED, state.getJob() ? "the job has not completed" : "its tasks have ended");
@@ -107,7 +108,8 @@ final class ServiceJudge {
     }
 
     private Finding observe(List<Task> crashed, Instant now) {
-        boolean outdated = Times.of(stored.getDeployment().getReady()).plus(times.observation()).plus(LONGEST_PAUSE).isBefore(now);
+        boolean outdated =
+                Times.of(stored.getDeployment().getReady()).plus(times.observation()).plus(LONGEST_PAUSE).isBefore(now);
         if (outdated || stored.getElapsed() >= times.observation().toMillis()) {
             return Finding.DONE;
         }

@@ -50,7 +50,8 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
         ServiceWriter.tryAll(parts, request.getWritesList());
 
         View view = parts.view();
-        List<ServiceWrite> undo = request.getAtomic() ? Rollback.prepare(view, request, DirtyCheck.of(parts.placement())) : List.of();
+        List<ServiceWrite> undo =
+                request.getAtomic() ? Rollback.prepare(view, request, DirtyCheck.of(parts.placement())) : List.of();
         List<Consumer<Tx>> writes = records.filling(view, DeploymentRecords.Queue.FORWARD, request.getWritesList());
         writes.addAll(records.filling(view, DeploymentRecords.Queue.UNDO, undo));
         StoredDeployment stored = record(view, id, undo);

@@ -95,7 +95,7 @@ public final class FeatureGate {
             case CreateServiceRequest create -> Feature.of(create.getSpec()).stream();
             case CreateSecretRequest create -> Feature.of(create.getSpec()).stream();
             case CreateVolumeRequest create -> Feature.of(create.getSpec()).stream();
-            case DeployStackRequest _, RollBackStackRequest _ -> Stream.of(Feature.DEPLOYMENTS);
+            case DeployStackRequest _,RollBackStackRequest _ -> Stream.of(Feature.DEPLOYMENTS);
             case SubmitDeploymentRequest deployment -> deployment.getWritesList().stream()
                     .flatMap(write -> without(Feature.of(write.getAfter()), Feature.of(write.getBefore())));
             case TrialRequest trial -> trial.getAllFields().values().stream().flatMap(change -> added(change, view));

@@ -40,6 +40,7 @@ final class DeploymentNotes {
     private static String warning(Deployment deployment) {
         int more = deployment.getWarningsCount() - 1;
         return "stack " + deployment.getStack() + ": warning: " + deployment.getWarnings(0)
-                + (more == 0 ? "" : " (and " + more + " more; see 'osmia stack history " + deployment.getStack() + "')");
+                + (more == 0 ? ""
+                        : " (and " + more + " more; see 'osmia stack history " + deployment.getStack() + "')");
     }
 }

@@ -27,7 +27,8 @@ record ComposeContainer(JsonElement inspection) {
 
     /** The running containers of all projects. */
     static List<ComposeContainer> running(UserEngine engine) throws IOException {
-        List<String> ids = engine.run(LISTING, "ps", "--quiet", "--filter", "label=" + LABELS + "project").lines().toList();
+        List<String> ids =
+                engine.run(LISTING, "ps", "--quiet", "--filter", "label=" + LABELS + "project").lines().toList();
         return ids.isEmpty() ? List.of() : inspect(engine, ids);
     }
 

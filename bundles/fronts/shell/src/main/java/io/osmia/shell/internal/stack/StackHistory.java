@@ -110,7 +110,8 @@ final class StackHistory extends SessionCommand {
             boolean rollback = isRollback(revision);
             table.row(
                     revision.getNumber()
-                            + (revision.getNumber() == current ? " (current)" : revision.getFailed() ? " (failed)" : ""),
+                            + (revision.getNumber() == current ? " (current)"
+                                    : revision.getFailed() ? " (failed)" : ""),
                     Age.of(revision.getTime(), session.now()), revision.getAuthor(),
                     revision.getChangesList().stream().map(this::text).collect(Collectors.joining(", ")),
                     deployment.map(rollback ? StackHistory::rollbackState : DeploymentCatalog::stateText).orElse(""),
@@ -146,7 +147,8 @@ final class StackHistory extends SessionCommand {
     }
 
     private void printDetails(StackRevision revision) {
-        String subject = isRollback(revision) ? "the deployment that was taken back" : "revision " + revision.getNumber();
+        String subject =
+                isRollback(revision) ? "the deployment that was taken back" : "revision " + revision.getNumber();
         deployment(revision).ifPresent(deployment -> {
             printList("Warnings of " + subject + ":", deployment.getWarningsList());
             printList("Mounts of " + subject + ":", deployment.getMountsList());

@@ -60,13 +60,15 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
             if (!settings.getAtomic() || deployments().find(steps.name(), settings.getId()).isPresent()) {
                 throw e;
             }
-            throw takeBackHere(settings.getId(), e instanceof StatusRuntimeException call ? Failure.of(call) : (Failure) e);
+            throw takeBackHere(settings.getId(),
+                    e instanceof StatusRuntimeException call ? Failure.of(call) : (Failure) e);
         }
     }
 
     private Failure takeBackHere(String id, Failure cause) {
         StackRollback history = client().retry(steps::history);
-        List<Long> own = history.revisions().stream().filter(each -> each.getDeployment().equals(id)).map(StackRevision::getNumber).toList();
+        List<Long> own = history.revisions().stream().filter(each -> each.getDeployment().equals(id))
+                .map(StackRevision::getNumber).toList();
         if (!own.equals(List.of(history.current()))) {
             return own.isEmpty() ? cause : notTakenBack(cause);
         }

@@ -74,7 +74,9 @@ public final class StackAnswers implements StackCalls {
         List<String> otherData = request.getUnattended() ? new DataChanges(changes.changes()).inCluster() : List.of();
         if (!otherData.isEmpty()) {
             throw new StackException(otherData.stream()
-                    .map(line -> line + "; if that is meant, deploy it once without 'unattended', or with 'osmia stack deploy'").toList());
+                    .map(line -> line
+                            + "; if that is meant, deploy it once without 'unattended', or with 'osmia stack deploy'")
+                    .toList());
         }
         return changes;
     }

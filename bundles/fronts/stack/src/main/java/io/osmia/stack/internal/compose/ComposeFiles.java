@@ -81,7 +81,8 @@ public final class ComposeFiles {
         }
         Value merged = merged(files, folder).change("services", services -> findings.changeEach(
                 ofActiveProfiles(services, named),
-                input.compose() ? new EnvFiles(input.source(), input::expanded, variables(), findings)::resolve : Merge::withEnvFiles));
+                input.compose() ? new EnvFiles(input.source(), input::expanded, variables(), findings)::resolve
+                        : Merge::withEnvFiles));
         if (input.compose()) {
             merged = merged.put("name", project);
             Keys.checkCompose(merged, findings);

@@ -25,7 +25,8 @@ public final class ProjectFiles {
                 .getOrDefault("COMPOSE_FILE", "");
         List<Path> files =
                 named.isEmpty() ? nearest(input.source()) : Stream.of(named.split(":")).map(Path::of).toList();
-        return new StackInput(files, input.envFiles(), input.environment(), input.in(), input.source(), input.compose(), input.meter())
+        return new StackInput(files, input.envFiles(), input.environment(), input.in(), input.source(), input.compose(),
+                input.meter())
                 .withDotEnv();
     }
 

@@ -40,15 +40,19 @@ public final class TreeFiles implements FileSource {
      * @param names of the stack files in the folder; without any, the project is found and read as by Compose
      * @param inDotEnv whether a service with {@code env_file: .env} gets the variables too
      */
-    public static StackInput input(FileTree files, Path folder, List<String> names, Map<String, String> variables, boolean inDotEnv) {
+    public static StackInput input(FileTree files, Path folder, List<String> names, Map<String, String> variables,
+            boolean inDotEnv) {
         List<Path> named = names.stream().map(folder::resolve).toList();
         Path dotEnv = named.isEmpty() ? folder.resolve(".env") : named.getFirst().resolveSibling(".env");
         TreeFiles tree = new TreeFiles(files, inDotEnv ? Map.of(dotEnv.normalize(), variables) : Map.of());
         List<Path> envFiles = tree.exists(dotEnv) ? List.of(dotEnv) : List.of();
         Map<String, String> environment = new HashMap<>(variables);
         environment.putIfAbsent("PWD", "."); // without it, ${PWD}/data would be /data of the node
-        StackInput input = new StackInput(named, envFiles, environment, InputStream.nullInputStream(), tree, named.isEmpty());
-        return named.isEmpty() ? new StackInput(ProjectFiles.in(folder, input), envFiles, environment, input.in(), tree, true) : input;
+        StackInput input =
+                new StackInput(named, envFiles, environment, InputStream.nullInputStream(), tree, named.isEmpty());
+        return named.isEmpty()
+                ? new StackInput(ProjectFiles.in(folder, input), envFiles, environment, input.in(), tree, true)
+                : input;
     }
 
     @Override

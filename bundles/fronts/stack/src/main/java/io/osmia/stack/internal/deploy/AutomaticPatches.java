@@ -29,7 +29,8 @@ public final class AutomaticPatches {
             warnings.accept(subject + " keeps " + tag + " of an automatic update; write that in place of " + written);
         } else {
             patch(stored).filter(patch -> isPatch(tag, patch)).ifPresent(
-                    patch -> warnings.accept(subject + " is downgraded to " + tag + " from " + patch + " of an automatic update"));
+                    patch -> warnings.accept(
+                            subject + " is downgraded to " + tag + " from " + patch + " of an automatic update"));
         }
     }
 

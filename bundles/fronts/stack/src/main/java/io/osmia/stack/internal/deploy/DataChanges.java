@@ -23,7 +23,8 @@ public record DataChanges(List<StackChange> changes) {
             }
             for (Mount former : predecessors(change).flatMap(DataChanges::data).toList()) {
                 otherStart(former, change).ifPresent(start -> lines.add(change.origin() + ": service " + change.name()
-                        + " has its data of " + former.getTarget() + " in " + former.getSource() + ", and would start " + start));
+                        + " has its data of " + former.getTarget() + " in " + former.getSource() + ", and would start "
+                        + start));
             }
         }
         return lines;
@@ -75,7 +76,8 @@ public record DataChanges(List<StackChange> changes) {
             }
         }
         boolean dropped =
-                change.request().hasUpdateService() && mounts(change.spec()).noneMatch(mount -> sameSource(mount, former));
+                change.request().hasUpdateService()
+                        && mounts(change.spec()).noneMatch(mount -> sameSource(mount, former));
         return dropped ? Optional.of("without them") : Optional.empty();
     }
 

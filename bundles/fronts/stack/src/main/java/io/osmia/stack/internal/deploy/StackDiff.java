@@ -184,7 +184,8 @@ public final class StackDiff {
         completion.complete(wanted,
                 name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec());
         wanted.forEach(spec -> AutomaticPatches.note(spec,
-                stored.getOrDefault(spec.getAnnotations().getName(), Service.getDefaultInstance()).getSpec(), findings::warn));
+                stored.getOrDefault(spec.getAnnotations().getName(), Service.getDefaultInstance()).getSpec(),
+                findings::warn));
         VolumePolicy.advice(wanted.stream().map(ServiceSpec.Builder::build)
                 .filter(spec -> !stored.containsKey(spec.getAnnotations().getName())).toList(),
                 () -> client.clusters().list())

@@ -114,7 +114,8 @@ final class ControllerPlan implements StackPlan {
     }
 
     private static StackInput input(OsmiaClient client, StackRequest request) {
-        StackInput input = TreeFiles.input(request.tree(), Path.of(request.folder()).normalize(), request.files(), request.variables(), request.variablesInDotEnv());
+        StackInput input = TreeFiles.input(request.tree(), Path.of(request.folder()).normalize(), request.files(),
+                request.variables(), request.variablesInDotEnv());
         return input.withCompose(input.compose() || new Stacks(client).isCompose(request.stack()));
     }
 

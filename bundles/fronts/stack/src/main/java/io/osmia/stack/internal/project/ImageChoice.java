@@ -46,7 +46,8 @@ final class ImageChoice {
         this.project = project;
         this.service = service;
         this.machines = machines;
-        this.written = AutomaticPatches.image(service.get("image").parse(ContainerSpecs::image), project.former(service));
+        this.written =
+                AutomaticPatches.image(service.get("image").parse(ContainerSpecs::image), project.former(service));
         this.image = ImageReference.parse(written).orElseThrow();
         this.policy = project.options().resolve() == Resolve.DEFAULT ? policy(service.get("pull_policy"))
                 : project.options().resolve();

@@ -112,7 +112,8 @@ final class RegistrySession {
     Page page(String path) throws RegistryException {
         HttpResponse<byte[]> response = http.send(request(URI.create(api + path), authorization));
         Matcher next = NEXT_PAGE.matcher(String.join(",", response.headers().allValues("Link")));
-        return new Page(Json.object(body(response), "a list of " + api.getAuthority()), next.find() ? next.group(1) : "");
+        return new Page(Json.object(body(response), "a list of " + api.getAuthority()),
+                next.find() ? next.group(1) : "");
     }
 
     /** Empty if the registry does not tell it, or denies access. */

@@ -189,7 +189,8 @@ class RegistryClientTest {
 
     @Test
     void anEndlessListOfTagsIsGivenUp() throws Exception {
-        String registry = serve(HttpHandlers.of(200, Headers.of("Link", "<?last=x>; rel=next", "Connection", "close"), "{}"));
+        String registry =
+                serve(HttpHandlers.of(200, Headers.of("Link", "<?last=x>; rel=next", "Connection", "close"), "{}"));
 
         assertThatThrownBy(() -> client().newerTags(ImageReference.parse(registry + "/app:1").orElseThrow(), ANNA))
                 .hasMessageEndingWith("has more than 100 pages of tags");

@@ -62,7 +62,8 @@ public final class StackService implements BindableService {
     private <Q> StackResponse run(@Nullable ApiUser user, StackMethod<Q> method, Q request) {
         // The user of a forwarded call is the manager that has forwarded it.
         if (user == null || Caller.current().forwarded()) {
-            throw Status.PERMISSION_DENIED.withDescription("a call for a stack needs the control socket or a certificate")
+            throw Status.PERMISSION_DENIED
+                    .withDescription("a call for a stack needs the control socket or a certificate")
                     .asRuntimeException();
         }
         ClientRole role = ClientRole.ofCertificate(Caller.current().role()).orElse(ClientRole.OPERATOR);

@@ -146,7 +146,8 @@ public final class DataGuard {
         String folder = GoJson.text(labels, COMPOSE_FOLDER);
         return GoJson.text(labels, EngineLabels.TASK_ID).isEmpty()
                 && !folder.isEmpty() && !folder.equals(DataClaims.of(task).getProjectFolder())
-                && !GoJson.text(labels, COMPOSE_PROJECT).equalsIgnoreCase(Ownership.stack(task.getServiceAnnotations()));
+                && !GoJson.text(labels, COMPOSE_PROJECT)
+                        .equalsIgnoreCase(Ownership.stack(task.getServiceAnnotations()));
     }
 
     /** A Compose project at the cluster's socket is usually the predecessor of the stack. */
