@@ -247,7 +247,7 @@ class StackApiIT {
     }
 
     private static String resources(OsmiaClient client) {
-        return client.control().listResources(ListResourcesRequest.getDefaultInstance()).toByteString().toStringUtf8();
+        return client.control().listResources(ListResourcesRequest.getDefaultInstance()).toString();
     }
 
     private static OsmiaClient client(String holder) {

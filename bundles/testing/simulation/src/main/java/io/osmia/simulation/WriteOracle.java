@@ -133,7 +133,8 @@ final class WriteOracle {
                                 .anyMatch(problem -> problem.code().equals("task-without-data")
                                         && problem.cause().startsWith(TaskFacts.name(task, "") + " ")),
                         "a start without the data is a problem until a command accepts it",
-                        DataRules.what(task) + " lacks " + open);
+                        DataRules.what(task) + " lacks " + open + "; reported: "
+                                + problems(cluster).stream().map(Problem::cause).toList());
             }
         }
     }

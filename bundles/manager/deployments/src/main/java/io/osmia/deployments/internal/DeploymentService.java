@@ -53,7 +53,7 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
     private final DeploymentWatches watches;
     private final DeploymentDriver driver;
     private final StoreLoop loop;
-    private final Set<CompletableFuture<Deployment>> calls = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> aborts = ConcurrentHashMap.newKeySet();
 
     /** @param founded delays activation until the cluster object exists */
     @Activate
@@ -124,7 +124,8 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
     /** Runs the work on the driver's thread, as the current caller. It is skipped if the call has given up before. */
     private Deployment onLoop(Supplier<Deployment> work) {
         CompletableFuture<Deployment> result = new CompletableFuture<>();
-        calls.add(result);
+        Runnable abort = () -> result.completeExceptionally(NO_ANSWER.exception());
+        aborts.add(abort);
         loop.post(Context.current().fork().wrap(() -> {
             try {
                 if (!result.isDone()) {
@@ -143,14 +144,14 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : NO_ANSWER.exception();
         } finally {
-            calls.remove(result);
+            aborts.remove(abort);
         }
     }
 
     @Deactivate
     void stop() {
         loop.close();
-        calls.forEach(call -> call.completeExceptionally(NO_ANSWER.exception()));
+        aborts.forEach(Runnable::run);
         watches.close();
     }
 }
