@@ -141,6 +141,7 @@ class UnattendedShopIT {
         otherDataAndPointersAreRefused();
         aCommitWaitsForItsImage();
         onlyTheImageOfThisPlatformCounts();
+        aCommitKeepsAnAutomaticPatch();
     }
 
     private void aDatabaseThatNeverGetsHealthyIsTakenBack() throws Exception {
@@ -216,6 +217,17 @@ class UnattendedShopIT {
 
         app = images.pushIndex("next", layer, here(5), "linux/s390x=5");
         ends(State.SUCCEEDED);
+    }
+
+    private void aCommitKeepsAnAutomaticPatch() throws Exception {
+        images.tag("next", "1.0.0", app);
+        edit("s,/next:latest,/next:1.0.0,; s/osmia.volumes: disposable/&, osmia.auto-update.tags: patch/");
+        ends(State.SUCCEEDED);
+        app = images.tag("next", "1.0.1", images.push("next", layer, "6"));
+        ends(State.SUCCEEDED);
+
+        edit("s/UNSET/PW/");
+        assertThat(ends(State.SUCCEEDED).getWarningsList()).anyMatch(line -> line.contains("next:1.0.1"));
     }
 
     private static String here(int version) {
