@@ -150,6 +150,16 @@ public final class ServiceSettings {
                     "a task with a cluster volume stops before its replacement starts; remove the label")
             .rule(MinRunning::problem)
             .describe("A drain starts replacements first, and keeps this many tasks running.", "50%"));
+    /** Rule 3.19. */
+    public static final Setting<MaxUnavailable> MAX_UNAVAILABLE =
+            add(label(AVAILABILITY, "osmia.max-unavailable", MaxUnavailable.TYPE)
+                    .flag("--max-unavailable").modes(Modes.REPLICATED).level(7, "a limit of unavailable replicas")
+                    .describe("Updates, drains and backups wait if they would leave more replicas than this unready.",
+                            "1"));
+    public static final Setting<String> READY = add(label(AVAILABILITY, "osmia.ready", text("PROBE"))
+            .ofContainer().flag("--ready").modes(Modes.NO_JOBS).level(7, "a readiness probe")
+            .describe("A task that fails this probe gets no new connections, and is not restarted for it.",
+                    "http://:8080/ready"));
 
     public static final Setting<NodeLossPolicy> ON_NODE_LOST = add(label(AVAILABILITY, "osmia.on-node-lost",
             ValueType.of("POLICY", NodeLossPolicy::parse, "replace", "keep"))

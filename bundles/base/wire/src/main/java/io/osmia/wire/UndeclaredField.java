@@ -21,6 +21,10 @@ public enum UndeclaredField {
     REJECTED_BY_MANAGER(TaskStatus.class, 1004),
     /** A mark of the error; see {@link Unobserved}. */
     TASK_UNOBSERVED(TaskStatus.class, 1010),
+    /** A varint; see {@link ProbeResults}. */
+    TASK_READY(TaskStatus.class, 1011),
+    /** Repeated text; see {@link ProbeResults}. */
+    TASK_ROLES(TaskStatus.class, 1012),
     /** A mark of the message. */
     MASS_SILENCE(NodeStatus.class, 1001),
     /** A fixed64; see {@link UpdateCodes}. */

@@ -15,13 +15,14 @@ final class LabelRules {
 
     /** The settings that concern only their own service, or that other rules check. Any other is closed to deployers. */
     private static final Pattern OPEN =
-            Pattern.compile("osmia\\.(update\\..*|promote|depends-on|min-running|on-node-lost|volumes|schedule.*"
-                    + "|volumes\\.(first-node|former-writers|writers)|stack\\.compose"
-                    + "|stack\\.(run|stopped)"
-                    + "|auto-update(\\.(schedule|zone|min-age|tags|patched))?"
-                    + "|depends-on\\.started|min-start-period|volumes\\.adopted|selinux-relabel"
-                    + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"
-                    + "|docker-socket|docker-socket\\.default|docker-api\\.old-networks|on-secret-renewal|stop-delay|backup(\\.command|\\.keep)?)");
+            Pattern.compile(
+                    "osmia\\.(update\\..*|promote|depends-on|min-running|max-unavailable|ready|on-node-lost|volumes|schedule.*"
+                            + "|volumes\\.(first-node|former-writers|writers)|stack\\.compose"
+                            + "|stack\\.(run|stopped)"
+                            + "|auto-update(\\.(schedule|zone|min-age|tags|patched))?"
+                            + "|depends-on\\.started|min-start-period|volumes\\.adopted|selinux-relabel"
+                            + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"
+                            + "|docker-socket|docker-socket\\.default|docker-api\\.old-networks|on-secret-renewal|stop-delay|backup(\\.command|\\.keep)?)");
 
     private static final Set<String> ROUTES = Set.of(HttpRoute.LABEL, HttpRoute.PREVIEW_LABEL);
 
