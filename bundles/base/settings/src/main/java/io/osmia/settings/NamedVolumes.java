@@ -158,4 +158,9 @@ public final class NamedVolumes {
                 + (names.size() == 1 ? " " : "s ")
                 + String.join(", ", names);
     }
+
+    /** Whether each slot writes a volume or folder of its own at this mount. */
+    public static boolean isPerSlot(Mount mount, boolean folders) {
+        return !mount.getReadonly() && holdsTask(mount, folders) && dependsOn(mount.getSource(), ".Task.Slot");
+    }
 }

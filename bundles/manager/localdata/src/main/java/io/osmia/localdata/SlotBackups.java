@@ -2,6 +2,7 @@ package io.osmia.localdata;
 
 import io.osmia.wire.osmia.SlotVolumes;
 import java.util.List;
+import java.util.Optional;
 
 /** The backups of the slots of a service. It is an OSGi service while this node leads. Thread-safe. */
 public interface SlotBackups {
@@ -9,6 +10,12 @@ public interface SlotBackups {
     /** The slots with local data, each with its last backup and its operation. */
     List<SlotVolumes> slots(String serviceId);
 
-    /** Begins a backup, and does not wait for it. Throws the refusal that {@code BackUpVolumes} would give. */
+    /** Why an unattended backup may not stop the slot's task now. */
+    Optional<String> veto(SlotVolumes slot);
+
+    /**
+     * Begins an unattended backup, and does not wait for it. Throws the refusal that {@code BackUpVolumes} would give. If it meets a
+     * veto later, it leaves the slot without an operation.
+     */
     void begin(SlotVolumes slot);
 }

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.orchestrator.internal.update.UpdateReport;
@@ -8,6 +9,7 @@ import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.OneShots;
 import io.osmia.store.By;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.PinnedTasks;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
@@ -19,13 +21,25 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The tasks of one service in one state of the store, for those who judge its update. */
 public record ServiceView(View view, Service service, PlacementRules placement) {
 
+    /** Nobody waits for a stopped slot (rule 4.9.14). */
     public ServiceConvergence convergence() {
-        return ConvergenceRules.evaluate(service, counted(), this::isUpToDate,
+        List<Task> tasks = new ArrayList<>(counted());
+        List<Long> stopped =
+                tasks.stream().filter(task -> TaskFacts.isWanted(task) && DataScheduling.isStopped(view, task))
+                        .map(Task::getSlot).distinct().toList();
+        Service.Builder asked = service.toBuilder();
+        if (!stopped.isEmpty()) {
+            tasks.removeIf(task -> stopped.contains(task.getSlot()));
+            asked.getSpecBuilder().getReplicatedBuilder()
+                    .setReplicas(Math.max(0, service.getSpec().getReplicated().getReplicas() - stopped.size()));
+        }
+        return ConvergenceRules.evaluate(asked.build(), tasks, this::isUpToDate,
                 ConvergenceRules.needsNodes(service) ? view.find(Table.NODES, By.ALL) : List.of(),
                 node -> placement.matches(service.getSpec().getTask().getPlacement(), node));
     }

@@ -17,7 +17,9 @@ final class CopyTransitions {
         /** A move, a restore or a release makes it the data of a slot. */
         CHOSEN,
         /** Such a command has chosen another copy for all its users. */
-        REPLACED
+        REPLACED,
+        /** Its node has returned, with writes after the backup that has replaced it. */
+        FOUND_NEWER
     }
 
     private CopyTransitions() {}
@@ -30,6 +32,7 @@ final class CopyTransitions {
             case RETURNED -> state == State.LOST ? State.CURRENT : state;
             case CHOSEN -> State.CURRENT;
             case REPLACED -> State.STALE;
+            case FOUND_NEWER -> state == State.STALE ? State.UNRESOLVED : state;
         };
     }
 }

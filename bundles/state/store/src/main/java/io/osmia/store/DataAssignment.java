@@ -98,6 +98,7 @@ public final class DataAssignment {
             // A removed service of the same name may have left backups, which those of an empty volume must not displace.
             boolean anew = use.slot(tx).getVolumesCount() == 0
                     && use.written().stream().anyMatch(name -> ReportedVolumes.find(tx, nodeId, name).isEmpty());
+            new Rejoins(tx, use).assigned(nodeId);
             use.written().forEach(name -> DataRecord.change(tx, name, this::start));
             noteSlot(anew);
         }
@@ -163,7 +164,7 @@ public final class DataAssignment {
         DataClaim.Builder claim =
                 DataClaim.newBuilder().setExclusive(use.isExclusive()).addAllAfterTaskIds(predecessors())
                         .setStay(use.stays() || anyUserStays(tx, mounted));
-        claim.addAllShared(use.sharedWithContainers(tx));
+        claim.addAllShared(use.sharedWithContainers(tx)).setRejoins(use.slot(tx).getRejoins());
         if (claim.getSharedCount() > 0) {
             claim.setProjectFolder(use.sharing(tx).folders().root());
         }

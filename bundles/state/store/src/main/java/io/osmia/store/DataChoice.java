@@ -133,7 +133,8 @@ final class DataChoice {
     private Optional<DataPlacement> tryNode(String nodeId, boolean stays) {
         if (!(view.get(Table.NODES, nodeId) instanceof Node node)) {
             return stays
-                    ? Optional.of(waits.forNode(nodeId, "restore a backup, or name a node with its files in a release"))
+                    ? Optional.of(waits.forNode(nodeId, use.isMember() ? "the other replicas may have its data"
+                            : "restore a backup, or name a node with its files in a release"))
                     : Optional.empty();
         }
         if (!(nodes.obstacle(use.task(), nodeId).orElse(null) instanceof DataScheduling.Obstacle obstacle)) {

@@ -61,7 +61,10 @@ public final class DataNodes {
 
     /** Such as {@code node alpha (12 KiB, last write 2026-01-31T08:00:00Z)}. */
     public static String describe(View view, LocalData copy) {
-        return name(view, copy.getNodeId()) + " (" + facts(view, copy) + ")";
+        String backup = copy.hasRestoredBackup()
+                ? "; the restored backup is from " + Instant.ofEpochSecond(copy.getRestoredBackup().getSeconds())
+                : "";
+        return name(view, copy.getNodeId()) + " (" + facts(view, copy) + backup + ")";
     }
 
     private static String facts(View view, LocalData copy) {

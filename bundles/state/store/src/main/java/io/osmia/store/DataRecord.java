@@ -233,8 +233,13 @@ public final class DataRecord {
 
     /** Makes the copy stale. */
     public void replace(LocalData copy, long generation) {
-        put(after(copy.toBuilder().clearUsers().clearMissedBy().clearUnfinishedRestore().setGeneration(generation),
-                Event.REPLACED));
+        put(after(copy.toBuilder().clearUsers().clearMissedBy().clearUnfinishedRestore().clearRestoredBackup()
+                .setGeneration(generation), Event.REPLACED));
+    }
+
+    /** The users miss the stale copy again. It has another history than the restored one, so it gets a new id. */
+    public void foundNewer(LocalData copy, List<String> users) {
+        put(after(copy.toBuilder().clearId().clearGivenUpBy().addAllMissedBy(users), Event.FOUND_NEWER));
     }
 
     public void vanished(LocalData copy) {
@@ -255,7 +260,7 @@ public final class DataRecord {
 
     /** A stale copy begins another history, so it gets a new id. */
     private LocalData enter(LocalData copy, Collection<String> users, Event event) {
-        LocalData.Builder entered = without(copy, users);
+        LocalData.Builder entered = without(copy, users).clearRestoredBackup();
         SortedSet<String> all = new TreeSet<>(copy.getUsersList());
         all.addAll(users);
         if (copy.getState() == State.STALE) {

@@ -9,6 +9,7 @@ import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Resource;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -108,6 +109,17 @@ public final class DataScheduling {
 
     public static boolean isEvicted(View view, Task task) {
         return evicted(view).contains(task.getId());
+    }
+
+    /** Whether a command has stopped the task's slot (rule 4.9.14). */
+    public static boolean isStopped(View view, Task task) {
+        return NamedVolumes.anyMounted(task.getSpec())
+                && DataSlots.stored(view, task.getServiceId(), task.getSlot()).getStopped();
+    }
+
+    /** Whether each slot has volumes of its own (rule 4.9.13). */
+    public static boolean hasIdentities(View view, Service service) {
+        return !DataUse.of(view, service, 1).own().isEmpty();
     }
 
     /** Whether a command has evicted the task while its node was down. */

@@ -29,6 +29,7 @@ public final class DataSlots {
                     SlotVolumes.getDefaultInstance());
 
     private static final String BUSY = "busy";
+    private static final String STOPPED = "stopped";
     static final String EVICTING = "evicting";
 
     private DataSlots() {}
@@ -108,6 +109,10 @@ public final class DataSlots {
         return RECORDS.withTerm(view, EVICTING).values();
     }
 
+    static boolean anyStopped(View view) {
+        return !RECORDS.withTerm(view, STOPPED).isEmpty();
+    }
+
     public static List<SlotVolumes> all(View view) {
         return RECORDS.keys(view).stream().map(key -> RECORDS.get(view, key)).toList();
     }
@@ -130,6 +135,9 @@ public final class DataSlots {
         }
         if (slot.getEvictedTaskIdsCount() > 0) {
             terms.add(EVICTING);
+        }
+        if (slot.getStopped()) {
+            terms.add(STOPPED);
         }
         return terms;
     }

@@ -150,4 +150,21 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
     public boolean isExclusive() {
         return policy != VolumePolicy.DISPOSABLE && !VolumeWriters.areSeveral(service);
     }
+
+    /** Those of the written names that have the slot's number. They make the slot an identity (rule 4.9.13). */
+    public List<String> own() {
+        List<Mount> perSlot = task.getSpec().getContainer().getMountsList().stream()
+                .filter(mount -> NamedVolumes.isPerSlot(mount, stays())).toList();
+        if (!hasHome() || perSlot.isEmpty()) {
+            return List.of();
+        }
+        Task.Builder reduced = task.toBuilder();
+        reduced.getSpecBuilder().getContainerBuilder().clearMounts().addAllMounts(perSlot);
+        return NamedVolumes.written(reduced.build());
+    }
+
+    /** Whether the slot is one of several with volumes of their own, such as a member of a replicated database. */
+    public boolean isMember() {
+        return service.getReplicated().getReplicas() > 1 && !own().isEmpty();
+    }
 }

@@ -25,9 +25,12 @@ import java.util.stream.Stream;
  */
 record DataWaits(View view, DataUse use, List<LocalData> homes) {
 
-    /** Rule 4.9.5. While the successor starts, the slot gets no second task. */
+    /** Rules 4.9.5 and 4.9.14. While the successor starts, the slot gets no second task. */
     Optional<Wait> forOperation(List<String> nodeIds) {
         SlotVolumes own = use.slot(view);
+        if (own.getStopped()) {
+            return Optional.of(everywhere("%s is stopped; 'osmia service start %1$s' starts it".formatted(use.user())));
+        }
         boolean second = own.getOperation().getStep() == Step.STARTING
                 && !List.of("", use.task().getId()).contains(own.getOperation().getTaskId());
         for (SlotVolumes slot : Stream.concat(Stream.of(own), DataSlots.operations(view, nodeIds, use.names()).stream())

@@ -46,6 +46,7 @@ public record Feature(int level, String text) {
 
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
     public static final Feature DEPLOYMENTS = new Feature(7, "a deployment by the leader");
+    public static final Feature STOPPED_SLOT = new Feature(7, "stopping or restarting one slot");
     public static final Feature IPV6 = new Feature(6, "a published port on IPv6");
     public static final Feature WIREGUARD = new Feature(6, "WireGuard for all networks");
     public static final Feature REHEARSAL = new Feature(5, "a rehearsal");
@@ -248,6 +249,9 @@ public record Feature(int level, String text) {
         }
         if (!view.find(Table.RESOURCES, new By.Kind(GIT_KIND)).isEmpty()) {
             used.add(GIT);
+        }
+        if (DataSlots.anyStopped(view)) {
+            used.add(STOPPED_SLOT);
         }
         if (!StoredAlerts.all(view).isEmpty()) {
             used.add(ALERTS);

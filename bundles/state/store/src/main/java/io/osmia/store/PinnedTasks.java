@@ -41,6 +41,15 @@ public final class PinnedTasks {
         return waiting.build();
     }
 
+    /** What to do if the machine of a kept task is lost. A backup would give a member of a replicated database an outdated vote. */
+    public static String advice(View view, Task task) {
+        DataUse use = DataUse.of(view, task);
+        return use.isMember()
+                ? "'osmia volume release " + use.user() + "' starts that replica elsewhere with empty volumes."
+                        + " Use a backup only if it cannot get its data from the others."
+                : "use 'osmia volume restore' or 'osmia volume release'.";
+    }
+
     private static boolean isDrained(View view, Task task) {
         return view.get(Table.NODES, task.getNodeId()) instanceof Node node
                 && node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN;

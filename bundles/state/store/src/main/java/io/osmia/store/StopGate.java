@@ -152,6 +152,9 @@ public final class StopGate {
         if (task == null) {
             return "has no task";
         }
+        if (DataScheduling.isStopped(view, task)) {
+            return "is stopped";
+        }
         if (task.getNodeId().isEmpty()) {
             return "has no node";
         }

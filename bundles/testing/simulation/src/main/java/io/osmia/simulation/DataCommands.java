@@ -3,6 +3,8 @@ package io.osmia.simulation;
 import io.osmia.control.Refusal;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.localdata.internal.DataGroup;
+import io.osmia.localdata.internal.OperationGate;
+import io.osmia.localdata.internal.SlotControl;
 import io.osmia.localdata.internal.SlotEdits;
 import io.osmia.localdata.internal.SlotRelease;
 import io.osmia.localdata.internal.StaleCopies;
@@ -15,6 +17,7 @@ import io.osmia.store.DataNodes;
 import io.osmia.store.DataSlots;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
@@ -22,6 +25,8 @@ import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,10 +38,14 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The commands of {@code osmia volume}, with the work of the nodes. Moves, backups and restores break off at any step. */
 final class DataCommands {
+
+    /** Stands for the time limit of a wait at the gate. */
+    private static final int GATE_ATTEMPTS = 120;
 
     private final SimulatedCluster cluster;
     private final Users users;
@@ -45,6 +54,7 @@ final class DataCommands {
     /** The files of the last backup, by slot and volume. */
     private final Map<List<String>, Set<String>> backups = new HashMap<>();
 
+    private final Map<String, Instant> backupTimes = new HashMap<>();
     private String lastError = "";
 
     DataCommands(SimulatedCluster cluster, Users users) {
@@ -53,13 +63,15 @@ final class DataCommands {
         this.oracle = cluster.rules().data.oracle;
     }
 
-    /** Such as {@code move db.1 b}, or {@code restore shop} for a stack. */
+    /** Such as {@code move db.1 b}, or {@code restore shop} for a stack. The last word may be "unattended" or "allow-unavailable". */
     void run(String line) {
         cluster.history().add("volume %s", line);
-        List<String> words = List.of(line.split(" "));
+        List<String> words = new ArrayList<>(List.of(line.split(" ")));
+        VolumeOperation.Builder operation = VolumeOperation.newBuilder().setUnattended(words.remove("unattended"))
+                .setAllowUnavailable(words.remove("allow-unavailable"));
         String[] name = words.get(1).split("\\.", 2);
         if (name.length == 1) {
-            beginStack(name[0], Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)));
+            beginStack(name[0], operation.setKind(Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT))));
             return;
         }
         VolumeSlot slot = new VolumeSlot(cluster.view().find(Table.SERVICES, By.name(name[0])).getFirst().getId(),
@@ -69,8 +81,11 @@ final class DataCommands {
             case "release" -> release(slot, node);
             case "return" -> goBack(slot);
             case "discard" -> discard(slot);
-            case "backup" -> begin(slot, Kind.BACKUP, slot.read(cluster.view()).getNodeId());
-            default -> begin(slot, Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)), node);
+            case "restart" -> control(slot, one -> one.restart(operation.getAllowUnavailable()));
+            case "stop" -> control(slot, one -> one.stop(operation.getAllowUnavailable()));
+            case "start" -> control(slot, SlotControl::start);
+            case "backup" -> begin(slot, operation.setKind(Kind.BACKUP), slot.read(cluster.view()).getNodeId());
+            default -> begin(slot, operation.setKind(Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT))), node);
         }
     }
 
@@ -81,6 +96,13 @@ final class DataCommands {
 
     Optional<Agent> machine(String id) {
         return cluster.agents().stream().filter(agent -> agent.id().equals(id)).findFirst();
+    }
+
+    private void control(VolumeSlot slot, Consumer<SlotControl> change) {
+        writeAll(tx -> {
+            change.accept(new SlotControl(tx, slot));
+            return List.of();
+        });
     }
 
     private void release(VolumeSlot slot, String node) {
@@ -173,31 +195,45 @@ final class DataCommands {
         return disk.has(volume) ? "folder" : "";
     }
 
-    private void begin(VolumeSlot slot, Kind kind, String target) {
-        begin(Map.of(slot, target), kind, "");
+    private void begin(VolumeSlot slot, VolumeOperation.Builder operation, String target) {
+        begin(Map.of(slot, target), operation);
     }
 
     /** A restore takes the slots of nodes that are away to one other node. */
-    private void beginStack(String stack, Kind kind) {
+    private void beginStack(String stack, VolumeOperation.Builder operation) {
         String other = cluster.chance().of(List.copyOf(cluster.agents())).id();
         Map<VolumeSlot, String> targets = new LinkedHashMap<>();
         for (VolumeSlot slot : VolumeSlot.ofStack(cluster.view(), cluster.view(), stack)) {
             String home = slot.read(cluster.view()).getNodeId();
-            targets.put(slot, kind == Kind.RESTORE && DataNodes.isAway(cluster.view(), home) ? other : home);
+            targets.put(slot,
+                    operation.getKind() == Kind.RESTORE && DataNodes.isAway(cluster.view(), home) ? other : home);
         }
-        begin(targets, kind, cluster.ids().next());
+        begin(targets, operation.setRunId(cluster.ids().next()));
     }
 
-    private void begin(Map<VolumeSlot, String> targets, Kind kind, String runId) {
-        List<SlotVolumes> run = writeAll(tx -> targets.entrySet().stream()
-                .map(target -> new SlotEdits(tx, target.getKey()).begin(VolumeOperation.newBuilder()
-                        .setId(cluster.ids().next())
-                        .setRunId(runId).setKind(kind).setNodeId(target.getValue()).setLeadership(cluster.term())))
-                .toList());
-        later(run, () -> {
-            run.forEach(begun -> write(tx -> edits(tx, begun).stop(begun)));
-            later(run, () -> whenStopped(run));
+    private void begin(Map<VolumeSlot, String> targets, VolumeOperation.Builder operation) {
+        List<SlotVolumes> run = writeAll(tx -> {
+            List<SlotVolumes> begun = new ArrayList<>();
+            targets.forEach((slot, target) -> begun.add(new SlotEdits(tx, slot).begin(operation.clone()
+                    .setId(cluster.ids().next()).setNodeId(target).setLeadership(cluster.term())
+                    .setBackupTime(Times.of(backupTimes.getOrDefault(name(slot.read(tx)), Instant.EPOCH))))));
+            new OperationGate(tx).admit(begun);
+            return begun;
         });
+        later(run, () -> stop(run, new OperationGate(cluster.view()).turns(run), GATE_ATTEMPTS));
+    }
+
+    /** @param turns the parts of the run that have not stopped yet */
+    private void stop(List<SlotVolumes> run, List<List<SlotVolumes>> turns, int attempts) {
+        Optional<String> veto = cluster.store().update(cluster.term(), tx -> SlotEdits.stop(tx, turns.getFirst()));
+        if (veto.isEmpty()) {
+            turns.getFirst().forEach(begun -> noteWrite(VolumeSlot.of(begun).read(cluster.view())));
+            later(run, () -> whenStopped(run, turns));
+        } else if (attempts == 0) {
+            end(run, veto.get());
+        } else if (!run.getFirst().getOperation().getUnattended()) {
+            later(run, () -> stop(run, turns, attempts - 1));
+        }
     }
 
     /** The next step, unless the run has lost its leader or a node. */
@@ -221,20 +257,30 @@ final class DataCommands {
         run.forEach(begun -> write(tx -> edits(tx, begun).end(begun, error)));
     }
 
-    private void whenStopped(List<SlotVolumes> run) {
+    private void whenStopped(List<SlotVolumes> run, List<List<SlotVolumes>> turns) {
         Kind kind = run.getFirst().getOperation().getKind();
-        if (run.stream().anyMatch(begun -> !DataGroup.of(cluster.view(), begun).tasksAgainst(kind).isEmpty())) {
-            later(run, () -> whenStopped(run));
+        if (turns.getFirst().stream()
+                .anyMatch(begun -> !DataGroup.of(cluster.view(), begun).tasksAgainst(kind).isEmpty())) {
+            later(run, () -> whenStopped(run, turns));
             return;
         }
         switch (kind) {
-            case BACKUP -> {
-                run.forEach(begun -> sources(begun)
-                        .forEach((volume, disk) -> backups.put(List.of(name(begun), volume), disk.files(volume))));
-                end(run, "");
-            }
+            case BACKUP -> save(run, turns);
             case MOVE -> move(run.getFirst());
             default -> restore(run);
+        }
+    }
+
+    private void save(List<SlotVolumes> run, List<List<SlotVolumes>> turns) {
+        for (SlotVolumes begun : turns.getFirst()) {
+            sources(begun).forEach((volume, disk) -> backups.put(List.of(name(begun), volume), disk.files(volume)));
+            backupTimes.put(name(begun), cluster.now());
+        }
+        if (turns.size() == 1) {
+            end(run, "");
+        } else {
+            turns.getFirst().forEach(begun -> write(tx -> edits(tx, begun).resume(begun)));
+            stop(run, turns.subList(1, turns.size()), GATE_ATTEMPTS);
         }
     }
 
@@ -326,10 +372,12 @@ final class DataCommands {
 
     private List<SlotVolumes> writeAll(Function<Tx, List<SlotVolumes>> change) {
         List<SlotVolumes> slots = cluster.store().update(cluster.term(), change);
-        for (SlotVolumes slot : slots) {
-            machine(slot.getNodeId()).ifPresent(machine -> machine.disk.reported.clear());
-            cluster.history().add("  %s at %s: %s", name(slot), slot.getNodeId(), slot.getOperation().getStep());
-        }
+        slots.forEach(this::noteWrite);
         return slots;
+    }
+
+    private void noteWrite(SlotVolumes slot) {
+        machine(slot.getNodeId()).ifPresent(machine -> machine.disk.reported.clear());
+        cluster.history().add("  %s at %s: %s", name(slot), slot.getNodeId(), slot.getOperation().getStep());
     }
 }

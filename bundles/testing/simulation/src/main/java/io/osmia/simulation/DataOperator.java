@@ -37,6 +37,7 @@ final class DataOperator {
                     "osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+|restore --overwrite shop)");
     private static final Pattern ENGINE_ADVICE = Pattern.compile("on node (\\w+), which now uses .* --executor (\\w+)");
     private static final Pattern SCALE_ADVICE = Pattern.compile("shares a volume with (\\w+)\\.1 .* scale it away");
+    private static final Pattern START_ADVICE = Pattern.compile("osmia service (start \\w+\\.\\d+)");
     private static final Pattern RESTART_ADVICE = Pattern.compile("osmia service restart (\\w+)");
 
     private final SimulatedCluster cluster;
@@ -299,6 +300,7 @@ final class DataOperator {
                         _ -> new ArrayList<>())
                         .add(command);
             }
+            START_ADVICE.matcher(message).results().forEach(match -> attempt(match.group(1)));
             RESTART_ADVICE.matcher(message).results().forEach(match -> restart(match.group(1)));
             ENGINE_ADVICE.matcher(message).results().filter(_ -> chance.in(4))
                     .forEach(match -> cluster.agent(match.group(1)).useEngine(match.group(2)));

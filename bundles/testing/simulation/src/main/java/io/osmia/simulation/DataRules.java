@@ -42,7 +42,7 @@ final class DataRules {
     void started(SimulatedCluster cluster, Agent machine, Task task) {
         for (String volume : Disk.written(task)) {
             oneWriter(machine, task, volume);
-            machine.diskOf(task).volume(volume).add(Disk.file(task, volume));
+            machine.diskOf(task).write(volume, Disk.file(task, volume), cluster.now());
         }
         for (String volume : Disk.names(task)) {
             oneCopy(cluster, task, volume);
@@ -123,6 +123,8 @@ final class DataRules {
                 || DataSlots.operations(view, List.of(task.getNodeId()), Disk.names(task)).stream()
                         .noneMatch(slot -> slot.getOperation().getStep() == Step.STOPPED),
                 "no task starts during the last pass of a copy", what(task));
+        require(!DataScheduling.isStopped(view, task) || !DataScheduling.binds(view, task),
+                "a stopped slot gets no node", what(task));
         // The slot's last task may have written a copy that its node has not reported yet.
         List<String> homes = DataUse.of(view, task).homes(commit.before()).stream()
                 .filter(copy -> copy.getWritten()

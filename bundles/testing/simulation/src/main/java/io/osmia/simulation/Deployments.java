@@ -20,6 +20,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -36,6 +37,11 @@ final class Deployments {
         @Override
         public List<SlotVolumes> slots(String serviceId) {
             return List.of();
+        }
+
+        @Override
+        public Optional<String> veto(SlotVolumes slot) {
+            return Optional.empty();
         }
 
         @Override

@@ -3,11 +3,13 @@ package io.osmia.simulation;
 import io.osmia.model.DataCopy;
 import io.osmia.settings.DataChecks;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.DataMark;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.swarmkit.Task;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +31,7 @@ final class Disk implements DataChecks.Disk {
         @Nullable
         Set<String> files;
         DataMark mark = DataMark.getDefaultInstance();
+        Instant lastWrite = Instant.EPOCH;
         final Set<String> deleted = new HashSet<>();
     }
 
@@ -95,6 +98,11 @@ final class Disk implements DataChecks.Disk {
         return place.files;
     }
 
+    void write(String name, String file, Instant now) {
+        volume(name).add(file);
+        place(name).lastWrite = now;
+    }
+
     void delete(String name) {
         place(name).deleted.addAll(files(name));
         discard(name);
@@ -128,6 +136,7 @@ final class Disk implements DataChecks.Disk {
         place(name).deleted.clear();
         place(name).deleted.addAll(from.deleted(name));
         place(name).mark = from.place(name).mark;
+        place(name).lastWrite = from.place(name).lastWrite;
     }
 
     /** Copies all that the other machine has, in each of its engines. */
@@ -135,7 +144,8 @@ final class Disk implements DataChecks.Disk {
         from.engines.forEach((kind, source) -> source.present().forEach(name -> in(kind).copy(source, name)));
     }
 
-    NodeVolumeList list() {
+    /** @param told the records of the leader; only the copies that a backup has replaced are measured */
+    NodeVolumeList list(List<LocalData> told) {
         NodeVolumeList.Builder list = NodeVolumeList.newBuilder().setEngine(engine);
         for (String name : present()) {
             NodeVolume.Builder volume = list.addVolumesBuilder().setName(name);
@@ -143,6 +153,10 @@ final class Disk implements DataChecks.Disk {
                 volume.setEmpty(volume(name).isEmpty());
             } else {
                 volume.setMark(place(name).mark.toBuilder().clearFilled());
+            }
+            if (told.stream()
+                    .anyMatch(copy -> copy.getName().equals(name) && copy.getDisputed() && copy.hasRestoredBackup())) {
+                volume.setBytes(volume(name).size()).setUsed(Times.of(place(name).lastWrite));
             }
             reported.add(name);
         }

@@ -12,7 +12,9 @@ final class RandomDataRun extends SeededRun {
     enum Steps {
         MOUNTS,
         /** As {@link #MOUNTS}, with four times as many changes of mounts and policies. */
-        MANY_MOUNTS
+        MANY_MOUNTS,
+        /** As {@link #MOUNTS}, with three members that have a limit, and with commands for single slots. */
+        MEMBERS
     }
 
     private final DataOperator operator = new DataOperator(cluster, users);
@@ -42,6 +44,9 @@ final class RandomDataRun extends SeededRun {
         shared = operator.deploySharing();
         operator.deploy("job", "stack=shop completions=1 image=finishing "
                 + oneOf(shared, shared, "local-volume=results", "local-volume=results volume-policy=stay"));
+        if (steps == Steps.MEMBERS) {
+            users.set(operator.id("db"), "replicas=3", "max-unavailable=1");
+        }
         cluster.run(Duration.ofSeconds(20));
         injector.begin();
         steps(10 + chance.below(20), 3, Duration.ofSeconds(60));
@@ -55,7 +60,11 @@ final class RandomDataRun extends SeededRun {
 
     @Override
     void step() {
-        if (chance.in(steps == Steps.MOUNTS ? 8 : 2)) {
+        if (steps == Steps.MEMBERS && chance.in(2)) {
+            changeMembers();
+            return;
+        }
+        if (chance.in(steps == Steps.MANY_MOUNTS ? 2 : 8)) {
             changeSpec();
             cluster.run(chance.millis(0, 3_000));
         }
@@ -81,6 +90,22 @@ final class RandomDataRun extends SeededRun {
             case 10, 11, 12 -> injector.machine();
             case 13, 14 -> injector.leader();
             default -> injector.workload();
+        }
+    }
+
+    /** Several commands within seconds compete for the one member that may go. */
+    private void changeMembers() {
+        if (chance.in(4)) {
+            users.set(operator.id("db"),
+                    oneOf("replicas=3", "replicas=4", "max-unavailable=1", "max-unavailable=", "min-running=60%"));
+        }
+        for (int left = chance.below(3); left >= 0; left--) {
+            String slot = " db." + (1 + chance.below(3));
+            String override = chance.in(6) ? " allow-unavailable" : "";
+            operator.attempt(oneOf("restart" + slot + override, "stop" + slot + override, "start" + slot,
+                    "backup" + slot + override, "backup" + slot + " unattended", "backup shop" + override,
+                    "move" + slot + " " + injector.anyNode() + override));
+            cluster.run(chance.millis(0, 2_000));
         }
     }
 

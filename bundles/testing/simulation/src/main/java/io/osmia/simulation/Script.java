@@ -3,6 +3,8 @@ package io.osmia.simulation;
 import static io.osmia.store.RecordKind.JOB_RUNS;
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.DataProblems;
+import io.osmia.localdata.internal.SlotGaps;
+import io.osmia.model.DataClaims;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.settings.ServiceSettings;
@@ -46,6 +48,7 @@ public final class Script {
     private SimulatedCluster cluster = new SimulatedCluster(1);
     private Users users = new Users(cluster);
 
+    private DataCommands data = new DataCommands(cluster, users);
     private @Nullable SimulatedProblems problems;
 
     private Script() {}
@@ -79,8 +82,9 @@ public final class Script {
      * cluster deployments              the loop for deployments runs without one, for the deadlines of updates
      * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
      * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1, discard db.1
+     * backup db.1 [unattended]         also of a stack; restart|stop|start db.1; these and a move take allow-unavailable
      * write|delete VOLUME NODE         by hand; show data: the files; also: show data problems, show data advice
-     * show data operations             the last move or restore of each slot, with its error
+     * show data operations             the last move or restore of each slot, with its error; also: show slot gaps
      * leader dies                      another one takes over some seconds later
      * clock +2h                        the time of day is set, here forward
      * after 30s                        time passes
@@ -125,6 +129,7 @@ public final class Script {
             case "new" -> {
                 cluster = new SimulatedCluster(1);
                 users = new Users(cluster);
+                data = new DataCommands(cluster, users);
             }
             case "alerts" -> problems = new SimulatedProblems(cluster, Duration.ofMinutes(30));
             case "repeat" -> Collections.nCopies(Integer.parseInt(name), String.join(" ", more).split("; ")).stream()
@@ -146,8 +151,8 @@ public final class Script {
             case "update" -> users.update(name, spec -> Settings.set(spec, more));
             case "load" -> cluster.load().set(name, Long.parseLong(more.getFirst()));
             case "statistics" -> cluster.load().silence(name, more.equals(List.of("fails")));
-            case "move", "restore", "release", "return", "discard" ->
-                new DataCommands(cluster, users).run(String.join(" ", words));
+            case "move", "restore", "release", "return", "discard", "backup", "restart", "stop", "start" ->
+                data.run(String.join(" ", words));
             case "write" -> {
                 cluster.agent(more.getFirst()).disk.volume(name).add("by hand");
                 cluster.agent(more.getFirst()).reportVolumes();
@@ -237,6 +242,8 @@ public final class Script {
             case "show data advice" -> new DataProblems(cluster.view()).all().stream()
                     .map(problem -> problem.name() + ": " + problem.nextStep() + " (" + problem.command() + ")")
                     .toList();
+            case "show slot gaps" -> new SlotGaps(cluster.view()).all().stream()
+                    .map(problem -> problem.cause() + " (" + problem.command() + ")").toList();
             case "show data operations" -> operations();
             case "show traffic" -> cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> NetworkFacts.serves(cluster.view(), task)).map(this::line).sorted().toList();
@@ -321,7 +328,8 @@ public final class Script {
         String why = task.getStatus().getErr().isEmpty() ? "" : ": " + task.getStatus().getErr();
         return slot(task) + " " + task.getStatus().getState() + where + ", "
                 + task.getSpec().getContainer().getImage()
-                + (role == TaskRole.LIVE ? "" : " (" + role.name().toLowerCase(Locale.ROOT) + ")") + why;
+                + (role == TaskRole.LIVE ? "" : " (" + role.name().toLowerCase(Locale.ROOT) + ")")
+                + (DataClaims.of(task).getRejoins() ? ", rejoins" : "") + why;
     }
 
     private List<String> nodes() {

@@ -95,7 +95,8 @@ final class Settings {
             case "every" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key(), "@every " + value);
             case "overlap", "missed", "timeout", "suspended" ->
                 spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key() + "." + name, value);
-            case "depends-on", "depends-on.started", "on-node-lost", "min-running", "min-start-period" ->
+            case "depends-on", "depends-on.started", "on-node-lost", "min-running", "max-unavailable",
+                    "min-start-period" ->
                 label(spec, "osmia." + name, value);
             case "canary", "promote-after", "keep-old", "deadline", "observe" ->
                 label(spec, "osmia.update." + name, value);

@@ -2,6 +2,8 @@ package io.osmia.simulation;
 
 import io.osmia.localdata.internal.DataUpkeep;
 import io.osmia.store.DataNodes;
+import io.osmia.wire.osmia.LocalData;
+import java.util.List;
 
 /** The exchange of one node with the leader: it gets the records of its copies, and sends the list of its volumes. */
 final class VolumeReports {
@@ -32,9 +34,10 @@ final class VolumeReports {
     }
 
     private void exchange(String nodeId, Disk disk) {
-        disk.checks.told(DataUpkeep.toTell(cluster.view(), nodeId).stream().filter(disk::holds).toList(), disk);
+        List<LocalData> told = DataUpkeep.toTell(cluster.view(), nodeId).stream().filter(disk::holds).toList();
+        disk.checks.told(told, disk);
         cluster.store().update(cluster.term(), tx -> {
-            new DataUpkeep(tx).report(nodeId, disk.list());
+            new DataUpkeep(tx).report(nodeId, disk.list(told));
             return true;
         });
         if (DataNodes.engine(cluster.view(), nodeId).equals(disk.engine)) {

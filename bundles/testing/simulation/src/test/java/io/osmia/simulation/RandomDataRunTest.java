@@ -13,4 +13,9 @@ class RandomDataRunTest {
     void thatAlsoHoldsWhileMountsAndPoliciesChangeOften() {
         Seeds.check(10, seed -> new RandomDataRun(seed, RandomDataRun.Steps.MANY_MOUNTS));
     }
+
+    @Test
+    void thatAlsoHoldsForMembersThatAreSavedMovedAndStoppedOneByOne() {
+        Seeds.check(10, seed -> new RandomDataRun(seed, RandomDataRun.Steps.MEMBERS));
+    }
 }

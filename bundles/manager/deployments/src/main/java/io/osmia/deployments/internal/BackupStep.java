@@ -2,6 +2,8 @@ package io.osmia.deployments.internal;
 
 import io.osmia.control.RefusedException;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.store.By;
+import io.osmia.store.Table;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.DeployedService;
 import io.osmia.wire.osmia.Deployment;
@@ -33,7 +35,8 @@ final class BackupStep {
     Finding advance(Deployment deployment) {
         Instant submitted = Times.of(deployment.getSubmitted());
         if (submitted.plus(LONGEST).isBefore(parts.access().clock().now())) {
-            return failed("", "the backups were not ready within " + LONGEST.toHours() + " hours");
+            return failed("", "the backups were not ready within " + LONGEST.toHours() + " hours"
+                    + (deployment.getState() == Deployment.State.WAITING ? ": " + deployment.getReason() : ""));
         }
         for (DeployedService change : deployment.getChangesList()) {
             Finding finding = Specs.service(parts.view(), change.getName())
@@ -49,16 +52,25 @@ final class BackupStep {
     private Finding save(Service service, String name, Instant submitted) {
         Finding busy = new Finding.Busy("saving service " + name);
         List<SlotVolumes> slots = parts.backups().slots(service.getId());
-        if (slots.stream().anyMatch(slot -> slot.getOperation().getStep() != VolumeOperation.Step.ENDED)
-                || parts.tasks(parts.view(), service).convergence().getState() != ServiceConvergence.State.CONVERGED) {
+        if (slots.stream().anyMatch(slot -> slot.getOperation().getStep() != VolumeOperation.Step.ENDED)) {
             return busy;
+        }
+        ServiceConvergence tasks = parts.tasks(parts.view(), service).convergence();
+        if (tasks.getState() != ServiceConvergence.State.CONVERGED) {
+            return tasks.getWaitingCount() == 0 ? busy : waiting(name, tasks.getWaiting(0).getName() + " is not ready");
         }
         for (SlotVolumes slot : slots) {
             String fault = slot.getBackupError().isEmpty() ? slot.getBackupDoubt() : slot.getBackupError();
-            if (fault.isEmpty() && !Times.of(slot.getBackedUp()).isBefore(submitted)) {
+            if (isScaledAway(service, slot) || (fault.isEmpty() && !Times.of(slot.getBackedUp()).isBefore(submitted))) {
                 continue;
             }
-            if (!begun.add(name + "." + slot.getSlot())) {
+            if (slot.getStopped()) {
+                return waiting(name, name + "." + slot.getSlot() + " is stopped");
+            }
+            if (parts.backups().veto(slot).orElse(null) instanceof String veto) {
+                return waiting(name, veto);
+            }
+            if (!begun.add(name + "." + slot.getSlot()) && slot.hasOperation()) {
                 return failed(name, "it has no good backup" + (fault.isEmpty() ? "" : ": " + fault));
             }
             try {
@@ -69,6 +81,16 @@ final class BackupStep {
             }
         }
         return slots.isEmpty() ? failed(name, "it has no good backup: no node has its volumes") : Finding.DONE;
+    }
+
+    /** The record of a slot outlives it. A backup command would find no task there, and the update starts none. */
+    private boolean isScaledAway(Service service, SlotVolumes slot) {
+        return service.getSpec().getReplicated().getReplicas() > 0
+                && parts.view().find(Table.TASKS, By.slot(service.getId(), slot.getSlot())).isEmpty();
+    }
+
+    private static Finding waiting(String service, String why) {
+        return new Finding.Waiting("the backup of service " + service + " waits: " + why, false);
     }
 
     private static Finding failed(String service, String why) {

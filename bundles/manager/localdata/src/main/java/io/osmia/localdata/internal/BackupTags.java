@@ -9,6 +9,7 @@ import io.osmia.wire.osmia.VolumeBackup;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /** Writes and reads the tags of snapshots. The facts about a backup are in the repository, so that they outlive the cluster. */
 final class BackupTags {
@@ -50,18 +52,21 @@ final class BackupTags {
         boolean shared = snapshots.stream().map(ResticSnapshot::origin)
                 .anyMatch(origin -> !origin.isEmpty() && !origin.startsWith(own.clusterId()));
         Map<String, Map<String, String>> parts = new HashMap<>();
+        Map<String, Instant> starts = new HashMap<>();
         SequencedMap<String, ResticSnapshot> ends = new LinkedHashMap<>();
         snapshots.stream().filter(snapshot -> !snapshot.isState()).forEach(snapshot -> {
             Map<String, String> volumes = parts.computeIfAbsent(snapshot.value("backup"), _ -> new TreeMap<>());
             if (!volumes.containsKey(END_MARKER)) {
                 ends.putLast(snapshot.value("backup"), snapshot);
             }
+            starts.merge(snapshot.value("backup"), snapshot.time(), BinaryOperator.minBy(Comparator.naturalOrder()));
             volumes.put(URLDecoder.decode(snapshot.value("volume"), UTF_8), snapshot.id());
         });
         return ends.values().stream().map(end -> {
             String origin =
                     end.origin().isEmpty() && !shared && end.time().isAfter(founded) ? own.clusterId() : end.origin();
             return backup(end, parts.getOrDefault(end.value("backup"), Map.of())).setOrigin(origin)
+                    .setBegan(Times.of(starts.getOrDefault(end.value("backup"), end.time())))
                     .setForeign(!own.inherits(origin)).build();
         }).toList();
     }

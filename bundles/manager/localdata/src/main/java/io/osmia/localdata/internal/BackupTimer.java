@@ -62,6 +62,7 @@ final class BackupTimer {
     private final BiConsumer<VolumeSlot, Runnable> backUp;
     private final Map<VolumeSlot, Due> due = new ConcurrentHashMap<>();
     private final Set<String> busyServices = ConcurrentHashMap.newKeySet();
+    private final GateWaits waits;
     private boolean started; // used by the caller of review
 
     /** @param backUp returns when the backup has ended; calls its second argument often while a backup command runs */
@@ -70,12 +71,19 @@ final class BackupTimer {
         this.threads = threads;
         this.views = views;
         this.backUp = backUp;
+        this.waits = new GateWaits(clock);
+    }
+
+    /** The due backups that the gate holds up. */
+    GateWaits waits() {
+        return waits;
     }
 
     void review(View view, List<VolumeSlot> slots) {
         slots.forEach(slot -> next(view, slot)
                 .ifPresentOrElse(time -> due.merge(slot, new Due(last(view, slot), time, clock.now()),
                         (former, next) -> former.time.equals(time) ? former : next), () -> due.remove(slot)));
+        slots.stream().filter(slot -> !isDue(slot)).forEach(waits::end);
         if (!started && !due.isEmpty()) {
             started = true;
             threads.execute(this::run);
@@ -87,7 +95,7 @@ final class BackupTimer {
         Instant longAgo = clock.now().minus(OVERDUE);
         return due.entrySet().stream()
                 .filter(slot -> slot.getValue().time.isBefore(longAgo) && slot.getValue().noted.isBefore(longAgo))
-                .map(Map.Entry::getKey).sorted().toList();
+                .map(Map.Entry::getKey).filter(slot -> waits.veto(slot).isEmpty()).sorted().toList();
     }
 
     private static Instant last(View view, VolumeSlot slot) {
@@ -101,7 +109,7 @@ final class BackupTimer {
     static Optional<Instant> next(View view, VolumeSlot slot) {
         SlotVolumes record = slot.stored(view);
         if (!(view.get(Table.SERVICES, slot.serviceId()) instanceof Service service) || record.getReleased()
-                || record.getVolumesCount() == 0
+                || record.getVolumesCount() == 0 || record.getStopped()
                 || record.getOperation().getStep() != Step.ENDED || slot.tasks(view, TaskFacts::isWanted).isEmpty()
                 || BackupOrigin.isRehearsal(view)) {
             return Optional.empty();
@@ -148,12 +156,24 @@ final class BackupTimer {
         return next;
     }
 
+    private boolean isDue(VolumeSlot slot) {
+        return due.get(slot) instanceof Due one && one.isReached(clock.now());
+    }
+
+    private boolean passesGate(VolumeSlot slot) {
+        Optional<String> veto = new OperationGate(views.get()).vetoOfUnattendedBackup(slot);
+        veto.ifPresent(reason -> waits.note(slot, reason));
+        if (veto.isEmpty() || !isDue(slot)) { // a review may have ended the wait meanwhile
+            waits.end(slot);
+        }
+        return veto.isEmpty();
+    }
+
     private void run() {
         try {
             while (true) {
                 for (VolumeSlot slot : due.keySet()) {
-                    if (due.get(slot) instanceof Due one && one.isReached(clock.now())
-                            && busyServices.add(slot.serviceId())) {
+                    if (isDue(slot) && passesGate(slot) && busyServices.add(slot.serviceId())) {
                         start(slot).await(); // each step of a backup has a time limit
                     }
                 }

@@ -105,7 +105,8 @@ public record DataProblems(View view) {
                 " is without its data: " + DataNodes.name(view, lost.getFirst().getNodeId())
                         + " had lost the files of " + NamedVolumes.text(lost.stream().map(LocalData::getName).toList())
                         + ".")
-                .next("Restore a backup, or accept that.", "osmia volume release " + use.user()));
+                .next(use.isMember() ? "Release it, if it can get its data from the other replicas."
+                        : "Restore a backup, or accept that.", "osmia volume release " + use.user()));
     }
 
     /** Replicas without stay ask for several nodes, and so do two services with different constraints. */

@@ -60,6 +60,7 @@ public final class DataTracker implements Reconciler {
     private boolean hasOldManager;
     private boolean mirrorDue;
     private final SortedMap<VolumeSlot, Instant> unplaced = new TreeMap<>();
+    private final RejoinTimer rejoins = new RejoinTimer();
 
     /**
      * @param listener gets the slots that may have changed, at first all of them
@@ -175,6 +176,7 @@ public final class DataTracker implements Reconciler {
             }
         }
         touched.addAll(unplaced.keySet());
+        touched.addAll(rejoins.due(now));
         touch(DataSlots.evicting(view));
         List<Edit> edits = new ArrayList<>();
         if ((mirrorDue || (hasOldManager && !touched.isEmpty())) && !DataMigration.isPending(view)) {
@@ -189,6 +191,7 @@ public final class DataTracker implements Reconciler {
         for (VolumeSlot slot : touched) {
             SlotVolumes record = slot.stored(view);
             edits.addAll(SlotUpkeep.of(view, slot));
+            rejoins.review(view, slot, now).ifPresent(edits::add);
             outcome(view, slot, record.getOperation(), now).ifPresent(error -> edits.add(
                     Edit.of("end of the operation of slot", slot.name(view),
                             tx -> new SlotEdits(tx, slot).end(record, error))));
@@ -217,7 +220,7 @@ public final class DataTracker implements Reconciler {
         boolean placed = !operation.getTaskId().isEmpty();
         Task task = placed ? view.get(Table.TASKS, operation.getTaskId())
                 : slot.tasks(view, TaskFacts::isAlive).stream().findFirst().orElse(null);
-        if (task == null ? !placed : TaskFacts.isRunning(task)) {
+        if (slot.stored(view).getStopped() || (task == null ? !placed : TaskFacts.isRunning(task))) {
             return Optional.of("");
         }
         if (task == null || !TaskFacts.isAlive(task) || (isHeldUp(task) && !now.isBefore(limit))
@@ -240,7 +243,8 @@ public final class DataTracker implements Reconciler {
     public @Nullable Instant deadline() {
         return !converting && !mirrorDue && touched.isEmpty() && tasks.isEmpty() && nodesToTell.isEmpty()
                 && removedNodes.isEmpty()
-                        ? unplaced.values().stream().min(Instant::compareTo).orElse(null)
+                        ? Stream.concat(unplaced.values().stream(), rejoins.deadlines()).min(Instant::compareTo)
+                                .orElse(null)
                         : Instant.EPOCH;
     }
 }

@@ -34,7 +34,7 @@ public record DataUpkeep(Tx tx) {
         for (LocalData copy : copies) {
             if (DataNodes.isInEngine(view, copy)) {
                 DataRecord record = new DataRecord(view, copy.getName());
-                boolean disputed = copy.getMissedByCount() > 0
+                boolean disputed = copy.getMissedByCount() > 0 || ReplacedCopies.awaitsComparison(copy)
                         || copy.getUsersList().stream().anyMatch(user -> !record.missedBy(user).isEmpty());
                 told.add(copy.toBuilder().clearUsers().clearMissedBy().setDisputed(disputed)
                         .setSoleEngine(oneEngine && copy.getUsersCount() > 0).build());
@@ -72,6 +72,9 @@ public record DataUpkeep(Tx tx) {
                         .ifPresentOrElse(seen -> present(record, copy, seen), () -> absent(record, copy)));
             }
         }
+        DataRecord.copiesOn(tx, nodeId).stream().filter(ReplacedCopies::awaitsComparison)
+                .forEach(copy -> DataRecord.change(tx, copy.getName(),
+                        record -> new ReplacedCopies(tx, record).compare(copy)));
     }
 
     private void present(DataRecord record, LocalData known, NodeVolume seen) {

@@ -1,18 +1,25 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.control.Refusal;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeBackup;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 
 /** Carries out the operations of one slot, or of all slots of a stack. Each step ends for all before the next begins, and a failure ends all operations. */
-record JointRun(VolumeNodes orders, List<OperationRun> runs) {
+record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
 
-    static JointRun of(VolumeNodes orders, List<SlotVolumes> begun) {
-        return new JointRun(orders, begun.stream().map(slot -> new OperationRun(orders, slot)).toList());
+    private static final Duration GATE_POLL = Duration.ofMillis(500);
+    /** The slots get no scheduled backup meanwhile. */
+    private static final Duration GATE_TIMEOUT = Duration.ofHours(3);
+
+    static JointRun of(VolumeNodes orders, GateWaits waits, List<SlotVolumes> begun) {
+        return new JointRun(orders, waits, begun.stream().map(slot -> new OperationRun(orders, slot)).toList());
     }
 
     /** The dumps come first, so that the other volumes have every file to which a dump refers. */
@@ -21,10 +28,17 @@ record JointRun(VolumeNodes orders, List<OperationRun> runs) {
             List<BackupRun> backups = runs.stream().map(run -> new BackupRun(orders, run)).toList();
             backups.forEach(BackupRun::prepare);
             backups.forEach(backup -> backup.dump(duringCommand));
-            List<OperationRun> stopping = backups.stream().filter(BackupRun::stopsTask).map(BackupRun::run).toList();
-            stop(stopping);
-            backups.forEach(backup -> backup.save(!stopping.isEmpty()));
-            runs.forEach(run -> run.edit(edits -> edits.resume(run.begun())));
+            for (List<SlotVolumes> turn : new OperationGate(orders.access().view()).turns(begun(runs))) {
+                List<BackupRun> saving =
+                        backups.stream().filter(backup -> turn.contains(backup.run().begun())).toList();
+                List<OperationRun> stopping = saving.stream().filter(BackupRun::stopsTask).map(BackupRun::run).toList();
+                if (!stop(stopping)) {
+                    return;
+                }
+                saving.forEach(backup -> backup.save(!stopping.isEmpty()));
+                stopping.forEach(run -> run.edit(edits -> edits.resume(run.begun())));
+            }
+            runs.forEach(OperationRun::check);
             backups.forEach(backup -> backup.complete(accepted));
             runs.forEach(run -> run.edit(edits -> edits.end(run.begun(), "")));
         });
@@ -54,9 +68,32 @@ record JointRun(VolumeNodes orders, List<OperationRun> runs) {
         });
     }
 
-    private static void stop(List<OperationRun> stopping) {
-        stopping.forEach(run -> run.edit(edits -> edits.stop(run.begun())));
+    /** Waits at the gate, and then for the end of the tasks. False if the gate has put an unattended backup off. */
+    private boolean stop(List<OperationRun> stopping) {
+        List<SlotVolumes> together = begun(stopping);
+        long pollsLeft = GATE_TIMEOUT.dividedBy(GATE_POLL);
+        try {
+            while (orders.access().write(tx -> SlotEdits.stop(tx, together)).orElse(null) instanceof String veto) {
+                if (together.getFirst().getOperation().getUnattended()) {
+                    return false;
+                }
+                if (pollsLeft-- == 0) {
+                    throw Refusal.precondition("it has waited for " + GATE_TIMEOUT.toHours() + " hours: " + veto)
+                            .exception();
+                }
+                runs.forEach(run -> waits.note(VolumeSlot.of(run.begun()), veto));
+                LockSupport.parkNanos(GATE_POLL.toNanos());
+                runs.forEach(OperationRun::check);
+            }
+        } finally {
+            runs.forEach(run -> waits.end(VolumeSlot.of(run.begun())));
+        }
         stopping.forEach(OperationRun::awaitStop);
+        return true;
+    }
+
+    private static List<SlotVolumes> begun(List<OperationRun> some) {
+        return some.stream().map(OperationRun::begun).toList();
     }
 
     private void arrive() {

@@ -26,12 +26,14 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.StoreLoop;
 import io.osmia.transport.ResticRepository;
+import io.osmia.wire.PolicyWarnings;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.ListVolumeBackupsResponse;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
+import io.osmia.wire.osmia.SlotRequest;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.SlotVolumesRequest;
 import io.osmia.wire.osmia.VolumeBackup;
@@ -49,12 +51,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -72,6 +77,9 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     private final StoreLoop loop;
     private final Ticker survey;
     private final Ticker overdue;
+    private final BackupTimer timer;
+    /** Of the operations that have begun. */
+    private final GateWaits waits;
 
     /** The store's version at the start. The term would not do: a restored cluster counts its terms anew. */
     private final long leadership;
@@ -93,19 +101,28 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         serve(LocalVolumesGrpc.getBackUpVolumesMethod(), this::backUp);
         serve(LocalVolumesGrpc.getRestoreVolumesMethod(), this::restore);
         serve(LocalVolumesGrpc.getListVolumeBackupsMethod(), _ -> listBackups());
+        serve(LocalVolumesGrpc.getRestartSlotMethod(),
+                request -> control(request, slot -> slot.restart(request.getAllowUnavailable())));
+        serve(LocalVolumesGrpc.getStopSlotMethod(),
+                request -> control(request, slot -> slot.stop(request.getAllowUnavailable())));
+        serve(LocalVolumesGrpc.getStartSlotMethod(), request -> control(request, slot -> {
+            slot.start();
+            return Optional.empty();
+        }));
         VolumeProblems problems = new VolumeProblems();
-        BackupTimer timer = new BackupTimer(access.clock(), threads, access.store()::view,
-                (slot, duringCommand) -> JointRun.of(orders, beginBackup(List.of(slot), "")).backUp(false,
+        waits = new GateWaits(access.clock());
+        timer = new BackupTimer(access.clock(), threads, access.store()::view,
+                (slot, duringCommand) -> JointRun.of(orders, waits, beginUnattendedBackup(slot)).backUp(false,
                         duringCommand));
-        overdue = new Ticker("overdue-backups", Duration.ofMinutes(1),
-                () -> reports.report("overdue-backups",
-                        SlotBackupProblems.overdue(access.store().view(), timer.overdue())));
+        overdue =
+                new Ticker("overdue-backups", Duration.ofMinutes(1), () -> reports.report("overdue-backups", delays()));
         // A report before the first review would end the stored problems of backups.
         AtomicBoolean changed = new AtomicBoolean();
         survey = new Ticker("data-problems", Duration.ofSeconds(2), () -> {
             if (changed.getAndSet(false)) {
                 List<Problem> all = new ArrayList<>(new DataProblems(access.store().view()).all());
                 all.addAll(problems.all());
+                all.addAll(new SlotGaps(access.store().view()).all());
                 reports.report("local-volumes", all);
             }
         });
@@ -125,7 +142,37 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
 
     @Override
     public void begin(SlotVolumes slot) {
-        backUp(SlotVolumesRequest.newBuilder().setServiceId(slot.getServiceId()).setSlot(slot.getSlot()).build());
+        start(beginUnattendedBackup(VolumeSlot.of(slot)), run -> run.backUp(false, () -> {}));
+    }
+
+    @Override
+    public Optional<String> veto(SlotVolumes slot) {
+        return new OperationGate(access.store().view()).vetoOfUnattendedBackup(VolumeSlot.of(slot));
+    }
+
+    private List<Problem> delays() {
+        View view = access.store().view();
+        return Stream
+                .of(SlotBackupProblems.overdue(view, timer.overdue()), timer.waits().problems(view),
+                        waits.problems(view))
+                .flatMap(List::stream).toList();
+    }
+
+    /** @param change returns a warning */
+    private SlotVolumes control(SlotRequest request, Function<SlotControl, Optional<String>> change) {
+        VolumeSlot slot = new VolumeSlot(request.getServiceId(), request.getSlot());
+        if (access.view().get(Table.SERVICES, slot.serviceId()) == null) {
+            throw Refusal.notFound("service", slot.serviceId()).exception();
+        }
+        requireOwn(slot);
+        asCluster(() -> access.write(tx -> change.apply(new SlotControl(tx, slot)))).ifPresent(PolicyWarnings::add);
+        return slot.read(access.store().view());
+    }
+
+    private void requireOwn(VolumeSlot slot) {
+        if (!access.scope().owns(access.store().view(), Table.SERVICES, slot.serviceId())) {
+            throw Refusal.notFound("service", slot.serviceId()).exception();
+        }
     }
 
     private static VolumeSlot slot(SlotVolumesRequest request) {
@@ -140,7 +187,9 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         (all ? DataSlots.all(view) : DataSlots.ofService(view, request.getServiceId())).stream()
                 .filter(slot -> slot.getSlot() != 0 && view.get(Table.SERVICES, slot.getServiceId()) != null)
                 .filter(slot -> !scope.limited() || scope.owns(view, Table.SERVICES, slot.getServiceId()))
-                .forEach(slot -> answer.addSlots(VolumeSlot.of(slot).read(view)));
+                .map(VolumeSlot::of)
+                .forEach(slot -> answer.addSlots(slot.read(view).toBuilder()
+                        .setWaiting(waits.veto(slot).or(() -> timer.waits().veto(slot)).orElse(""))));
         if (all && !scope.limited()) {
             view.find(Table.NODES, By.ALL).stream().map(Node::getId).filter(node -> holdsData(view, node))
                     .forEach(answer::addNodeIdsWithData);
@@ -178,7 +227,8 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         orders.requireUp(home);
         String target = home.equals(request.getNodeId()) ? home
                 : new Targets(view, slot, objections).choose(request.getNodeId(), node -> !node.equals(home));
-        return start(begin(Map.of(slot, target), Kind.MOVE, ""), run -> run.move(request.getOverwrite()));
+        VolumeOperation.Builder move = operation(Kind.MOVE, request).setNodeId(target);
+        return start(begin(Map.of(slot, move), "", PolicyWarnings::add), run -> run.move(request.getOverwrite()));
     }
 
     private List<VolumeSlot> slots(SlotVolumesRequest request) {
@@ -189,7 +239,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     private SlotVolumes restore(SlotVolumesRequest request) {
         View view = access.view();
         List<VolumeSlot> slots = slots(request);
-        Map<VolumeSlot, String> targets = new LinkedHashMap<>();
+        Map<VolumeSlot, VolumeOperation.Builder> restores = new LinkedHashMap<>();
         Map<String, String> targetByHome = new HashMap<>(); // slots that share volumes have to stay together
         for (VolumeSlot slot : slots) {
             String home = slot.require(view).getNodeId();
@@ -199,7 +249,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
             String target = new Targets(view, slot, objections)
                     .choose(atHome ? home : targetByHome.getOrDefault(home, request.getNodeId()), _ -> true);
             targetByHome.put(home, target);
-            targets.put(slot, target);
+            restores.put(slot, operation(Kind.RESTORE, request).setNodeId(target));
         }
         BackupRepository repository = orders.repository();
         List<String> names = slots.stream().map(slot -> slot.name(view)).toList();
@@ -207,19 +257,25 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                 ? List.of(repository.history().toRestore(names.getFirst(), slots.getFirst().read(view).getVolumesList(),
                         request.getBackupId()))
                 : repository.history().runToRestore(names, request.getBackupId());
-        return start(begin(targets, Kind.RESTORE, request.getStack()),
+        restores.forEach((slot, restore) -> restore.setBackupTime(backups.get(slots.indexOf(slot)).getBegan()));
+        return start(begin(restores, request.getStack(), PolicyWarnings::add),
                 run -> run.restore(backups, repository, request.getOverwrite()));
     }
 
     private SlotVolumes backUp(SlotVolumesRequest request) {
-        List<VolumeSlot> slots = slots(request);
-        for (VolumeSlot slot : slots) {
-            if (!access.scope().owns(access.store().view(), Table.SERVICES, slot.serviceId())) {
-                throw Refusal.notFound("service", slot.serviceId()).exception();
-            }
+        List<VolumeSlot> slots = new ArrayList<>(slots(request));
+        slots.forEach(this::requireOwn);
+        View view = access.store().view();
+        List<String> warnings = new ArrayList<>();
+        for (VolumeSlot absent : VolumeSlot.absentMembers(view, slots)) {
+            slots.remove(absent);
+            warnings.add(absent.name(view) + " is not saved, since it is stopped or its node is down");
         }
-        return asCluster(
-                () -> start(beginBackup(slots, request.getStack()), run -> run.backUp(request.getAccept(), () -> {})));
+        SlotVolumes first = asCluster(() -> start(
+                begin(backups(slots, operation(Kind.BACKUP, request)), request.getStack(), warnings::add),
+                run -> run.backUp(request.getAccept(), () -> {})));
+        warnings.forEach(PolicyWarnings::add);
+        return first;
     }
 
     /** A team gets the backups of its present services. */
@@ -245,36 +301,45 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         }
     }
 
-    private List<SlotVolumes> beginBackup(List<VolumeSlot> slots, String stack) {
+    private static VolumeOperation.Builder operation(Kind kind, SlotVolumesRequest request) {
+        return VolumeOperation.newBuilder().setKind(kind).setAllowUnavailable(request.getAllowUnavailable());
+    }
+
+    private List<SlotVolumes> beginUnattendedBackup(VolumeSlot slot) {
+        VolumeOperation.Builder backup = VolumeOperation.newBuilder().setKind(Kind.BACKUP).setUnattended(true);
+        return asCluster(() -> begin(backups(List.of(slot), backup), "", _ -> {}));
+    }
+
+    private Map<VolumeSlot, VolumeOperation.Builder> backups(List<VolumeSlot> slots, VolumeOperation.Builder backup) {
         View view = access.view();
-        Map<VolumeSlot, String> homes = new LinkedHashMap<>();
+        Map<VolumeSlot, VolumeOperation.Builder> backups = new LinkedHashMap<>();
         for (VolumeSlot slot : slots) {
             slot.refuseIf(view, BackupOrigin.isRehearsal(view), "is not saved: " + ResticRepository.REHEARSAL);
-            homes.put(slot, slot.require(view).getNodeId());
+            backups.put(slot, backup.clone().setNodeId(slot.require(view).getNodeId()));
         }
-        return begin(homes, Kind.BACKUP, stack);
+        return backups;
     }
 
     /** Begins all operations or none. The numbers of a run have one length, since a restore takes the start of an id. */
-    private List<SlotVolumes> begin(Map<VolumeSlot, String> targets, Kind kind, String stack) {
+    private List<SlotVolumes> begin(Map<VolumeSlot, VolumeOperation.Builder> operations, String stack,
+            Consumer<String> warnings) {
         String id = access.ids().next();
-        return access.write(tx -> {
-            List<SlotVolumes> begun = new ArrayList<>();
-            targets.forEach((slot, target) -> {
-                VolumeOperation.Builder operation =
-                        VolumeOperation.newBuilder().setId(id).setKind(kind).setNodeId(target)
-                                .setLeadership(leadership);
+        List<SlotVolumes> begun = new ArrayList<>();
+        access.write(tx -> {
+            operations.forEach((slot, operation) -> {
+                operation.setId(id).setLeadership(leadership);
                 if (!stack.isEmpty()) {
                     operation.setRunId(id).setId(String.format(Locale.ROOT, "%s.%03d", id, begun.size() + 1));
                 }
                 begun.add(new SlotEdits(tx, slot).begin(operation));
             });
-            return begun;
-        });
+            return new OperationGate(tx).admit(begun);
+        }).forEach(warnings);
+        return begun;
     }
 
     private SlotVolumes start(List<SlotVolumes> begun, Consumer<JointRun> steps) {
-        threads.execute(() -> steps.accept(JointRun.of(orders, begun)));
+        threads.execute(() -> steps.accept(JointRun.of(orders, waits, begun)));
         return begun.getFirst();
     }
 

@@ -52,6 +52,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         slot.refuseIf(tx, operation.getKind() != Kind.RESTORE && homes.isEmpty(), "has no volumes on any node yet");
         slot.refuseIf(tx, operation.getKind() == Kind.MOVE && apart.isEmpty(), "is on that node already");
         operation.setSourceNodeId(apart.map(LocalData::getNodeId).orElse(target)).addAllHomeNodeIds(nodeIds(homes));
+        operation.setSourceDown(DataNodes.isDown(tx, operation.getSourceNodeId()));
         operation.addAllVolumes(operation.getKind() == Kind.MOVE
                 ? DataGroup.of(tx, record.toBuilder().setOperation(operation).build()).names()
                 : record.getVolumesList());
@@ -130,9 +131,25 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                 && record.getOperation().getStep() != Step.ENDED;
     }
 
-    /** Has the orchestrator stop the users of the data. Their successors get no node meanwhile. */
-    public SlotVolumes stop(SlotVolumes begun) {
-        requireUnderWay(tx, begun);
+    /**
+     * Has the orchestrator stop the users of the data of all these operations, or of none. Their successors get no node meanwhile.
+     *
+     * @return the gate's veto. An unattended backup is dropped then, and does not count as an attempt
+     */
+    public static Optional<String> stop(Tx tx, List<SlotVolumes> together) {
+        together.forEach(begun -> requireUnderWay(tx, begun));
+        Optional<String> veto = new OperationGate(tx).veto(together);
+        for (SlotVolumes begun : together) {
+            if (veto.isEmpty()) {
+                new SlotEdits(tx, VolumeSlot.of(begun)).stopUsers(begun);
+            } else if (begun.getOperation().getUnattended()) {
+                VolumeSlot.of(begun).change(tx, SlotVolumes.Builder::clearOperation);
+            }
+        }
+        return veto;
+    }
+
+    private void stopUsers(SlotVolumes begun) {
         Kind kind = begun.getOperation().getKind();
         List<Task> users = DataGroup.of(tx, begun).tasksAgainst(kind);
         slot.requireNone(tx,
@@ -146,12 +163,12 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                     user.tasks(tx, one -> TaskFacts.isAlive(one) && (kind == Kind.BACKUP || Rejections.isOnNode(one)));
             user.refuseIf(tx, alive.size() > 1, "has two tasks; try again when its update has ended");
         }
-        evict(Stream.concat(users.stream(), slot.tasks(tx, TaskFacts::isAlive).stream()));
-        return goTo(Step.STOPPED);
+        evict(new OperationGate(tx).stoppedBy(begun));
+        goTo(Step.STOPPED);
     }
 
     /** Lets the task start again, while the operation goes on. */
-    SlotVolumes resume(SlotVolumes begun) {
+    public SlotVolumes resume(SlotVolumes begun) {
         requireUnderWay(tx, begun);
         return goTo(Step.COPYING);
     }
@@ -214,18 +231,23 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
             }
         } else {
             begun.getVolumesList()
-                    .forEach(name -> DataRecord.change(tx, name, record -> restored(record, target, arrived)));
+                    .forEach(name -> DataRecord.change(tx, name,
+                            record -> restored(record, begun.getOperation(), arrived)));
+            slot.change(tx, SlotVolumes.Builder::clearRejoins);
         }
         return goTo(Step.STARTING);
     }
 
     /** A volume that the slot has got after its backup keeps the files that it has there, or begins empty. */
-    private void restored(DataRecord record, String target, Collection<String> arrived) {
+    private void restored(DataRecord record, VolumeOperation restore, Collection<String> arrived) {
+        String target = restore.getNodeId();
         SequencedSet<String> users = new LinkedHashSet<>(List.of(slot.name(tx)));
         Optional<LocalData> home = record.usedBy(slot.name(tx));
         home.ifPresent(copy -> users.addAll(new DataUsers(tx, copy).sharingWith(slot.use(tx))));
         if (arrived.contains(record.name())) {
+            List<LocalData> before = record.copies();
             record.choose(List.copyOf(users), record.onOrNew(target), Evidence.EXISTS, tx.now());
+            new ReplacedCopies(tx, record).note(before, restore);
             // By this id a cluster whose state went back to a backup recognizes the successor of its copy.
             home.filter(old -> record.present(old).getState() == LocalData.State.STALE)
                     .ifPresent(old -> record.put(record.onOrNew(target).toBuilder().setId(old.getId())));

@@ -5,6 +5,7 @@ import io.osmia.store.DataNodes;
 import io.osmia.store.DataRecord;
 import io.osmia.store.DataUse;
 import io.osmia.store.DataUsers;
+import io.osmia.store.Rejoins;
 import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -130,6 +131,7 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
 
     private SlotVolumes releaseToAnyNode(DataUse use) {
         edits().requireIdle("", use.written(), "");
+        new Rejoins(tx, use).released(true);
         for (String name : use.written()) {
             DataRecord.change(tx, name, record -> {
                 List<String> users = new ArrayList<>(List.of(use.user()));
@@ -145,6 +147,7 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
     /** @param evidence what the node has to find in the chosen copy */
     private void choose(DataUse use, String nodeId, Function<LocalData, Evidence> evidence) {
         edits().requireIdle(nodeId, use.written(), "");
+        noteRejoin(use, nodeId);
         for (String name : use.written()) {
             DataRecord record = new DataRecord(tx, name);
             LocalData target = copyOn(nodeId, record, use.user());
@@ -163,6 +166,14 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         }
         // The node checks these tasks against the records of their assignment.
         edits().evict(DataUse.tasks(tx, nodeId, use.written()).filter(SlotRelease::isUnstarted));
+    }
+
+    /** Only its node knows of a volume that was emptied, and holds the task back for it. */
+    private void noteRejoin(DataUse use, String nodeId) {
+        Rejoins rejoins = new Rejoins(tx, use);
+        List<LocalData> kept = use.homes(tx).stream().filter(home -> home.getNodeId().equals(nodeId)).toList();
+        rejoins.released(
+                rejoins.isEmptyOn(nodeId) || isHeldBack(kept) || (!kept.isEmpty() && use.slot(tx).getRejoins()));
     }
 
     /** A user who names a node means its files, also if only an engine that it does not use now has them. */

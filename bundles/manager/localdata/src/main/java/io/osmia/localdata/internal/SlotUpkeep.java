@@ -17,6 +17,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
+import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
@@ -128,7 +129,8 @@ final class SlotUpkeep {
         if (DataSlots.RECORDS.get(view, key).equals(DataSlots.RECORDS.empty())) {
             return List.of();
         }
-        if (!hasEndedEvictions(view, slot) && unbound(view, slot).isEmpty() && !isOver(view, slot)) {
+        if (!hasEndedEvictions(view, slot) && unbound(view, slot).isEmpty() && !isOver(view, slot)
+                && !hasLostStop(view, slot)) {
             return List.of();
         }
         return List.of(Edit.of("data of slot", key, tx -> {
@@ -138,6 +140,9 @@ final class SlotUpkeep {
             unbound.forEach(name -> DataRecord.change(tx, name, record -> record.forget(List.of(slot.name(tx)))));
             if (hasEndedEvictions(tx, slot)) {
                 slot.change(tx, stored -> stored.clearEvictedTaskIds().clearLostTaskIds());
+            }
+            if (hasLostStop(tx, slot)) {
+                slot.change(tx, SlotVolumes.Builder::clearStopped);
             }
             slot.change(tx, stored -> stored.clearVolumes().addAllVolumes(kept));
             if (isOver(tx, slot)
@@ -149,8 +154,15 @@ final class SlotUpkeep {
 
     /** The record may have evicted the tasks of other services, so it outlives its own until they have ended. */
     private static boolean isOver(View view, VolumeSlot slot) {
-        return DataUse.policy(view, slot.serviceId()) == VolumePolicy.DISPOSABLE
-                && slot.stored(view).getEvictedTaskIdsCount() == 0;
+        SlotVolumes stored = slot.stored(view);
+        // The restart of a slot without local data has left its record.
+        boolean unused = stored.getVolumesCount() == 0 && !stored.hasOperation() && !slot.use(view).isUser();
+        return (unused || DataUse.policy(view, slot.serviceId()) == VolumePolicy.DISPOSABLE)
+                && stored.getEvictedTaskIdsCount() == 0;
+    }
+
+    private static boolean hasLostStop(View view, VolumeSlot slot) {
+        return slot.stored(view).getStopped() && !SlotControl.canStayStopped(view, slot);
     }
 
     /** The data that the slot has used, and that the service's present policy no longer keeps. */

@@ -36,6 +36,7 @@ public record StaleCopies(StoreAccess access, Orders orders, VolumeSlot slot) {
                 "has to run on an active node before its stale copies are deleted");
         List<LocalData> copies = new ArrayList<>(DataSlots.ownCopies(view, slot.name(view), record));
         record.getVolumesList().forEach(name -> copies.addAll(new DataRecord(view, name).unrecorded()));
+        requireNoneNewer(view, copies);
         for (LocalData copy : copies) {
             if (copy.getKeepsReplaced() && view.get(Table.NODES, copy.getNodeId()) != null) {
                 run(copy, VolumeNodes.order(Action.PURGE, copy.getName()));
@@ -47,6 +48,19 @@ public record StaleCopies(StoreAccess access, Orders orders, VolumeSlot slot) {
             }
         }
         return slot.read(access.view());
+    }
+
+    /** Rule 4.9.17. */
+    private void requireNoneNewer(View view, List<LocalData> own) {
+        for (LocalData copy : slot.use(view).missed(view)) {
+            slot.refuseIf(view, copy.hasRestoredBackup(), "has newer writes on " + DataNodes.describe(view, copy)
+                    + "; first choose the copy to keep with 'osmia volume release " + slot.name(view) + " NODE'");
+        }
+        for (LocalData copy : own) {
+            slot.refuseIf(view, ReplacedCopies.awaitsComparison(copy) && !NamedVolumes.isFolder(copy.getName()),
+                    "may have newer writes on " + DataNodes.describe(view, copy)
+                            + "; try again when that node has measured them, or remove the node");
+        }
     }
 
     /** A folder may be shared storage, so its user has to delete it; the record goes once that is done. */

@@ -10,6 +10,7 @@ import io.osmia.store.DataNodes;
 import io.osmia.store.DataRecord;
 import io.osmia.store.DataSlots;
 import io.osmia.store.DataUse;
+import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -59,6 +60,20 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
         }
         slots.sort(Comparator.comparing(slot -> slot.name(view)));
         return slots;
+    }
+
+    /** Those of the slots without which a backup goes on: absent members of a service with a limit, if another one is there. */
+    static List<VolumeSlot> absentMembers(View view, List<VolumeSlot> slots) {
+        return slots.stream()
+                .filter(slot -> StopGate.limits(slot.spec(view), StopGate.Origin.COMMAND) && slot.use(view).isMember()
+                        && slot.isAbsent(view)
+                        && slots.stream()
+                                .anyMatch(other -> other.serviceId.equals(slot.serviceId) && !other.isAbsent(view)))
+                .toList();
+    }
+
+    private boolean isAbsent(View view) {
+        return stored(view).getStopped() || DataNodes.isDown(view, read(view).getNodeId());
     }
 
     public SlotVolumes read(View view) {

@@ -51,7 +51,7 @@ class BackupTimerTest {
         }).review(running, slots);
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(events).containsSequence("saved", "starting", "running", "running", "saved");
+        assertThat(events).containsSequence("saved", "starting", "running", "running", "running", "saved");
     }
 
     @Test

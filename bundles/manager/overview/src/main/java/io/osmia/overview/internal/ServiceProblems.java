@@ -388,10 +388,12 @@ final class ServiceProblems {
                 .map(Texts::name).sorted().collect(Collectors.joining(", "));
         String cause = lost + " of " + counts.getRunning() + " tasks are on nodes that are down: " + nodes + ".";
         String step = "Start those nodes again, or remove them.";
-        if (byNode.keySet().stream().flatMap(id -> facts.view().find(Table.TASKS, By.node(id)).stream()).anyMatch(
-                task -> task.getServiceId().equals(service.getId()) && PinnedTasks.isKept(facts.view(), task))) {
+        Optional<Task> kept = facts.view().find(Table.TASKS, By.service(service.getId())).stream()
+                .filter(task -> PinnedTasks.isKept(facts.view(), task)).min(TaskFacts.BY_SLOT);
+        if (kept.isPresent()) {
             cause += " They stay with their data, and get traffic while their machines answer.";
-            step = "Start those nodes again. If a machine is off for good, use 'osmia volume restore' or 'osmia volume release'.";
+            step = "Start those nodes again. If a machine is off for good, "
+                    + PinnedTasks.advice(facts.view(), kept.get());
         }
         return withTask(problem(TASKS_LOST, lost == counts.getRunning(), cause).next(step, command("ps")), null);
     }

@@ -22,6 +22,7 @@ import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.osmia.RebalanceRequest;
 import io.osmia.wire.osmia.RollBackStackRequest;
 import io.osmia.wire.osmia.SetTeamRequest;
+import io.osmia.wire.osmia.SlotRequest;
 import io.osmia.wire.osmia.SlotVolumesRequest;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.osmia.TrialRequest;
@@ -51,7 +52,7 @@ public final class FeatureGate {
     private static final Set<String> METHODS =
             Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "CreateContainer", "Login",
                     "Rebalance", "SetPluginSettings", "SetIssuer", "CreateResource", "UpdateResource", "MoveVolumes",
-                    "CreateSecret", "AddAlert", "BackUpVolumes", "RestoreVolumes",
+                    "CreateSecret", "AddAlert", "BackUpVolumes", "RestoreVolumes", "RestartSlot", "StopSlot",
                     "SetTeam", "IssueClientCertificate", "Run", "SubmitDeployment", "DeployStack", "RollBackStack");
 
     private FeatureGate() {}
@@ -89,6 +90,7 @@ public final class FeatureGate {
             case TrustedIssuer issuer -> Stream.of(Feature.ISSUERS);
             case LoginRequest login -> Stream.of(Feature.REGISTRY_LOGIN);
             case SlotVolumesRequest slot -> Stream.of(Feature.LOCAL_VOLUMES);
+            case SlotRequest slot -> Stream.of(Feature.STOPPED_SLOT);
             case AddAlertRequest add -> Stream.of(Feature.ALERTS);
             case RebalanceRequest rebalance -> Stream.of(Feature.REBALANCE);
             case CreateContainerRequest create -> Stream.of(Feature.CONTAINERS);

@@ -30,8 +30,12 @@ abstract class ServiceChangeCommand extends SessionCommand {
 
     /** @param rollback whether the service is rolled back on purpose */
     final void reportAndWait(Service changed, String sentence, boolean rollback) {
+        report(changed, sentence);
+        wait.await(session, changed, rollback, output.isQuiet());
+    }
+
+    final void report(Service changed, String sentence) {
         output.print(session, changed.getId(), changed.getId(), sentence);
         session.out().flush();
-        wait.await(session, changed, rollback, output.isQuiet());
     }
 }

@@ -15,6 +15,8 @@ public final class ServiceCommands {
                     Entry.command("inspect", ServiceInspect::new).calling("Control/GetService"),
                     Entry.command("update", ServiceUpdate::new).calling("Control/UpdateService"),
                     Entry.command("restart", ServiceRestart::new).calling("Control/UpdateService"),
+                    Entry.command("stop", ServiceStop::new).calling("LocalVolumes/StopSlot"),
+                    Entry.command("start", ServiceStart::new).calling("LocalVolumes/StartSlot"),
                     Entry.command("promote", ServicePromote::new).calling("Promotions/PromoteService"),
                     Entry.command("rollback", ServiceRollback::new).calling("Control/UpdateService"),
                     Entry.command("history", ServiceHistory::new).calling("Revisions/ListRevisions"),

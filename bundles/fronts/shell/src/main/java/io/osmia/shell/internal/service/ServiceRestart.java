@@ -5,9 +5,13 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-@Command(name = "restart", description = "Replace all tasks of a service, at the pace of an update.")
+@Command(name = "restart", description = "Replace all tasks of a service, at the pace of an update; or that of one slot, such as db.2.")
 final class ServiceRestart extends ServiceChangeCommand {
+
+    @Option(names = "--allow-unavailable", description = "Stop tasks even if more replicas are then unready than --max-unavailable allows.")
+    private boolean allowUnavailable;
 
     ServiceRestart(NodeConnection session) {
         super(session);
@@ -16,6 +20,10 @@ final class ServiceRestart extends ServiceChangeCommand {
     @Override
     protected void run() throws Exception {
         wait.check();
+        if (ServiceSlot.isName(service)) {
+            restart(ServiceSlot.find(session, service));
+            return;
+        }
         Service updated = OptimisticUpdate.of(this::restart);
         reportAndWait(updated,
                 "the tasks of service " + updated.getSpec().getAnnotations().getName() + " are being replaced", false);
@@ -26,5 +34,11 @@ final class ServiceRestart extends ServiceChangeCommand {
         ServiceSpec.Builder spec = found.getSpec().toBuilder();
         spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
         return ServiceUpdate.submit(session, found, spec);
+    }
+
+    private void restart(ServiceSlot slot) {
+        slot.awaitEnd(session.localVolumes().restartSlot(slot.request(allowUnavailable)), wait);
+        // The status of an earlier rollback remains, and is no failure of this command.
+        reportAndWait(slot.service(), "the task of " + slot.name() + " is being replaced", true);
     }
 }

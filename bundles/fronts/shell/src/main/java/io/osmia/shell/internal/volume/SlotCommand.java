@@ -1,13 +1,16 @@
 package io.osmia.shell.internal.volume;
 
+import com.google.protobuf.Timestamp;
 import io.osmia.model.FeatureLevel;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.text.Age;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.SlotVolumesRequest;
+import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,13 +29,17 @@ abstract class SlotCommand extends SessionCommand {
         @Option(names = "--overwrite", description = "Replace the files that these volumes have on that node; they stay until 'volume discard'.")
         private boolean overwrite;
 
+        @Option(names = "--allow-unavailable", description = "Stop tasks even if more replicas are then unready than --max-unavailable allows.")
+        private boolean allowUnavailable;
+
         Move(NodeConnection session) {
             super(session);
         }
 
         @Override
         protected void run() {
-            new VolumeOperations(session).move(request(node).setOverwrite(overwrite).build());
+            new VolumeOperations(session)
+                    .move(request(node).setOverwrite(overwrite).setAllowUnavailable(allowUnavailable).build());
         }
     }
 
@@ -95,6 +102,9 @@ abstract class SlotCommand extends SessionCommand {
         @Option(names = "--accept", description = "The data are right, although they have shrunk or begun anew; older backups may go.")
         private boolean accept;
 
+        @Option(names = "--allow-unavailable", description = "Stop tasks even if more replicas are then unready than --max-unavailable allows.")
+        private boolean allowUnavailable;
+
         Backup(NodeConnection session) {
             super(session);
         }
@@ -103,7 +113,8 @@ abstract class SlotCommand extends SessionCommand {
         protected void run() {
             VolumeOperations operations = new VolumeOperations(session);
             for (SlotVolumes slot : operations
-                    .awaitRun(session.localVolumes().backUpVolumes(slotOrStack("").setAccept(accept).build()))) {
+                    .awaitRun(session.localVolumes().backUpVolumes(
+                            slotOrStack("").setAccept(accept).setAllowUnavailable(allowUnavailable).build()))) {
                 operations.print(slot, "is saved as backup " + slot.getOperation().getId());
                 if (!slot.getBackupDoubt().isEmpty()) {
                     session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()
@@ -136,6 +147,11 @@ abstract class SlotCommand extends SessionCommand {
                 operations.print(slot, "is restored on " + NodeNames.ask(session).get(slot.getNodeId())
                         + (slot.getReplacedOnNodeIdsCount() == 0 ? ""
                                 : "; the replaced files stay until 'osmia volume discard'"));
+                if (slot.getOperation().hasBackupTime()) {
+                    Timestamp time = slot.getOperation().getBackupTime();
+                    session.err().println("osmia: its backup is from " + Instant.ofEpochSecond(time.getSeconds()) + ", "
+                            + Age.of(time, session.now()));
+                }
             }
         }
     }

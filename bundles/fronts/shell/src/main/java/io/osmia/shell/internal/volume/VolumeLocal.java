@@ -10,6 +10,7 @@ import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Service;
 import java.util.Comparator;
 import java.util.List;
@@ -47,8 +48,7 @@ final class VolumeLocal extends SessionCommand {
                         String.join(",", slot.getVolumesList()),
                         nodes.get(slot.getNodeId()), formerCopies(slot, nodes),
                         backup(slot),
-                        slot.getLeftOnNodeId().isEmpty() ? VolumeOperations.progress(slot)
-                                : "without its data, which are on " + nodes.get(slot.getLeftOnNodeId())));
+                        state(slot, nodes)));
         for (LocalData copy : answer.getDataList()) {
             if (slots.stream().noneMatch(slot -> shows(slot, copy))) {
                 table.row("", copy.getName(), nodes.get(copy.getNodeId()), "", "", state(copy));
@@ -61,6 +61,18 @@ final class VolumeLocal extends SessionCommand {
         List<String> nodes = copy.getFormer() ? slot.getFormerNodeIdsList() : List.of(slot.getNodeId());
         return slot.getVolumesList().contains(copy.getName()) && nodes.contains(copy.getNodeId())
                 && copy.getState() != LocalData.State.LOST;
+    }
+
+    private static String state(SlotVolumes slot, NodeNames nodes) {
+        if (!slot.getLeftOnNodeId().isEmpty()) {
+            return "without its data, which are on " + nodes.get(slot.getLeftOnNodeId());
+        }
+        boolean idle = slot.getOperation().getStep() == VolumeOperation.Step.ENDED;
+        if (idle && slot.getStopped()) {
+            return "stopped";
+        }
+        return idle && !slot.getWaiting().isEmpty() ? "backup, waiting: " + slot.getWaiting()
+                : VolumeOperations.progress(slot);
     }
 
     private static String state(LocalData copy) {

@@ -68,9 +68,9 @@ public record VolumeOperations(NodeConnection session) {
         SlotVolumes slot = begun;
         String shown = "";
         while (slot.getOperation().getStep() != Step.ENDED) {
-            if (AtTerminal.is(session.err()) && !shown.equals(progress(slot))) {
+            if ((AtTerminal.is(session.err()) || !slot.getWaiting().isEmpty()) && !shown.equals(progress(slot))) {
                 shown = progress(slot);
-                session.err().println(name + ": " + shown);
+                session.err().println(VisibleText.line(name + ": " + shown));
                 session.err().flush();
             }
             session.surroundings().pause().accept(POLL);
@@ -91,6 +91,9 @@ public record VolumeOperations(NodeConnection session) {
     static String progress(SlotVolumes slot) {
         VolumeOperation operation = slot.getOperation();
         String kind = operation.getKind().name().toLowerCase(Locale.ROOT);
+        if (!slot.getWaiting().isEmpty() && operation.getStep() != Step.ENDED) {
+            return kind + ", waiting: " + slot.getWaiting();
+        }
         return switch (operation.getStep()) {
             case COPYING -> kind + ", copying";
             case STOPPED -> kind + ", copying with the task stopped";

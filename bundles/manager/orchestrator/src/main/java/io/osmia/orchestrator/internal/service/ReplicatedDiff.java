@@ -6,6 +6,7 @@ import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.PinnedTasks;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
@@ -56,7 +57,8 @@ public final class ReplicatedDiff {
      * same slots.
      */
     private TaskDiff shrink(int wanted) {
-        List<Slot> order = ScaleDown.order(live, task -> PinnedTasks.isKept(view, task));
+        List<Slot> order = DataScheduling.hasIdentities(view, service) ? live
+                : ScaleDown.order(live, task -> PinnedTasks.isKept(view, task));
         clearDead();
         for (Slot slot : order.subList(wanted, order.size()).reversed()) {
             SlotTasks.tasks(view, slot.key()).forEach(this::remove);

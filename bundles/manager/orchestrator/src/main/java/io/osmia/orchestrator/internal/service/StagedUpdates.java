@@ -18,6 +18,7 @@ import io.osmia.settings.Dependencies;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
+import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -170,7 +171,7 @@ final class StagedUpdates {
         return edits;
     }
 
-    /** Whether each slot of the set has a running task. Slots that wait for a lost or paused node do not count. */
+    /** Whether each slot of the set has a running task. Slots that are stopped, or wait for a lost or paused node, do not count. */
     private boolean runs(TaskSet set, TaskDiff diff, Instant now) {
         View view = set.view();
         Predicate<Slot> serves = slot -> slot.tasks().stream().anyMatch(task -> TaskStates.serves(view, task));
@@ -178,7 +179,8 @@ final class StagedUpdates {
                 && (diff.keep().isEmpty() || diff.keep().stream().anyMatch(serves))
                 && diff.keep().stream().allMatch(slot -> serves.test(slot)
                         || SlotTasks.onPausedNode(view, slot.key())
-                        || slot.tasks().stream().anyMatch(task -> orchestrator.lost.keeps(view, task, now)));
+                        || slot.tasks().stream().anyMatch(task -> orchestrator.lost.keeps(view, task, now)
+                                || DataScheduling.isStopped(view, task)));
     }
 
     private Optional<Edit> watchNewSet(

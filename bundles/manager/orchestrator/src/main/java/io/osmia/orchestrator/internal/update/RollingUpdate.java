@@ -304,6 +304,9 @@ final class RollingUpdate {
         if (task != null) {
             failures.observe(task, rules, now);
         }
+        if (task != null && DataScheduling.isStopped(view, task)) {
+            return new SlotProgress(work.task(), now);
+        }
         if (task != null && isCancelled(task) && Successors.isPredecessorRestarting(SlotTasks.tasks(view, key), task)) {
             return work; // otherwise the restarted task would be replaced at once, as one that does not run
         }

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Port;
+import io.osmia.model.DataClaims;
 import io.osmia.model.Sha256;
 import io.osmia.settings.StartPeriod;
 import io.osmia.settings.workload.ContainerParts;
@@ -70,10 +71,15 @@ public final class TaskMapping {
                 task.getAnnotations().getLabelsMap(),
                 task.getServiceAnnotations().getLabelsMap(),
                 HostAccessMapping.addTo(Workloads.of(task.getSpec().getGeneric().getKind(),
-                        StartPeriod.extended(container, task)), task),
+                        withRejoin(StartPeriod.extended(container, task), task)), task),
                 Workloads.resources(task.getSpec().getResources(), task.getAssignedGenericResourcesList()),
                 ports(task),
                 ContainerParts.driver(task.getLogDriver()));
+    }
+
+    /** Rule 4.9.15. The variable is not in the task's spec, which has to equal that of its service. */
+    private static ContainerSpec withRejoin(ContainerSpec container, Task task) {
+        return DataClaims.of(task).getRejoins() ? container.toBuilder().addEnv("OSMIA_REJOIN=1").build() : container;
     }
 
     /** The ports that the service publishes, as assigned by the allocator. */
