@@ -118,6 +118,13 @@ class NetworkIT {
     }
 
     @Nested
+    class Probes extends ProbeCases {
+        Probes() {
+            super(cluster, docker.image());
+        }
+    }
+
+    @Nested
     @LongTest
     class ProxyExample extends ProxyExampleCase {
         ProxyExample() {

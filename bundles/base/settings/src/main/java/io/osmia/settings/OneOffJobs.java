@@ -43,7 +43,7 @@ public final class OneOffJobs {
                 job.getAnnotationsBuilder().removeLabels(key);
             }
         }
-        for (Setting<?> setting : ServiceSettings.TABLE.settings()) {
+        for (Setting<?> setting : ServiceSettings.TABLE.expanded(service)) {
             if (setting.problem(job.build()).isPresent()) {
                 setting.set(job, "");
             }

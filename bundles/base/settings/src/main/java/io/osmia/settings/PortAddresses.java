@@ -132,9 +132,10 @@ public final class PortAddresses {
         return ports.allMatch(port -> first.of(port).equals(second.of(port)));
     }
 
-    /** The annotations with the addresses and routes of the source. Wherever ports are copied, these have to go with them. */
+    /** The annotations with the addresses, roles and routes of the source. Wherever ports are copied, these have to go with them. */
     public static Annotations copied(Annotations source, Annotations to) {
         Annotations copy = copied(PORT_ADDRESSES.key(), source, to);
+        copy = copied(ServiceSettings.PORT_ROLES.key(), source, copy);
         for (String key : RouteLabels.KEYS) {
             copy = copied(key, source, copy);
         }

@@ -10,6 +10,7 @@ import io.osmia.model.ExecutorNeed;
 import io.osmia.model.HostPorts;
 import io.osmia.settings.Setting.Flag.Kind;
 import io.osmia.wire.HttpRoute;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.RouteMiddleware;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -29,6 +30,7 @@ public final class ServiceSettings {
     public static final String MACHINE = "Devices and the machine (the node has to allow them)";
     public static final String PLACEMENT = "Placement";
     public static final String NAMES = "Name resolution";
+    public static final String PROBES = "Readiness and roles";
     private static final String AVAILABILITY = "Start order, drains and lost nodes";
     private static final String DATA = "Local volumes";
     private static final String PERIODIC = "Periodic jobs";
@@ -156,10 +158,6 @@ public final class ServiceSettings {
                     .flag("--max-unavailable").modes(Modes.REPLICATED).level(7, "a limit of unavailable replicas")
                     .describe("Updates, drains and backups wait if they would leave more replicas than this unready.",
                             "1"));
-    public static final Setting<String> READY = add(label(AVAILABILITY, "osmia.ready", text("PROBE"))
-            .ofContainer().flag("--ready").modes(Modes.NO_JOBS).level(7, "a readiness probe")
-            .describe("A task that fails this probe gets no new connections, and is not restarted for it.",
-                    "http://:8080/ready"));
 
     public static final Setting<NodeLossPolicy> ON_NODE_LOST = add(label(AVAILABILITY, "osmia.on-node-lost",
             ValueType.of("POLICY", NodeLossPolicy::parse, "replace", "keep"))
@@ -174,6 +172,30 @@ public final class ServiceSettings {
             .refusedIf(spec -> StopDelay.of(spec).compareTo(StopDelay.LONGEST) > 0, "give at most 10m")
             .describe("How long a task in a network runs on after it has lost its traffic, for proxies that poll."
                     + " Default: 1s, or 20s with labels for Traefik.", "5s"));
+
+    // Rules 5.15, 6.16
+    public static final Setting<Probe> READY =
+            add(label(PROBES, ProbeResults.READY_LABEL, ValueType.of("PROBE", ProbeLabels::parse))
+                    .ofContainer().flag("--ready").modes(Modes.NO_JOBS).level(7, "a readiness probe")
+                    .describe("A task that fails this probe gets no new connections, and is not restarted for it."
+                            + " Forms: http://:PORT/PATH, tcp://:PORT, exec:COMMAND.", "http://:8080/ready"));
+    public static final Setting<Probe> ROLE =
+            add(label(PROBES, ProbeLabels.ROLE_PREFIX + Setting.ANY_NAME, READY.type())
+                    .ofContainer().flag("--role", Kind.SHARED).modes(Modes.NO_JOBS).level(7, "a role of tasks")
+                    .rule((_, spec) -> ProbeLabels.problemOfRoles(spec))
+                    .refusedIf(spec -> spec.getEndpoint().getMode() == EndpointSpec.ResolutionMode.DNSRR,
+                            "a role needs a virtual address; use the endpoint mode vip")
+                    .describe("The name NAME.SERVICE leads to the tasks that pass this probe.",
+                            "http://:8008/primary"));
+    public static final Setting<Duration> PROBE_PERIOD =
+            add(label(PROBES, "osmia.probe-period", TIME.map(ProbeLabels::checkedPeriod))
+                    .ofContainer().flag("--probe-period").byDefault("2s").modes(Modes.NO_JOBS).level(7)
+                    .describe("How often the probes for readiness and roles run.", "10s"));
+    public static final Setting<PortRoles> PORT_ROLES =
+            add(label(PROBES, "osmia.port-roles", ValueType.of("PORT=ROLE", PortRoles::parse))
+                    .flag("--port-role", Kind.REPEATED).byDefault("").modes(Modes.NO_JOBS).level(7)
+                    .rule(PortRoles::problem)
+                    .describe("This published port leads only to the tasks with this role.", "5432=primary"));
 
     /** The cluster can have this label too. */
     public static final Setting<String> VOLUMES = add(label(DATA, "osmia.volumes", oneOf("stay", "disposable"))

@@ -23,6 +23,9 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
         @Nullable String defaultText, Modes modes, @Nullable Setting<?> parent, Gate gate, List<Rule<T>> rules,
         String sentence, String example) {
 
+    /** Ends the key of a setting that stands for several labels, whose last parts the user chooses. */
+    static final String ANY_NAME = "NAME";
+
     /** The flag of {@code service create} and {@code service update}. Its name is empty if there is none. */
     public record Flag(String name, Kind kind) {
         public enum Kind {
@@ -49,6 +52,22 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
 
     public static <T> Builder<T> label(String topic, String key, ValueType<T> type) {
         return new Builder<>(topic, key, type);
+    }
+
+    boolean covers(String label) {
+        return key.endsWith(ANY_NAME) ? label.regionMatches(0, key, 0, key.length() - ANY_NAME.length())
+                : label.equals(key);
+    }
+
+    /** This setting; or, if it stands for several labels, one setting for each of them in the spec, also in the wrong place. */
+    Stream<Setting<?>> expanded(ServiceSpec spec) {
+        if (!key.endsWith(ANY_NAME)) {
+            return Stream.of(this);
+        }
+        return Stream.of(spec.getAnnotations().getLabelsMap(), spec.getTask().getContainer().getLabelsMap())
+                .flatMap(labels -> labels.keySet().stream()).filter(this::covers).sorted()
+                .map(label -> new Setting<>(topic, label, type, ofContainer, flag, defaultText, modes, parent, gate,
+                        rules, sentence, example));
     }
 
     /** Whether the spec has the label, valid or not. */
@@ -116,7 +135,7 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
 
     private String refusal(Map<String, String> labels, String problem) {
         // A status with a long description would exceed gRPC's limit for trailers.
-        return (ofContainer ? "container label " : "label ") + key + "='"
+        return (ofContainer ? "container label " : "label ") + UnknownLabel.shortened(key) + "='"
                 + UnknownLabel.shortened(labels.getOrDefault(key, "")) + "': " + problem;
     }
 

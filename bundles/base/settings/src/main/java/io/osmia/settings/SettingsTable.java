@@ -23,9 +23,13 @@ public record SettingsTable(List<Setting<?>> settings) {
         settings = List.copyOf(settings);
     }
 
+    List<Setting<?>> expanded(ServiceSpec spec) {
+        return settings.stream().flatMap(setting -> setting.expanded(spec)).toList();
+    }
+
     /** Why the API refuses the labels of a spec. */
     public Optional<String> problem(ServiceSpec spec) {
-        return settings.stream()
+        return expanded(spec).stream()
                 .flatMap(setting -> setting.problem(spec).or(() -> misplacedRight(setting, spec)).stream())
                 .findFirst()
                 .or(() -> unknownPartOfSchedule(spec));
@@ -35,7 +39,8 @@ public record SettingsTable(List<Setting<?>> settings) {
     private static Optional<String> misplacedRight(Setting<?> setting, ServiceSpec spec) {
         boolean misplaced = setting.ofContainer() ? spec.getAnnotations().containsLabels(setting.key())
                 : spec.getTask().getContainer().containsLabels(setting.key()) && setting.equals(DOCKER_SOCKET);
-        return misplaced ? Optional.of("label " + setting.key() + " " + place(setting)) : Optional.empty();
+        return misplaced ? Optional.of("label " + UnknownLabel.shortened(setting.key()) + " " + place(setting))
+                : Optional.empty();
     }
 
     private static String place(Setting<?> setting) {
@@ -57,7 +62,7 @@ public record SettingsTable(List<Setting<?>> settings) {
 
     /** The gates of the settings that the spec uses. */
     public Stream<Setting.Gate> gates(ServiceSpec spec) {
-        return settings.stream().filter(setting -> setting.isSet(spec)).map(Setting::gate)
+        return expanded(spec).stream().filter(setting -> setting.isSet(spec)).map(Setting::gate)
                 .filter(gate -> gate.applies().test(spec));
     }
 
@@ -67,7 +72,7 @@ public record SettingsTable(List<Setting<?>> settings) {
     }
 
     public Optional<Setting<?>> named(String key) {
-        return settings.stream().filter(setting -> setting.key().equals(key)).findFirst();
+        return settings.stream().filter(setting -> setting.covers(key)).findFirst();
     }
 
     /** The first unknown labels of the service and of its container. */

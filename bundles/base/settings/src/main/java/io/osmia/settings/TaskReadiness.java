@@ -16,6 +16,6 @@ public final class TaskReadiness {
     }
 
     public static boolean isProbed(Task task) {
-        return task.getSpec().getContainer().containsLabels(ServiceSettings.READY.key());
+        return ProbeLabels.readiness(task.getSpec()).isPresent();
     }
 }

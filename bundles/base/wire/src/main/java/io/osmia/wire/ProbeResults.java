@@ -13,6 +13,10 @@ import java.util.List;
  */
 public record ProbeResults(boolean ready, List<String> roles) {
 
+    public static final ProbeResults NONE = new ProbeResults(false, List.of());
+    /** The container label with the readiness probe. */
+    public static final String READY_LABEL = "osmia.ready";
+
     private static final int READY = UndeclaredField.TASK_READY.number;
     private static final int ROLES = UndeclaredField.TASK_ROLES.number;
 

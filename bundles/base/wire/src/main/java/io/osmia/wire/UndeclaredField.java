@@ -2,6 +2,7 @@ package io.osmia.wire;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.TaskStatus;
 import io.osmia.wire.swarmkit.UpdateStatus;
@@ -25,6 +26,8 @@ public enum UndeclaredField {
     TASK_READY(TaskStatus.class, 1011),
     /** Repeated text; see {@link ProbeResults}. */
     TASK_ROLES(TaskStatus.class, 1012),
+    /** Repeated text; see {@link RoleAddresses}. */
+    ROLE_ADDRESSES(Endpoint.VirtualIP.class, 1001),
     /** A mark of the message. */
     MASS_SILENCE(NodeStatus.class, 1001),
     /** A fixed64; see {@link UpdateCodes}. */

@@ -10,11 +10,13 @@ import io.osmia.settings.ClusterLimit;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.OneOffJobs;
 import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.RenewalAction;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
 import io.osmia.settings.StrategyWeight;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.node.OptionalBundle;
 import io.osmia.wire.Ipv6Visitors;
@@ -146,6 +148,12 @@ public record Feature(int level, String text) {
         if (task.getSpec().getContainer().containsLabels(ServiceSettings.ON_SECRET_RENEWAL.key())
                 && !RenewalAction.of(task.getSpec()).restarts()) {
             used.add(of(ServiceSettings.ON_SECRET_RENEWAL.gate()));
+        }
+        if (TaskReadiness.isProbed(task)) {
+            used.add(of(ServiceSettings.READY.gate()));
+        }
+        if (!ProbeLabels.roles(task.getSpec()).isEmpty()) {
+            used.add(of(ServiceSettings.ROLE.gate()));
         }
         if (OneOffJobs.is(task.getSpec())) {
             used.add(of(ServiceSettings.ONE_OFF.gate()));

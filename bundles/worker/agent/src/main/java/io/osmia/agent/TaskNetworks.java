@@ -4,6 +4,9 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +40,9 @@ public interface TaskNetworks {
      */
     void connect(Task task, OptionalLong holder, List<PortConfig> hostPorts)
             throws ExecutorException, InterruptedException;
+
+    /** Opens a TCP socket in the network namespace with this path, which needs root. Only for platform threads. */
+    SocketChannel socket(Path namespace) throws IOException;
 
     /** The ports in mode host of a connected task, with the numbers that the node has chosen. */
     List<PortConfig> hostPorts(String taskId);

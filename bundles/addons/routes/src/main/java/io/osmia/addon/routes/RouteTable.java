@@ -4,6 +4,7 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.wire.HttpRoute;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.Ipv6Visitors;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Network;
@@ -88,6 +89,8 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
         return client.control().listTasks(request).getTasksList().stream()
                 .filter(task -> task.getStatus().getState() == TaskState.RUNNING
                         && !Interruptions.isWithdrawn(task.getStatus()))
+                .filter(task -> !task.getSpec().getContainer().containsLabels(ProbeResults.READY_LABEL)
+                        || ProbeResults.of(task.getStatus()).ready())
                 .flatMap(task -> task.getNetworksList().stream())
                 .filter(attachment -> attachment.getNetwork().getId().equals(ingress))
                 .flatMap(attachment -> attachment.getAddressesList().stream());

@@ -6,6 +6,7 @@ import io.osmia.model.TaskRole;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.osmia.ListStagedUpdatesRequest;
 import io.osmia.wire.osmia.PromotionsGrpc;
@@ -75,6 +76,7 @@ record TaskTraffic(Map<String, StagedUpdate> updates, Set<String> lost) {
         StagedUpdate update = updates.getOrDefault(task.getServiceId(), StagedUpdate.getDefaultInstance());
         return TaskRole.of(update, task).getsTraffic() && !lost.contains(task.getId())
                 && !Interruptions.isWithdrawn(task.getStatus())
+                && (!TaskFacts.isRunning(task) || TaskReadiness.passes(task))
                         ? task
                         : task.toBuilder().clearNetworks().build();
     }

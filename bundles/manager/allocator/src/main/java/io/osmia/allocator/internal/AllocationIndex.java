@@ -4,6 +4,7 @@ import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
 import io.osmia.roles.PoolUsage;
 import io.osmia.store.NetworkUse;
+import io.osmia.wire.RoleAddresses;
 import io.osmia.wire.VxlanIds;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.Network;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,8 @@ final class AllocationIndex {
     /** Networks in which an owner has an address. */
     private final Map<String, Set<String>> members = new HashMap<>();
 
+    /** By service id, the roles that may hold addresses. */
+    private final Map<String, Set<String>> roles = new HashMap<>();
     private final Map<String, Set<Port>> published = new HashMap<>();
     private final Predicate<String> isMember;
     private final NodeUse nodes = new NodeUse();
@@ -74,6 +78,10 @@ final class AllocationIndex {
         return "service " + id;
     }
 
+    private static String role(String serviceId, String role) {
+        return "role " + role + " of " + service(serviceId);
+    }
+
     static String node(String id) {
         return "node " + id;
     }
@@ -84,6 +92,7 @@ final class AllocationIndex {
         vniNumbers.clear();
         ports.clear();
         members.clear();
+        roles.clear();
         published.clear();
         nodes.clear();
         ingress = null;
@@ -142,7 +151,23 @@ final class AllocationIndex {
         endpoint.getVirtualIpsList()
                 .forEach(vip -> Subnet.address(vip.getAddr()).ifPresent(a -> addresses.put(vip.getNetworkId(), a)));
         hold(service(serviceId), addresses);
+        holdRoles(serviceId, endpoint);
         publish(serviceId, endpoint.getPortsList());
+    }
+
+    private void holdRoles(String serviceId, Endpoint endpoint) {
+        Map<String, Map<String, Long>> byRole = new TreeMap<>();
+        for (Endpoint.VirtualIP vip : endpoint.getVirtualIpsList()) {
+            RoleAddresses.of(vip).forEach((role, address) -> byRole.computeIfAbsent(role, _ -> new HashMap<>())
+                    .put(vip.getNetworkId(), Subnet.address(address).orElseThrow()));
+        }
+        Set<String> former =
+                byRole.isEmpty() ? roles.remove(serviceId) : roles.put(serviceId, new TreeSet<>(byRole.keySet()));
+        if (former != null) {
+            former.stream().filter(role -> !byRole.containsKey(role))
+                    .forEach(role -> hold(role(serviceId, role), Map.of()));
+        }
+        byRole.forEach((role, addresses) -> hold(role(serviceId, role), addresses));
     }
 
     void learn(String taskId, @Nullable Task task) {
@@ -234,6 +259,12 @@ final class AllocationIndex {
         }
         members.computeIfAbsent(owner, any -> new HashSet<>()).add(networkId);
         return Optional.of(pool.subnet().with(address));
+    }
+
+    /** As {@link #address}, for a role of a service. */
+    Optional<String> roleAddress(String serviceId, String role, String networkId) {
+        roles.computeIfAbsent(serviceId, _ -> new TreeSet<>()).add(role);
+        return address(role(serviceId, role), networkId, "");
     }
 
     boolean allocated(String networkId) {

@@ -1,7 +1,9 @@
 package io.osmia.allocator.internal;
 
 import io.osmia.model.PortNumber;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.store.NetworkUse;
+import io.osmia.wire.RoleAddresses;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
@@ -33,7 +35,16 @@ final class ServiceEndpoints {
         endpoint.getVirtualIpsList().forEach(vip -> present.add(vip.getNetworkId()));
         return service.hasEndpoint()
                 && endpoint.getSpec().equals(service.getSpec().getEndpoint())
-                && networks(service, index).filter(present::equals).isPresent();
+                && networks(service, index).filter(present::equals).isPresent()
+                && endpoint.getVirtualIpsList().stream()
+                        .allMatch(vip -> RoleAddresses.of(vip).keySet()
+                                .equals(roles(service, vip.getNetworkId(), index)));
+    }
+
+    /** The roles that need an address in the network. The ingress network has no names. */
+    private static Set<String> roles(Service service, String network, AllocationIndex index) {
+        return index.ingress().equals(Optional.of(network)) ? Set.of()
+                : ProbeLabels.roles(service.getSpec().getTask()).keySet();
     }
 
     private static boolean needed(Service service) {
@@ -92,7 +103,15 @@ final class ServiceEndpoints {
             if (address.isEmpty()) {
                 return new Allocation.Waits<>("network " + network + " has no address left for it");
             }
-            endpoint.addVirtualIpsBuilder().setNetworkId(network).setAddr(address.get());
+            Endpoint.VirtualIP.Builder vip =
+                    endpoint.addVirtualIpsBuilder().setNetworkId(network).setAddr(address.get());
+            for (String role : roles(service, network, index)) {
+                Optional<String> ofRole = index.roleAddress(service.getId(), role, network);
+                if (ofRole.isEmpty()) {
+                    return new Allocation.Waits<>("network " + network + " has no address left for its role " + role);
+                }
+                RoleAddresses.add(vip, role, ofRole.get());
+            }
         }
         return ports(service, index)
                 .then(ports -> new Allocation.Given<>(

@@ -5,7 +5,6 @@ import io.osmia.network.internal.facts.NetworkState;
 import io.osmia.network.internal.facts.PortPublication;
 import io.osmia.network.internal.facts.ResolverRoute;
 import io.osmia.network.internal.kernel.Conntrack;
-import io.osmia.network.internal.kernel.Flows;
 import io.osmia.network.internal.kernel.InstalledTable;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.Machine;
@@ -18,6 +17,7 @@ import io.osmia.network.internal.ports.Ipv6Publisher;
 import io.osmia.network.internal.ports.PortPublisher;
 import io.osmia.network.internal.task.EndedTaskFlows;
 import io.osmia.network.internal.task.ReturnPath;
+import io.osmia.network.internal.task.RoleFlows;
 import io.osmia.network.internal.task.TaskNamespace;
 import io.osmia.network.internal.task.TaskRulesInstaller;
 import io.osmia.wire.osmia.NetworkPeer;
@@ -52,6 +52,7 @@ final class KernelSync {
     private final InstalledTable spares;
     private final TaskRulesInstaller rules;
     private final EndedTaskFlows ended;
+    private final RoleFlows roles;
 
     /** VXLAN ids of the networks that have a switch on this node, by network id. */
     private final Map<String, Integer> made = new HashMap<>();
@@ -73,7 +74,7 @@ final class KernelSync {
     /** @param folder the node's folder for networks */
     KernelSync(Machine machine, NetworkState state, Tunnel tunnel, HostPortTable hostPorts, NetworkFailures problems,
             Path folder) {
-        Flows flows = new Conntrack();
+        Conntrack flows = new Conntrack();
         this.machine = machine;
         this.state = state;
         this.tunnel = tunnel;
@@ -86,6 +87,7 @@ final class KernelSync {
         this.spares = new InstalledTable(machine.in(Gateway.NAMESPACE));
         this.rules = new TaskRulesInstaller(machine, flows, KernelNames::exists);
         this.ended = new EndedTaskFlows(state, flows);
+        this.roles = new RoleFlows(flows::reset, KernelNames::exists);
     }
 
     void changed(Set<String> networks) {
@@ -122,6 +124,7 @@ final class KernelSync {
         List<PortPublication> publications = publications();
         boolean published = publish(publications);
         boolean balanced = problems.attempt("the rules of tasks", this::keepTasks);
+        problems.attempt("connections to roles", () -> roles.reset(state.joined(), published && balanced));
         moveFlows(publications);
         problems.attempt("return routes", this::keepReturnRoutes);
         problems.attempt("spare name servers",

@@ -12,6 +12,7 @@ import io.osmia.network.internal.kernel.LocalMachine;
 import io.osmia.network.internal.kernel.Machine;
 import io.osmia.network.internal.kernel.MachineFacts;
 import io.osmia.network.internal.kernel.MachineInterfaces;
+import io.osmia.network.internal.kernel.Namespaces;
 import io.osmia.network.internal.overlay.Tunnel;
 import io.osmia.network.internal.probes.PathReports;
 import io.osmia.roles.LocalAttachments;
@@ -28,6 +29,7 @@ import io.osmia.wire.osmia.SilentPath;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -188,6 +190,11 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
         if (!objection().isEmpty()) {
             throw ExecutorException.temporary("task " + task.getId() + ": this node has no networks: " + objection());
         }
+    }
+
+    @Override
+    public SocketChannel socket(Path namespace) throws IOException {
+        return Namespaces.socket(namespace);
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.osmia.shell.internal.text.ImageText;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The tables of tasks. */
 public final class TaskTable {
@@ -61,21 +60,22 @@ public final class TaskTable {
                         nodes.get(task.getNodeId())));
     }
 
-    /** Adds the column Error if any task has an error, and the column Role during a staged update. */
+    /** Adds each of the optional columns if a task has a value for it. Role is the part in a staged update. */
     private void print(List<Task> tasks, List<String> header, Cells cells) {
-        boolean withErrors = tasks.stream().anyMatch(task -> !TaskTexts.why(task).isEmpty());
-        TextTable table = new TextTable(row(header, "Error", withErrors));
+        TextTable table = new TextTable(header.toArray(String[]::new));
         for (Task task : tasks) {
-            table.row(row(cells.of(task), TaskTexts.why(task), withErrors));
+            table.row(cells.of(task).toArray(String[]::new));
         }
+        ProbeTexts probes = ProbeTexts.ask(session, tasks);
         TaskRoles roles = TaskRoles.ask(session, tasks.stream().map(Task::getServiceAnnotations));
-        List<String> roleCells = tasks.stream().map(roles::text).toList();
-        (roleCells.stream().allMatch(String::isEmpty) ? table : table.with("Role", roleCells)).print(session.out());
+        table = withOptional(table, "Ready", tasks.stream().map(probes::ready).toList());
+        table = withOptional(table, "Roles", tasks.stream().map(probes::roles).toList());
+        table = withOptional(table, "Error", tasks.stream().map(TaskTexts::why).toList());
+        withOptional(table, "Role", tasks.stream().map(roles::text).toList()).print(session.out());
     }
 
-    private static String[] row(List<String> cells, String error, boolean withErrors) {
-        Stream<String> last = withErrors ? Stream.of(error) : Stream.empty();
-        return Stream.concat(cells.stream(), last).toArray(String[]::new);
+    private static TextTable withOptional(TextTable table, String title, List<String> cells) {
+        return cells.stream().allMatch(String::isEmpty) ? table : table.with(title, cells);
     }
 
     private String name(Task task, NodeNames nodes) {

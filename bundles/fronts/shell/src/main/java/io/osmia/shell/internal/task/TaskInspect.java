@@ -5,6 +5,7 @@ import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
+import io.osmia.shell.internal.command.ProbeTexts;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.command.TaskTexts;
@@ -71,13 +72,16 @@ final class TaskInspect extends InspectCommand<Task> {
         return String.join(" ", words);
     }
 
-    private static void status(Summary summary, Task task) {
+    private void status(Summary summary, Task task) {
         summary.line("Desired State", task.getDesiredState().name());
         summary.line("Last State", task.getStatus().getState().name());
         if (task.getStatus().hasTimestamp()) {
             summary.line("Timestamp", Times.of(task.getStatus().getTimestamp()).toString());
         }
         summary.optional("Message", task.getStatus().getMessage());
+        ProbeTexts probes = ProbeTexts.ask(session, List.of(task));
+        summary.optional("Ready", probes.ready(task));
+        summary.optional("Roles", probes.roles(task));
         summary.optional("Error", TaskTexts.why(task));
         if (task.getStatus().hasContainer()) {
             summary.optional("ContainerID", task.getStatus().getContainer().getContainerId());

@@ -6,11 +6,13 @@ import io.osmia.model.ImageReference;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.UnknownLabel;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.Placement;
@@ -26,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -81,8 +84,23 @@ final class ComposeServices {
         }
         spec.getEndpointBuilder().setMode(deploy.get("endpoint_mode").oneOf(EndpointSpec.ResolutionMode.VIP));
         publish(service.get("ports"), spec);
+        moveProbeLabels(deploy.get("labels"), spec);
         checkLabels(service, spec.build());
         return spec.build();
+    }
+
+    /** Probes are labels of the container, but users write them beside the other settings of the service. */
+    private static void moveProbeLabels(Value labels, ServiceSpec.Builder spec) {
+        ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder();
+        new TreeMap<>(spec.getAnnotations().getLabelsMap()).forEach((key, value) -> {
+            if (ProbeLabels.includes(key)) {
+                if (!container.getLabelsOrDefault(key, value).equals(value)) {
+                    throw labels.get(key).problem(key + " has another value under 'labels'; remove one of them");
+                }
+                container.putLabels(key, value);
+                spec.getAnnotationsBuilder().removeLabels(key);
+            }
+        });
     }
 
     private void checkLabels(Value service, ServiceSpec spec) {

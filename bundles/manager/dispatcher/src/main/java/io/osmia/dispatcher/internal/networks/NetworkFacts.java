@@ -8,9 +8,11 @@ import io.osmia.model.TaskNetworking;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
+import io.osmia.settings.PortRoles;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.PinnedTasks;
@@ -24,11 +26,15 @@ import io.osmia.wire.Interruptions;
 import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
+import io.osmia.wire.ProbeResults;
+import io.osmia.wire.RoleAddresses;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;
+import io.osmia.wire.osmia.NetworkRole;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.OverlayNetwork;
+import io.osmia.wire.osmia.PublishedPort;
 import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.Endpoint.VirtualIP;
@@ -238,6 +244,7 @@ public final class NetworkFacts {
                         .setAddress(address)
                         .setServing(serves(view, task))
                         .setFallback(isFallback(task))
+                        .addAllRoles(isDown(node) ? List.of() : ProbeResults.of(task.getStatus()).roles())
                         .setLeaving(leaves(view, task))
                         .setName(task.getServiceId().isEmpty() ? task.getAnnotations().getName()
                                 : data(task, Node.getDefaultInstance()).task().name())
@@ -274,6 +281,7 @@ public final class NetworkFacts {
                 .map(service -> service.toBuilder()
                         .setServiceId(PREVIEW + key.id())
                         .clearVirtualAddress()
+                        .clearRoles()
                         .clearNames()
                         .addAllNames(service.getNamesList().stream().map(PREVIEW::concat).toList())
                         .build());
@@ -281,16 +289,16 @@ public final class NetworkFacts {
 
     /** Whether nodes send new connections to the task. */
     public static boolean serves(View view, Task task) {
-        return task.getStatus().getState() == TaskState.RUNNING && !leaves(view, task);
+        return TaskReadiness.passes(task) && !leaves(view, task);
     }
 
     /** Under Compose a server can be reached before it is healthy, and may need a client to become so. */
     private static boolean isFallback(Task task) {
-        return task.getStatus().getState() == TaskState.STARTING
+        return task.getStatus().getState() == TaskState.STARTING && !TaskReadiness.isProbed(task)
                 && task.getServiceAnnotations().containsLabels(ServiceSettings.COMPOSE.key());
     }
 
-    private static boolean leaves(View view, Task task) {
+    static boolean leaves(View view, Task task) {
         return task.getDesiredState().getNumber() > TaskState.COMPLETE_VALUE
                 || Interruptions.isWithdrawn(task.getStatus())
                 || (isDown(view.get(Table.NODES, task.getNodeId())) && !PinnedTasks.isKept(view, task));
@@ -333,6 +341,8 @@ public final class NetworkFacts {
         for (VirtualIP vip : service.getEndpoint().getVirtualIpsList()) {
             if (vip.getNetworkId().equals(network)) {
                 told.setVirtualAddress(Subnet.withoutBits(vip.getAddr()));
+                RoleAddresses.of(vip)
+                        .forEach((role, address) -> role(told, role).setVirtualAddress(Subnet.withoutBits(address)));
             }
         }
         Set<String> names = new TreeSet<>(Set.of(service.getSpec().getAnnotations().getName()));
@@ -356,10 +366,11 @@ public final class NetworkFacts {
     private static void addPorts(Service service, NetworkService.Builder told) {
         RouteLabels.of(service.getSpec()).stream().map(HttpRoute::port).distinct().forEach(told::addRoutedPorts);
         told.setProxy(ServiceSettings.ROUTE_PROXY.isSet(service.getSpec()));
+        PortRoles roles = ServiceSettings.PORT_ROLES.of(service.getSpec());
         for (Binding one : PortAddresses.allocated(service)) {
             PortConfig port = one.port();
             if (port.getPublishMode() == PublishMode.INGRESS && port.getPublishedPort() != 0) {
-                (one.addresses().isEmpty() ? told.addPortsBuilder() : told.addBoundPortsBuilder())
+                addPort(told, one, roles)
                         .setProtocolValue(port.getProtocolValue())
                         .setPublished(port.getPublishedPort())
                         .setTarget(port.getTargetPort())
@@ -367,6 +378,18 @@ public final class NetworkFacts {
                         .addAllAddresses(one.addresses().stream().map(Subnet::toString).toList());
             }
         }
+    }
+
+    private static PublishedPort.Builder addPort(NetworkService.Builder told, Binding one, PortRoles roles) {
+        if (roles.byPort().get(one.port().getPublishedPort()) instanceof String role) {
+            return role(told, role).addPortsBuilder();
+        }
+        return one.addresses().isEmpty() ? told.addPortsBuilder() : told.addBoundPortsBuilder();
+    }
+
+    private static NetworkRole.Builder role(NetworkService.Builder told, String name) {
+        return told.getRolesBuilderList().stream().filter(role -> role.getName().equals(name)).findFirst()
+                .orElseGet(() -> told.addRolesBuilder().setName(name));
     }
 
     /** The host if it is an IP address, otherwise an empty text; host names are not resolved. */

@@ -39,7 +39,7 @@ final class NetworkFeed implements Reactor {
     private final NetworkFacts facts;
     private final Map<String, NodeFeed> nodeFeeds = new LinkedHashMap<>();
     private final Withdrawals withdrawals = new Withdrawals(nodeFeeds);
-    /** By the id of a task with local data on a DOWN node, whether it serves. Other objects decide that too (rule 3.13.6). */
+    /** By the id of a task with local data on a DOWN node, whether it leaves. Other objects decide that too (rule 3.13.6). */
     private final Map<String, Boolean> onDownNodes = new LinkedHashMap<>();
     private long reviewedVersion;
     private View view;
@@ -143,7 +143,7 @@ final class NetworkFeed implements Reactor {
         for (String id : List.copyOf(onDownNodes.keySet())) {
             if (!(view.get(Table.TASKS, id) instanceof Task task) || !PinnedTasks.isCandidate(view, task)) {
                 onDownNodes.remove(id);
-            } else if (NetworkFacts.serves(view, task) != onDownNodes.getOrDefault(id, false)) {
+            } else if (NetworkFacts.leaves(view, task) != onDownNodes.getOrDefault(id, false)) {
                 changed(task);
             }
         }
@@ -152,7 +152,7 @@ final class NetworkFeed implements Reactor {
 
     private void changed(Task task) {
         if (PinnedTasks.isCandidate(view, task)) {
-            onDownNodes.put(task.getId(), NetworkFacts.serves(view, task));
+            onDownNodes.put(task.getId(), NetworkFacts.leaves(view, task));
         }
         NetworkFacts.networks(task).forEach(network -> changed(new Key(network, Table.TASKS, task.getId())));
     }

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * The tasks of this node on disk, so that the agent continues there after a restart (rule 6.12).
  *
  * <p>Two small files per task: {@code ID.task} (the task and the handle of its workload) changes rarely; {@code
- * ID.status} changes with each step. Each write replaces the whole file by means of a temporary file and a rename. So
+ * ID.status} changes with each step. A task with probes also has {@code ID.probes}. Each write replaces the whole file by means of a temporary file and a rename. So
  * there is nothing to compact or repair, and an administrator can remove a single task. A durable write is on disk when
  * the method returns; other writes survive a crash of this process, but not of the machine.
  *
@@ -41,6 +42,7 @@ public final class TaskJournal {
     private static final Logger LOG = LoggerFactory.getLogger(TaskJournal.class);
     private static final String TASK = ".task";
     private static final String STATUS = ".status";
+    private static final String PROBES = ".probes";
     private static final String TEMPORARY = ".tmp";
     /** Only the owner may read the files: a task has the environment of its service, which may contain secrets. */
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rw-------");
@@ -132,8 +134,23 @@ public final class TaskJournal {
         replace(taskId + STATUS, JournalFormat.status(status), durable);
     }
 
+    /** Writes the results of the task's probes. A failure leaves none, since outdated ones would misdirect traffic. */
+    public void probes(String taskId, TaskStatus results) throws IOException {
+        Files.deleteIfExists(directory.resolve(taskId + PROBES));
+        replace(taskId + PROBES, JournalFormat.status(results), false);
+    }
+
+    public Optional<TaskStatus> probes(String taskId) {
+        try {
+            return Optional.of(JournalFormat.readStatus(Files.readAllBytes(directory.resolve(taskId + PROBES))));
+        } catch (IOException missing) {
+            return Optional.empty();
+        }
+    }
+
     /** Forgets the task. */
     public void delete(String taskId) throws IOException {
+        Files.deleteIfExists(directory.resolve(taskId + PROBES));
         Files.deleteIfExists(directory.resolve(taskId + STATUS));
         Files.deleteIfExists(directory.resolve(taskId + TASK));
     }

@@ -2,6 +2,7 @@ package io.osmia.agent.internal.session;
 
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.task.ProbeWatch;
 import io.osmia.agent.internal.task.ProcessWatch;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.model.NodeRestart;
@@ -30,6 +31,8 @@ public final class Agent implements AutoCloseable {
     private final Sessions sessions;
     private final NodeDescriber describer;
     private final Ticker processWatch;
+    private final ProbeWatch probes;
+    private final Ticker probeRounds;
     private final ExecutorRegistry executors;
     private final ExecutorService telling =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("agent-news").factory());
@@ -68,6 +71,8 @@ public final class Agent implements AutoCloseable {
                 random);
         processWatch = new Ticker("agent-processes", ProcessWatch.PERIOD,
                 worker.processWatch(Path.of("/proc"), sessions::descriptionMayDiffer)::round);
+        probes = worker.probeWatch();
+        probeRounds = new Ticker("agent-probes", ProbeWatch.ROUND, probes::round);
     }
 
     /** Updates the node's description, which says whether tasks with networks can run here. */
@@ -165,6 +170,8 @@ public final class Agent implements AutoCloseable {
     @Override
     public void close() {
         processWatch.close();
+        probeRounds.close();
+        probes.close();
         executors.forget(sessions);
         sessions.close();
         telling.shutdown();

@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.probes.CommandProber;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.TaskController;
@@ -36,7 +37,8 @@ record HandleAndController(TaskHandle handle, TaskController controller) {
         }
         if (check) {
             Optional<String> field = UnhonouredFields.first(task, container, offer.description().honours())
-                    .or(() -> SecretRenewals.unsupported(task, offer));
+                    .or(() -> SecretRenewals.unsupported(task, offer))
+                    .or(() -> CommandProber.unsupported(task, offer));
             if (field.isPresent()) {
                 throw new ExecutorException(name(offer) + " does not support " + field.get(), false);
             }

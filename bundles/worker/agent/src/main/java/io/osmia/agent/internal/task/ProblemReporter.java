@@ -1,12 +1,14 @@
 package io.osmia.agent.internal.task;
 
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Unobserved;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +30,8 @@ final class ProblemReporter {
     /** Why no executor observes the workload; empty while one does. */
     private String unobserved = "";
     private long failedObservations;
+    /** The results of the task's probes, and the reason why it is not ready as the error; null without any. */
+    private @Nullable TaskStatus probed;
 
     /** @param id id of the task */
     ProblemReporter(String id, Reports reports) {
@@ -52,8 +56,28 @@ final class ProblemReporter {
         log(text);
     }
 
-    /** The status with the current problem as its error, if there is one. Thread-safe. */
+    /** The status with the results of the probes, and the current problem as its error. Thread-safe. */
     synchronized TaskStatus with(TaskStatus status) {
+        TaskStatus shown = withProblem(status);
+        if (probed == null || status.getState() != TaskState.RUNNING) {
+            return shown;
+        }
+        return ProbeResults.of(probed)
+                .in(shown.getErr().isEmpty() ? shown.toBuilder().setErr(probed.getErr()).build() : shown);
+    }
+
+    synchronized void probed(TaskStatus results, Supplier<TaskStatus> status) {
+        probed = results;
+        if (status.get().getState() == TaskState.RUNNING) {
+            report(status.get());
+        }
+    }
+
+    synchronized boolean isWithdrawn(Withdrawal reason) {
+        return withdrawals.contains(reason);
+    }
+
+    private TaskStatus withProblem(TaskStatus status) {
         if (!withdrawals.isEmpty() && status.getState() == TaskState.RUNNING) {
             return Interruptions.withdrawn(status, withdrawals.iterator().next().text);
         }

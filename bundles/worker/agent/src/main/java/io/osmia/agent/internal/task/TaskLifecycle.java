@@ -80,6 +80,14 @@ final class TaskLifecycle {
         return known.explained();
     }
 
+    boolean isProbeable() {
+        return known.isProbeable();
+    }
+
+    ProbeRecord probes() {
+        return known.probes();
+    }
+
     Optional<TaskHandle> handle() {
         return known.handle();
     }

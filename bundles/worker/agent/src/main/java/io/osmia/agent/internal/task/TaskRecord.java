@@ -4,7 +4,9 @@ import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Times;
 import io.osmia.wire.Unobserved;
 import io.osmia.wire.swarmkit.Task;
@@ -34,6 +36,7 @@ final class TaskRecord {
     private final Runnable changed;
     private final ProblemReporter problems;
     private final SecretMask mask;
+    private final ProbeRecord probes;
 
     private volatile Task task;
     private volatile TaskStatus status;
@@ -62,9 +65,31 @@ final class TaskRecord {
         this.handle = entry.handle();
         TaskStatus stored = entry.status();
         this.status =
-                stored == null ? Unobserved.unmarked(Interruptions.notWithdrawn(entry.task().getStatus())) : stored;
+                stored == null ? withoutMarks(entry.task()) : stored;
         withdraw(Withdrawal.REBOOTED, status.getState() == TaskState.RUNNING
                 && context.journal().hasRebootedSince(Times.of(status.getTimestamp())));
+        this.probes = new ProbeRecord(id, context.journal(), results -> problems.probed(results, this::status),
+                this::withoutSecrets);
+        if (isProbeable()) {
+            probes.load();
+        }
+    }
+
+    /** The status that the manager has, without what {@link ProblemReporter} had added to it. */
+    private static TaskStatus withoutMarks(Task task) {
+        TaskStatus status = ProbeResults.NONE.in(Unobserved.unmarked(Interruptions.notWithdrawn(task.getStatus())));
+        return TaskReadiness.isProbed(task) && status.getState() == TaskState.RUNNING
+                ? status.toBuilder().clearErr().build()
+                : status;
+    }
+
+    /** Whether the workload runs. After a reboot, its process id may belong to another program. Thread-safe. */
+    boolean isProbeable() {
+        return status.getState() == TaskState.RUNNING && handle != null && !problems.isWithdrawn(Withdrawal.REBOOTED);
+    }
+
+    ProbeRecord probes() {
+        return probes;
     }
 
     /** Adds or removes a reason to keep traffic from the task. Thread-safe, and needs no space on the disk. */
@@ -148,6 +173,7 @@ final class TaskRecord {
     /** Deletes the task, after its workload was removed. */
     void delete() throws IOException, InterruptedException {
         at(CrashPoint.WORKLOAD_REMOVED);
+        probes.close();
         context.journal().delete(id);
         context.reports().forget(id);
         removed = true;

@@ -196,6 +196,14 @@ final class TaskRunner {
         return life.explained();
     }
 
+    boolean isProbeable() {
+        return life.isProbeable();
+    }
+
+    ProbeRecord probes() {
+        return life.probes();
+    }
+
     Optional<TaskHandle> handle() {
         return life.handle();
     }

@@ -360,6 +360,10 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         return new ProcessWatch(proc, context, runners, engineLost);
     }
 
+    public ProbeWatch probeWatch() {
+        return new ProbeWatch(executors, runners);
+    }
+
     /** Accepts no more assignments, and reports that no task may get traffic. Returns the tasks that run. */
     public List<Task> withdrawAll() {
         synchronized (assigning) {

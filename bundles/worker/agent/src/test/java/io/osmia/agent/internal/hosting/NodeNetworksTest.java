@@ -18,6 +18,8 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.lang.reflect.Proxy;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +72,11 @@ class NodeNetworksTest {
         public Duration awaitWithdrawal(String taskId) {
             calls.add("withdraw " + taskId);
             return Duration.ZERO;
+        }
+
+        @Override
+        public SocketChannel socket(Path namespace) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.osmia.network.internal.dns;
 import io.osmia.model.Subnet;
 import io.osmia.network.internal.facts.KnownNetwork;
 import io.osmia.wire.osmia.NetworkEndpoint;
+import io.osmia.wire.osmia.NetworkRole;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.OverlayNetwork;
 import java.util.ArrayList;
@@ -55,9 +56,25 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
                 names.putIfAbsent(virtual, lower(name));
             }
         }
+        roleNames(network).forEach(addresses::putIfAbsent);
         addresses.putAll(services);
         return new Zone("." + lower(info.getName()), Subnet.parse(info.getSubnet()).orElseThrow(), addresses, names,
                 ownNames(network));
+    }
+
+    /** Other stacks find a role only by the service's full name. A role and an alias together could hide any public name from them. */
+    private static Map<String, List<String>> roleNames(KnownNetwork network) {
+        Map<String, List<String>> addresses = new HashMap<>();
+        for (NetworkService service : network.services()) {
+            for (NetworkRole role : service.getRolesList()) {
+                boolean shared =
+                        network.endpoints().stream().anyMatch(task -> !task.getStack().equals(service.getStack()));
+                service.getNamesList().stream().filter(name -> !shared || name.startsWith(service.getStack() + "_"))
+                        .forEach(
+                                name -> add(addresses, role.getName() + "." + name, List.of(role.getVirtualAddress())));
+            }
+        }
+        return addresses;
     }
 
     /** A health check that calls its own service could otherwise never pass. */

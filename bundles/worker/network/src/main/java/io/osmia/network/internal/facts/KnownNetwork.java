@@ -177,7 +177,7 @@ public final class KnownNetwork {
         return isSilent(nodeId) && peers.get(nodeId) instanceof NetworkPeer peer && peer.getDown();
     }
 
-    private boolean isSilent(String nodeId) {
+    public boolean isSilent(String nodeId) {
         return (encrypted() ? silent.get().encrypted() : silent.get().plain()).contains(nodeId);
     }
 
@@ -244,15 +244,24 @@ public final class KnownNetwork {
                 .sorted(Comparator.comparing(peer -> peer.getNodeId().compareTo(self) < 0)).toList();
     }
 
-    /** Addresses of the tasks that take connections, by service, in order. Those on silent nodes count only without others. */
+    /** The key of a role among the {@link #backends}. */
+    public static String roleKey(String serviceId, String role) {
+        return serviceId + "/" + role;
+    }
+
+    /** Addresses of the tasks that take connections, by service id and by {@link #roleKey}, in order. Those on silent nodes count only without others. */
     public Map<String, List<String>> backends() {
         Map<String, List<String>> backends = new TreeMap<>();
         Map<String, List<String>> onSilentNodes = new TreeMap<>();
         Map<String, List<String>> fallbacks = new TreeMap<>();
         for (NetworkEndpoint endpoint : endpoints()) {
             if (endpoint.getServing()) {
-                (isSilent(endpoint.getNodeId()) ? onSilentNodes : backends)
-                        .computeIfAbsent(endpoint.getServiceId(), any -> new ArrayList<>()).add(endpoint.getAddress());
+                Map<String, List<String>> rank = isSilent(endpoint.getNodeId()) ? onSilentNodes : backends;
+                rank.computeIfAbsent(endpoint.getServiceId(), any -> new ArrayList<>()).add(endpoint.getAddress());
+                for (String role : endpoint.getRolesList()) {
+                    rank.computeIfAbsent(roleKey(endpoint.getServiceId(), role), any -> new ArrayList<>())
+                            .add(endpoint.getAddress());
+                }
             } else if (endpoint.getFallback() && !endpoint.getLeaving()) {
                 fallbacks.computeIfAbsent(endpoint.getServiceId(), any -> new ArrayList<>()).add(endpoint.getAddress());
             }
@@ -276,6 +285,10 @@ public final class KnownNetwork {
                             && (!ingress() || service.getRoutedPortsCount() > 0))
                     .forEach(service -> all.put(service.getVirtualAddress(),
                             backends.getOrDefault(service.getServiceId(), List.of())));
+            services.forEach((id, service) -> service.getRolesList().stream()
+                    .filter(role -> !role.getVirtualAddress().isEmpty())
+                    .forEach(role -> all.put(role.getVirtualAddress(),
+                            backends.getOrDefault(roleKey(id, role.getName()), List.of()))));
         }
         return all;
     }

@@ -2,6 +2,7 @@ package io.osmia.network.internal.facts;
 
 import io.osmia.model.Subnet;
 import io.osmia.settings.PortAddresses;
+import io.osmia.wire.osmia.NetworkRole;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.PublishedPort;
 import java.util.ArrayList;
@@ -71,9 +72,31 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
         }
     }
 
-    /** The ports of a service, without those that earlier versions stored although no kernel can have them. */
+    /** The ports of a service, with those of its roles. */
     public static List<Port> ports(NetworkService service) {
-        return Stream.concat(service.getPortsList().stream(), service.getBoundPortsList().stream())
+        return of(service, Map.of()).stream().flatMap(one -> one.ports.stream()).toList();
+    }
+
+    /** One publication for the ports that lead to all tasks of the service, and one for each role. */
+    private static List<PortPublication> of(NetworkService service, Map<String, List<String>> backends) {
+        List<PortPublication> all = new ArrayList<>();
+        all.add(of(service.getServiceId(),
+                Stream.concat(service.getPortsList().stream(), service.getBoundPortsList().stream()), backends));
+        for (NetworkRole role : service.getRolesList()) {
+            all.add(of(KnownNetwork.roleKey(service.getServiceId(), role.getName()), role.getPortsList().stream(),
+                    backends));
+        }
+        return all;
+    }
+
+    private static PortPublication of(String key, Stream<PublishedPort> ports, Map<String, List<String>> backends) {
+        return new PortPublication("s_" + key.replaceAll("[^A-Za-z0-9]", "_"), valid(ports),
+                backends.getOrDefault(key, List.of()));
+    }
+
+    /** Leaves out the ports that earlier versions stored although no kernel can have them. */
+    public static List<Port> valid(Stream<PublishedPort> ports) {
+        return ports
                 .filter(port -> port.getProtocol() != PublishedPort.Protocol.UNRECOGNIZED
                         && isPort(port.getPublished()) && isPort(port.getTarget()))
                 .map(port -> new Port(port.getProtocol().name().toLowerCase(Locale.ROOT), port.getPublished(),
@@ -100,8 +123,7 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
             if (network.ingress()) {
                 Map<String, List<String>> backends = network.backends();
                 for (NetworkService service : network.services()) {
-                    all.add(new PortPublication("s_" + service.getServiceId().replaceAll("[^A-Za-z0-9]", "_"),
-                            ports(service), backends.getOrDefault(service.getServiceId(), List.of())));
+                    all.addAll(of(service, backends));
                 }
             }
         }

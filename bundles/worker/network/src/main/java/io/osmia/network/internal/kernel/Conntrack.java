@@ -26,6 +26,10 @@ public final class Conntrack implements Flows {
     private static final int TYPE_BITS = 0x3fff;
     private static final int ORIGINAL = 1;
     private static final int REPLY = 2;
+    private static final int PROTOCOL_INFO = 4;
+    private static final int TCP_INFO = 1;
+    private static final int TCP_STATE = 1;
+    private static final int ESTABLISHED = 3;
     private static final int ADDRESSES = 1;
     private static final int PORTS = 2;
     private static final int SOURCE_ADDRESS = 1;
@@ -36,11 +40,41 @@ public final class Conntrack implements Flows {
 
     @Override
     public void remove(String namespace, Predicate<Flow> stale) throws IOException, InterruptedException {
+        delete(namespace, stale);
+    }
+
+    /** As {@link #remove}, and resets both ends of each TCP connection, even if they are idle. */
+    public void reset(String namespace, Predicate<Flow> stale) throws IOException, InterruptedException {
+        List<ByteBuffer> open = delete(namespace, stale).stream()
+                .map(flow -> ByteBuffer.wrap(flow).order(ByteOrder.nativeOrder()))
+                .filter(flow -> number(flow, PROTOCOL_INFO, TCP_INFO, TCP_STATE) == ESTABLISHED).toList();
+        if (!open.isEmpty()) {
+            try (TcpResets resets = new TcpResets(namespace)) {
+                for (ByteBuffer flow : open) {
+                    resets.resetClient(end(flow, ORIGINAL));
+                    resets.resetServer(end(flow, REPLY));
+                }
+            }
+        }
+    }
+
+    private static TcpResets.End end(ByteBuffer flow, int direction) {
+        return new TcpResets.End(
+                (int) number(flow, direction, ADDRESSES, SOURCE_ADDRESS),
+                (short) number(flow, direction, PORTS, SOURCE_PORT),
+                (int) number(flow, direction, ADDRESSES, DESTINATION_ADDRESS),
+                (short) number(flow, direction, PORTS, DESTINATION_PORT));
+    }
+
+    private static List<byte[]> delete(String namespace, Predicate<Flow> stale)
+            throws IOException, InterruptedException {
         try (NetfilterSocket socket = new NetfilterSocket(namespace)) {
-            for (byte[] flow : find(socket, stale)) {
+            List<byte[]> found = find(socket, stale);
+            for (byte[] flow : found) {
                 socket.send(DELETE, ACKNOWLEDGE, flow);
                 socket.receive(); // an error means that the flow has ended meanwhile
             }
+            return found;
         }
     }
 

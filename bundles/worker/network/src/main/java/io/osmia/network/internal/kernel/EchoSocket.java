@@ -43,8 +43,8 @@ public final class EchoSocket implements AutoCloseable {
                 SOCKADDR_IN) > 0;
     }
 
-    /** RFC 1071. */
-    private static short checksum(ByteBuffer packet) {
+    /** The checksum of RFC 1071 over the bytes before the position. */
+    static short checksum(ByteBuffer packet) {
         int sum = 0;
         for (int at = 0; at < packet.position(); at += Character.BYTES) {
             sum += packet.getChar(at);

@@ -2,7 +2,10 @@ package io.osmia.network.internal.kernel;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -35,7 +38,7 @@ public final class Namespaces {
     public static <T> T open(String namespace, Callable<T> opener) throws IOException, InterruptedException {
         FutureTask<T> opening = new FutureTask<>(() -> {
             if (!namespace.equals(MACHINE)) {
-                enter(namespace);
+                enter(KernelNames.path(namespace));
             }
             return opener.call();
         });
@@ -51,14 +54,34 @@ public final class Namespaces {
         }
     }
 
-    private static void enter(String namespace) throws IOException {
-        try (Arena arena = Arena.ofConfined()) {
-            int file = Libc.OPEN.call(arena.allocateFrom(KernelNames.path(namespace)), Libc.CLOSE_ON_EXEC);
+    /** Opens a TCP socket in the namespace with this path, without the cost of a new thread. Only for platform threads. */
+    public static SocketChannel socket(Path namespace) throws IOException {
+        int own = openFile("/proc/thread-self/ns/net");
+        try {
+            Libc.SETNS.call(own, NETWORK_NAMESPACE); // fails unless the thread may return
+            enter(namespace.toString());
             try {
-                Libc.SETNS.call(file, NETWORK_NAMESPACE);
+                return SocketChannel.open(StandardProtocolFamily.INET);
             } finally {
-                Libc.CLOSE.call(file);
+                Libc.SETNS.call(own, NETWORK_NAMESPACE);
             }
+        } finally {
+            Libc.CLOSE.call(own);
+        }
+    }
+
+    private static void enter(String path) throws IOException {
+        int file = openFile(path);
+        try {
+            Libc.SETNS.call(file, NETWORK_NAMESPACE);
+        } finally {
+            Libc.CLOSE.call(file);
+        }
+    }
+
+    private static int openFile(String path) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            return Libc.OPEN.call(arena.allocateFrom(path), Libc.CLOSE_ON_EXEC);
         }
     }
 }

@@ -27,7 +27,7 @@ public final class GatewayRules {
     /**
      * Sets and base chains of the gateway's table. Tasks cannot send VXLAN, since nodes would deliver it into any
      * network. Untracked packets are DNS queries for a spare name server. The relay for IPv6 connects from within the gateway, and
-     * gets its orders on loopback. TCP's segment size is lowered to the network's MTU, since
+     * gets its orders and the segments of {@code TcpResets} on loopback. TCP's segment size is lowered to the network's MTU, since
      * a task on a node of an earlier version may announce a larger one.
      */
     private static final String FRAME = """
@@ -55,6 +55,7 @@ public final class GatewayRules {
               }
               chain c_in { type filter hook input priority 0; policy drop;
                 ct state established,related accept
+                iif lo tcp flags & (syn | ack) == (syn | ack) accept
                 ct state invalid drop
                 iifname != "%1$s" ip daddr != %4$s meta l4proto { tcp, udp } th dport 53 accept
                 iif lo ip daddr 127.0.0.1 accept
@@ -124,6 +125,12 @@ public final class GatewayRules {
                 .toList();
     }
 
+    /** Whether a flow of the gateway was addressed to a port of this machine. */
+    public static boolean isPublished(Flow flow) {
+        return flow.destination().equals(Gateway.ADDRESS)
+                || RELAYED.contains(Subnet.address(flow.destination()).orElse(0));
+    }
+
     /** Flows of UDP to a published port that do not lead to one of its tasks. */
     static Predicate<Flow> stale(List<PortPublication> publications) {
         record Targets(List<String> addresses, int port) {}
@@ -131,8 +138,7 @@ public final class GatewayRules {
         publications.forEach(one -> one.ports()
                 .forEach(port -> targets.put(port.key(), new Targets(one.backends(), port.target()))));
         return flow -> {
-            if (!flow.udp() || !(flow.destination().equals(Gateway.ADDRESS)
-                    || RELAYED.contains(Subnet.address(flow.destination()).orElse(0)))) {
+            if (!flow.udp() || !isPublished(flow)) {
                 return false;
             }
             Targets wanted = targets.get(Port.key(flow.protocol(), flow.port()));

@@ -9,6 +9,7 @@ import io.osmia.client.text.MountText;
 import io.osmia.client.text.NetworkText;
 import io.osmia.client.text.PortText;
 import io.osmia.settings.PortAddresses.Binding;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
 import io.osmia.shell.internal.command.HostEntry;
@@ -53,6 +54,7 @@ final class ListFlags {
         declareFiles();
         declareEndpoint();
         declareNames();
+        declareRoles();
         declareScheduling();
     }
 
@@ -169,6 +171,25 @@ final class ListFlags {
                 .flags(HostEntry.FLAG, "--host-add", "NAME:ADDRESS", each(HostEntry::line),
                         "Entry of /etc/hosts; replaces all. Repeatable. --host with such a value is the same.")
                 .removeFirst("--host-rm", "NAME[:ADDRESS]", (all, word, _) -> HostEntry.remove(all, word)).clearable());
+    }
+
+    private void declareRoles() {
+        lists.add(new SpecList<Map.Entry<String, String>>(ServiceSettings.PROBES, "role", Map.Entry::getKey,
+                ListFlags::roles, (spec, all, _) -> {
+                    roles(spec).forEach(role -> container(spec).removeLabels(ProbeLabels.ROLE_PREFIX + role.getKey()));
+                    all.forEach(role -> container(spec).putLabels(ProbeLabels.ROLE_PREFIX + role.getKey(),
+                            role.getValue()));
+                })
+                .flags("--role", "--role-add", "NAME=PROBE", EntryText.pairs("role"),
+                        "The name NAME.SERVICE leads to the tasks that pass this probe, as in primary=http://:8008/primary; replaces all. Repeatable.")
+                .remove("--role-rm", "NAME").clearable());
+    }
+
+    private static List<Map.Entry<String, String>> roles(ServiceSpec.Builder spec) {
+        return container(spec).getLabelsMap().entrySet().stream()
+                .filter(label -> label.getKey().startsWith(ProbeLabels.ROLE_PREFIX))
+                .map(label -> Map.entry(label.getKey().substring(ProbeLabels.ROLE_PREFIX.length()), label.getValue()))
+                .toList();
     }
 
     private void declareScheduling() {

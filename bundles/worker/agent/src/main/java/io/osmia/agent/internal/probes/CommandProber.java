@@ -1,0 +1,98 @@
+package io.osmia.agent.internal.probes;
+
+import io.osmia.agent.internal.hosting.ExecutorCall;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.TaskExec;
+import io.osmia.api.executor.TaskHandle;
+import io.osmia.roles.Registration;
+import io.osmia.settings.Probe;
+import io.osmia.settings.ProbeLabels;
+import io.osmia.wire.swarmkit.Task;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/** Runs the commands of probes beside their tasks. Each run looks its executor up, so probes outlast a swap. Thread-safe. */
+public final class CommandProber implements AutoCloseable {
+
+    /** The time limit for starting a command. A slow engine says nothing about the task. */
+    private static final Duration BEGIN = Duration.ofSeconds(30);
+
+    private final ExecutorRegistry executors;
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("agent-command-probe").factory());
+
+    public CommandProber(ExecutorRegistry executors) {
+        this.executors = executors;
+    }
+
+    /** Names the task's probes if the executor could never run them. */
+    public static Optional<String> unsupported(Task task, ExecutorRegistry.Offer offer) {
+        return Stream
+                .concat(ProbeLabels.readiness(task.getSpec()).stream(),
+                        ProbeLabels.roles(task.getSpec()).values().stream())
+                .filter(probe -> probe instanceof Probe.Command && !(offer.executor() instanceof TaskExec))
+                .findFirst().map(_ -> "probes with a command");
+    }
+
+    public CompletableFuture<ProbeOutcome> start(TaskHandle handle, List<String> command, Duration timeout) {
+        return CompletableFuture.supplyAsync(() -> run(handle, command, timeout), threads);
+    }
+
+    private ProbeOutcome run(TaskHandle handle, List<String> command, Duration timeout) {
+        if (!(executors.forHandle(handle).orElse(null) instanceof ExecutorRegistry.Offer offer)) {
+            return new ProbeOutcome.Unknown();
+        }
+        if (!(offer.executor() instanceof TaskExec exec)) {
+            return new ProbeOutcome.Failed("executor " + handle.executorKind() + " cannot run commands");
+        }
+        TaskExec.ExecRequest request = new TaskExec.ExecRequest(command, List.of(), "", "", false, false, 0, 0);
+        try (Registration _ = executors.sessions().add(offer.installed(), Thread.currentThread()::interrupt);
+                TaskExec.Session session = Objects
+                        .requireNonNull(offer.installed().ask("probe", BEGIN, () -> exec.exec(handle, request)))) {
+            return await(session, timeout);
+        } catch (ExecutorException e) {
+            return e.temporary() || !executors.present(offer.installed()) ? new ProbeOutcome.Unknown()
+                    : new ProbeOutcome.Failed(ExecutorCall.text(e));
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+            return new ProbeOutcome.Unknown();
+        }
+    }
+
+    private ProbeOutcome await(TaskExec.Session session, Duration timeout)
+            throws ExecutorException, InterruptedException {
+        threads.execute(() -> discard(session.stdout()));
+        threads.execute(() -> discard(session.stderr()));
+        ExecutorCall<Integer> exit = new ExecutorCall<>("wait for a probe", session::await, () -> {});
+        threads.execute(exit);
+        if (!exit.await(timeout.toNanos())) {
+            exit.cancel();
+            return ProbeOutcome.timedOut(timeout);
+        }
+        int code = Objects.requireNonNull(exit.outcome());
+        return code == 0 ? new ProbeOutcome.Passed() : new ProbeOutcome.Failed("exit code " + code);
+    }
+
+    private static void discard(InputStream output) {
+        try {
+            output.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // The session was closed.
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,135 @@
+package io.osmia.agent.internal.probes;
+
+import io.osmia.api.executor.ExecutorException;
+import io.osmia.roles.loops.RunningTime;
+import io.osmia.settings.Probe;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** One run of an HTTP or TCP probe, on a socket that does not block. Only the thread of {@link PortProber} uses it. */
+final class PortExchange {
+
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})");
+    private static final int STATUS_LENGTH = "HTTP/1.1 200".length();
+    /** So much of a response is read and dropped, since many servers log a client that leaves early. */
+    private static final int MOST_BYTES = 64 << 10;
+
+    private final Probe probe;
+    private final TaskPort port;
+    private final Duration timeout;
+    private final CompletableFuture<ProbeOutcome> outcome = new CompletableFuture<>();
+    private final ByteBuffer status = ByteBuffer.allocate(STATUS_LENGTH);
+    private @Nullable SocketChannel socket;
+    private long deadline;
+    private long received;
+
+    PortExchange(Probe probe, TaskPort port, Duration timeout) {
+        this.probe = probe;
+        this.port = port;
+        this.timeout = timeout;
+    }
+
+    CompletableFuture<ProbeOutcome> outcome() {
+        return outcome;
+    }
+
+    void begin(Selector selector) {
+        deadline = RunningTime.nanos() + timeout.toNanos();
+        try {
+            SocketChannel opened = port.connect();
+            socket = opened;
+            sendOnceConnected(opened, opened.register(selector, SelectionKey.OP_CONNECT, this));
+        } catch (IOException e) {
+            fail(e);
+        } catch (ExecutorException networksAreAway) {
+            end(new ProbeOutcome.Unknown());
+        }
+    }
+
+    /** @param scratch takes the bytes that are dropped */
+    void proceed(SelectionKey key, ByteBuffer scratch) {
+        try {
+            if (key.isConnectable()) {
+                sendOnceConnected((SocketChannel) key.channel(), key);
+            } else {
+                read((SocketChannel) key.channel(), scratch);
+            }
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    private void sendOnceConnected(SocketChannel channel, SelectionKey key) throws IOException {
+        if (!channel.finishConnect()) {
+            return;
+        }
+        if (probe instanceof Probe.Http(int number, String path)) {
+            // The request is shorter than the smallest buffer of a socket.
+            channel.write(ByteBuffer.wrap(("GET " + path + " HTTP/1.1\r\nHost: localhost:" + number
+                    + "\r\nUser-Agent: osmia-probe\r\nAccept: */*\r\nConnection: close\r\n\r\n")
+                    .getBytes(StandardCharsets.US_ASCII)));
+            key.interestOps(SelectionKey.OP_READ);
+        } else {
+            end(new ProbeOutcome.Passed());
+        }
+    }
+
+    private void read(SocketChannel channel, ByteBuffer scratch) throws IOException {
+        int count;
+        do {
+            count = channel.read(status.hasRemaining() ? status : scratch.clear());
+            received += count;
+            if (!status.hasRemaining() && !outcome.isDone()) {
+                outcome.complete(judge());
+            }
+        } while (count > 0 && received < MOST_BYTES);
+        if (count != 0) {
+            end(new ProbeOutcome.Failed("the connection was closed without an answer"));
+        }
+    }
+
+    private ProbeOutcome judge() {
+        Matcher line = STATUS_LINE.matcher(new String(status.array(), StandardCharsets.US_ASCII));
+        if (!line.matches()) {
+            return new ProbeOutcome.Failed("the answer is not HTTP");
+        }
+        return line.group(1).startsWith("2") ? new ProbeOutcome.Passed()
+                : new ProbeOutcome.Failed("HTTP status " + line.group(1));
+    }
+
+    /** Ends the exchange if its time is up, and returns whether it has ended. */
+    boolean expire(long now) {
+        if (now - deadline >= 0) {
+            end(ProbeOutcome.timedOut(timeout));
+        }
+        return socket == null || !socket.isOpen();
+    }
+
+    private void fail(IOException cause) {
+        end(new ProbeOutcome.Failed(cause instanceof ConnectException ? "port " + port.number() + " refuses connections"
+                : Objects.requireNonNullElse(cause.getMessage(), cause.toString())));
+    }
+
+    /** Closes the socket. The result counts unless the exchange has one already. */
+    void end(ProbeOutcome result) {
+        outcome.complete(result);
+        try {
+            if (socket != null) {
+                socket.close();
+            }
+        } catch (IOException e) {
+            // The descriptor is released all the same.
+        }
+    }
+}

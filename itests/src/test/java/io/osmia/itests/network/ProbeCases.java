@@ -1,0 +1,161 @@
+package io.osmia.itests.network;
+
+import static io.osmia.itests.network.HeldConnection.greeting;
+import static io.osmia.itests.network.HostCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.cluster.PluginJars;
+import io.osmia.wire.ProbeResults;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskStatus;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Readiness and roles of containers. A task passes a probe while it has a file of that name. */
+abstract class ProbeCases {
+
+    private static final String SERVER = "httpd -p 8008 -h /; exec nc -ll -p 5432 -e sh -c 'hostname; cat'";
+
+    private final HostCluster cluster;
+    private final Hosts hosts;
+    private final String image;
+
+    ProbeCases(HostCluster cluster, String image) {
+        this.cluster = cluster;
+        this.hosts = cluster.hosts();
+        this.image = image;
+    }
+
+    @Test
+    void trafficFollowsReadinessAndRoles() throws Exception {
+        cluster.osmia("network", "create", "--internal", "probed");
+        create("pg", SERVER, "--network", "probed", "--ready", "http://:8008/ready", "--role",
+                "primary=http://:8008/primary",
+                "--publish", "7432:5432", "--publish", "7433:5432", "--port-role", "7432=primary");
+        List<String> app = HostCluster.inside(cluster.task("pg-client", 1, "sleep", "--network", "probed"));
+        List<String> outside = hosts.node(hosts.client());
+        awaitError("pg", "HTTP status 404");
+        Set<String> tasks = Load.ids(cluster, "pg");
+
+        await("an unready task has its host name", () -> greeting(app, "pg-n3:5432").equals("pg-n3"));
+        assertThat(Perl.resolve(app, "tasks.pg")).isEmpty();
+        assertThat(Perl.reachable(app, "pg:5432", "primary.pg:5432")).isEmpty();
+        assertThat(Perl.reachable(outside, "10.0.5.1:7432", "10.0.5.1:7433")).isEmpty();
+
+        Files.createFile(file("pg", 2, "ready"));
+        Files.createFile(file("pg", 2, "primary"));
+        try (HeldConnection byName = new HeldConnection(app, "primary.pg:5432", "pg-n2");
+                HeldConnection byPort = new HeldConnection(outside, "10.0.5.1:7432", "pg-n2");
+                HeldConnection withoutRole = new HeldConnection(app, "pg:5432", "pg-n2");
+                HeldConnection byOtherPort = new HeldConnection(outside, "10.0.5.1:7433", "pg-n2")) {
+            assertThat(cluster.osmia("service", "ps", "pg")).containsPattern("n2 +yes +primary").containsPattern("n3 +no +readiness probe failed");
+            assertThat(cluster.osmia("task", "inspect", task("pg", 2).getId())).containsPattern("Roles *: primary");
+
+            Files.delete(file("pg", 2, "primary"));
+            byName.awaitReset();
+            byPort.awaitReset();
+            await("the server has lost them too", () -> connections(task("pg", 2)) == 2);
+
+            Files.delete(file("pg", 2, "ready"));
+            Files.createFile(file("pg", 3, "ready"));
+            Files.createFile(file("pg", 3, "primary"));
+            await("the name follows", () -> greeting(app, "primary.pg:5432").equals("pg-n3"));
+            await("the port follows", () -> greeting(outside, "10.0.5.2:7432").equals("pg-n3"));
+            await("only the ready task is listed",
+                    () -> Perl.resolve(app, "tasks.pg").equals(List.of(HostCluster.address(task("pg", 3)))));
+            assertThat(List.of(withoutRole, byOtherPort)).allMatch(HeldConnection::isOpen);
+        }
+        assertThat(Load.ids(cluster, "pg")).isEqualTo(tasks);
+        cluster.osmia("service", "rm", "pg", "pg-client");
+    }
+
+    @Test
+    @LongTest
+    void commandsAndPortsAreProbedWithoutAnOverlayAndOutlastASwap(@TempDir Path dir) throws Exception {
+        create("solo", SERVER, "--ready", "exec:test -e /ready", "--role", "open=tcp://:5432", "--role",
+                "shut=tcp://:4242");
+        awaitError("solo", "exit code 1");
+        Files.createFile(file("solo", 2, "ready"));
+        Files.createFile(file("solo", 3, "ready"));
+        awaitStatus("solo", status -> ProbeResults.of(status).equals(new ProbeResults(true, List.of("open"))));
+        List<Task> before = cluster.running("solo");
+
+        for (String kind : List.of("docker", "podman")) {
+            Path jar = Files.write(dir.resolve(kind + ".jar"),
+                    PluginJars.withVersion(PluginJars.shipped("osmia-executor-" + kind + ".jar"), "7.0.0"));
+            cluster.osmia("plugin", "update", "--all", jar.toString());
+        }
+
+        assertThat(cluster.running("solo")).as("nothing was written").isEqualTo(before);
+        Files.delete(file("solo", 2, "ready"));
+        Files.delete(file("solo", 3, "ready"));
+        awaitError("solo", "exit code 1");
+        cluster.osmia("service", "rm", "solo");
+    }
+
+    @Test
+    @LongTest
+    void inTheNetworkOfTheMachineOnlyTheTasksOwnPortsCount() throws Exception {
+        create("owner", "exec httpd -f -p 8009", "--network", "host", "--ready", "tcp://:8009");
+        create("bystander", "exec sleep 600", "--network", "host", "--ready", "tcp://:8009");
+
+        awaitStatus("owner", status -> ProbeResults.of(status).ready());
+        awaitError("bystander", "port 8009 belongs to another program of the machine");
+        cluster.osmia("service", "rm", "owner", "bystander");
+    }
+
+    @Test
+    @LongTest
+    void aCommandThatHangsOrIsMissingFails() throws Exception {
+        create("hanging", "exec sleep 600", "--ready", "exec:sleep 500");
+        create("missing", "exec sleep 600", "--ready", "exec:no-such-program");
+
+        awaitError("hanging", "no answer within 5 s");
+        awaitError("missing", "no-such-program");
+        cluster.osmia("service", "rm", "hanging", "missing");
+    }
+
+    /** Creates a service with one task in Docker and one in Podman. */
+    private void create(String name, String script, String... flags) throws Exception {
+        cluster.osmia(Stream.of(
+                List.of("service", "create", "--name", name, "--image", image, "--stop-signal", "SIGKILL", "--mode",
+                        "global",
+                        "--constraint", "node.hostname!=n1", "--hostname", name + "-{{.Node.Hostname}}",
+                        "--probe-period", "1s"),
+                List.of(flags), List.of("--command", "sh", "--args", "-c", "--args", script))
+                .flatMap(List::stream).toArray(String[]::new));
+    }
+
+    private void awaitError(String service, String reason) {
+        awaitStatus(service, status -> !ProbeResults.of(status).ready() && status.getErr().contains(reason));
+    }
+
+    private void awaitStatus(String service, Predicate<TaskStatus> expected) {
+        Awaitility.await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> assertThat(cluster.running(service)).map(Task::getStatus).hasSize(2).allMatch(expected));
+    }
+
+    private Task task(String service, int host) {
+        return cluster.running(service).stream().filter(task -> cluster.hostOf(task) == host).findFirst().orElseThrow();
+    }
+
+    private Path file(String service, int host, String name) {
+        return Path.of("/proc/" + task(service, host).getStatus().getContainer().getPid(), "root", name);
+    }
+
+    private long connections(Task task) throws Exception {
+        return hosts
+                .sh(cluster.hostOf(task),
+                        "nsenter --net=/run/netns/osm-t-" + task.getId() + " ss -Htn state established sport 5432")
+                .lines().count();
+    }
+}
