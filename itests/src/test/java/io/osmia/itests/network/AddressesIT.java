@@ -113,6 +113,16 @@ class AddressesIT {
     }
 
     @Test
+    void theFirstNodeDoesNotAdoptAFloatingAddress() throws Exception {
+        machines(1);
+        hosts.sh(1, "ip link del eth1; ip addr add 203.0.113.100/24 dev eth0; ip addr add 203.0.113.101/32 dev eth0");
+        cluster.addNode().start();
+        assertThat(AskingAgain.cli(cluster.on(1), "cluster", "join-token", "worker").out())
+                .contains("203.0.113.1:4242");
+        awaitAddresses("203.0.113.1");
+    }
+
+    @Test
     void machinesWithOnlyIpv6FormACluster() throws Exception {
         machines(2);
         for (int host = 1; host <= 2; host++) {

@@ -99,6 +99,20 @@ class FailoverIT {
         }
     }
 
+    @Test
+    @LongTest
+    void aFollowerShowsALostManagerAsUnreachableUntilItReturns() throws Exception {
+        try (DefaultManagers cluster = new DefaultManagers(dir)) {
+            cluster.start();
+            cluster.leadByFounder();
+            cluster.on(3).kill();
+            awaitStatus(cluster.on(2), "2 of 3 reachable, leader n1", "2 of 3 ready");
+            assertThat(cluster.on(2).cli("node", "ls").out()).containsPattern("n3 .*DOWN .*UNREACHABLE");
+            cluster.on(3).launch();
+            awaitStatus(cluster.on(2), "3 of 3 reachable");
+        }
+    }
+
     private static void awaitStatus(Node node, String... texts) {
         Awaitility.await().atMost(Node.SOON).pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(node.cli("status").out()).contains(texts));

@@ -11,8 +11,10 @@ import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The IP addresses of this machine, as literals. No method sends a packet or resolves a name. */
 public final class MachineAddresses {
@@ -60,12 +62,19 @@ public final class MachineAddresses {
                     .filter(wanted.and(MachineAddresses::isUsable))
                     .sorted(Comparator.comparing(MachineAddresses::isBridge)
                             .thenComparingInt(NetworkInterface::getIndex))
-                    .flatMap(NetworkInterface::inetAddresses)
+                    .flatMap(MachineAddresses::oldestFirst)
                     .filter(address -> family.isInstance(address) && isRoutable(address))
                     .findFirst().map(MachineAddresses::text);
         } catch (SocketException noInterfaces) {
             return Optional.empty();
         }
+    }
+
+    /** Java lists the newest IPv4 address first, which may be a floating one that moves to another machine. */
+    private static Stream<InetAddress> oldestFirst(NetworkInterface network) {
+        List<InetAddress> addresses = network.inetAddresses().toList();
+        return Stream.concat(addresses.reversed().stream().filter(Inet4Address.class::isInstance),
+                addresses.stream().filter(Inet6Address.class::isInstance));
     }
 
     private static boolean isRoutable(InetAddress address) {

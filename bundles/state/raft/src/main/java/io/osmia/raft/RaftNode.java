@@ -66,7 +66,7 @@ public final class RaftNode
         this.address = config.addresses().api();
         this.lifecycle = new RatisLifecycle(config, machine, notifier);
         this.log = lifecycle.log();
-        this.members = new Members(log, this::self);
+        this.members = new Members(log, this::self, this::view);
         this.changes = new GroupChanges(log, members::list, this::self);
         this.barrier = new ReadIndexBarrier(log);
         this.announcing = new AddressAnnouncer(this::hasAddressesToStore, () -> changes.add(self()), ANNOUNCE_EVERY);

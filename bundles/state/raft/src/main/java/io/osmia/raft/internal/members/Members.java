@@ -6,6 +6,10 @@ import io.osmia.raft.internal.ratis.PeerAddresses;
 import io.osmia.raft.internal.ratis.RatisGroup;
 import io.osmia.raft.internal.ratis.RatisServer;
 import io.osmia.roles.Membership.Member;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -24,10 +28,12 @@ public final class Members {
 
     private final ManagedLog log;
     private final Supplier<Member> self;
+    private final Supplier<View> view;
 
-    public Members(ManagedLog log, Supplier<Member> self) {
+    public Members(ManagedLog log, Supplier<Member> self, Supplier<View> view) {
         this.log = log;
         this.self = self;
+        this.view = view;
     }
 
     /** All members, in the order of their raft ids. This manager is missing until the others have added it. */
@@ -56,13 +62,22 @@ public final class Members {
     }
 
     /**
-     * Only the leader hears from all members. A follower hears from the leader alone, so it reports the other followers
-     * as reachable exactly when the leader is.
+     * Only the leader hears from all members. A follower reports another follower as reachable while the leader is, unless
+     * that one is lost.
      */
-    private static boolean reachable(RatisServer server, RaftPeerId peer, RaftPeerId leader,
-            Map<RaftPeerId, Long> silence) {
+    private boolean reachable(RatisServer server, RaftPeerId peer, RaftPeerId leader, Map<RaftPeerId, Long> silence) {
+        if (!silence.containsKey(peer) && isLost(server, peer)) {
+            return false;
+        }
         RaftPeerId heard = silence.containsKey(peer) ? peer : leader;
         return silence.get(heard) instanceof Long millis && (millis <= SILENCE_MILLIS || !server.hasGivenUp(heard));
+    }
+
+    /** A failed probe alone may be a slow answer, or a fault between two followers. */
+    private boolean isLost(RatisServer server, RaftPeerId peer) {
+        return !server.probes().answered(peer).orElse(true)
+                && view.get().get(Table.NODES, PeerName.parse(peer).nodeId()) instanceof Node node
+                && node.getStatus().getState() == NodeStatus.State.DOWN;
     }
 
     private Member member(RaftPeer peer, boolean leads, boolean reachable) {
