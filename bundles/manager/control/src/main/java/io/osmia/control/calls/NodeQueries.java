@@ -11,22 +11,28 @@ import io.osmia.wire.swarmkit.ManagerStatus;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.RaftMemberStatus.Reachability;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /** Reads of nodes (rule 1.5). */
 public final class NodeQueries {
 
     private final StoreAccess store;
     private final Membership membership;
+    private final BooleanSupplier hasJustBegunToLead;
 
-    public NodeQueries(StoreAccess store, Membership membership) {
+    /** @param hasJustBegunToLead whether the stored states are those of a former leader, which this one is about to reset */
+    public NodeQueries(StoreAccess store, Membership membership, BooleanSupplier hasJustBegunToLead) {
+        this.hasJustBegunToLead = hasJustBegunToLead;
         this.store = store;
         this.membership = membership;
     }
 
     public GetNodeResponse get(GetNodeRequest request) {
-        Node node = StoreAccess.existing(store.view(), Table.NODES, request.getNodeId());
+        Node node = currentState().apply(StoreAccess.existing(store.view(), Table.NODES, request.getNodeId()));
         return GetNodeResponse.newBuilder()
                 .setNode(shown(store.scope().shown(node), membership.members()))
                 .build();
@@ -34,6 +40,7 @@ public final class NodeQueries {
 
     /** Rule 1.5.2. */
     public ListNodesResponse list(ListNodesRequest request) {
+        UnaryOperator<Node> currentState = currentState();
         ListNodesRequest.Filters filters = request.getFilters();
         List<Node> nodes = new Selection<>(Table.NODES, (Node node) -> node.getDescription().getHostname())
                 .names(filters.getNamesList())
@@ -51,10 +58,19 @@ public final class NodeQueries {
         List<Membership.Member> members = membership.members();
         return ListNodesResponse.newBuilder()
                 .addAllNodes(nodes.stream()
+                        .map(currentState)
                         .map(store.scope()::shown)
                         .map(node -> shown(node, members))
                         .toList())
                 .build();
+    }
+
+    /** After a restart of the cluster, a script must not take the stored READY for a connected node (rule 6.2.2). Call it before the read. */
+    private UnaryOperator<Node> currentState() {
+        boolean outdated = hasJustBegunToLead.getAsBoolean();
+        return node -> outdated && node.getStatus().getState() == NodeStatus.State.READY
+                ? node.toBuilder().setStatus(node.getStatus().toBuilder().setState(NodeStatus.State.UNKNOWN)).build()
+                : node;
     }
 
     private static By role(NodeRole role) {

@@ -15,12 +15,16 @@ import io.osmia.control.calls.TaskCalls;
 import io.osmia.control.calls.VolumeCalls;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.Membership;
+import io.osmia.roles.NodeStatesReset;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.Store;
 import io.osmia.wire.swarmkit.ControlGrpc;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
  * The calls of {@code docker.swarmkit.v1.Control} that change nothing, on every manager: answered from its own copy of the
@@ -28,6 +32,9 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = BindableService.class)
 public final class ControlReads extends UnaryService {
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable NodeStatesReset reset;
 
     /** @param manager restricts the component to managers */
     @Activate
@@ -39,7 +46,9 @@ public final class ControlReads extends UnaryService {
         super(ControlGrpc.getServiceDescriptor());
         StoreAccess access = StoreAccess.reading(store);
 
-        NodeQueries nodes = new NodeQueries(access, membership);
+        NodeQueries nodes = new NodeQueries(access, membership,
+                () -> reset == null
+                        && membership.leader().filter(leader -> leader.nodeId().equals(manager.nodeId())).isPresent());
         serve(ControlGrpc.getGetNodeMethod(), nodes::get);
         serve(ControlGrpc.getListNodesMethod(), nodes::list);
 

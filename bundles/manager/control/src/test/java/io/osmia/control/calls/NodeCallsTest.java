@@ -398,4 +398,14 @@ class NodeCallsTest {
                 .build();
         assertThat(cluster.api.removeNode(request)).isNotNull();
     }
+
+    @Test
+    void aNewLeaderDoesNotShowTheStoredStateReady() {
+        put(node("w", "worker"), NodeStatus.State.DOWN);
+        cluster.becomeNewLeader();
+
+        assertThat(cluster.api.listNodes(ListNodesRequest.getDefaultInstance()).getNodesList())
+                .extracting(node -> node.getStatus().getState())
+                .containsExactlyInAnyOrder(NodeStatus.State.UNKNOWN, NodeStatus.State.DOWN);
+    }
 }

@@ -17,6 +17,7 @@ import io.osmia.control.calls.StoreAccess;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
+import io.osmia.roles.NodeStatesReset;
 import io.osmia.roles.Registration;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.secrets.DriverException;
@@ -61,11 +62,13 @@ public final class TestCluster implements AutoCloseable {
     public final ControlBlockingStub api;
 
     private final AtomicInteger ids = new AtomicInteger();
+    private final ControlReads reads = new ControlReads(new Manager(), new Members(), new Placements(), store);
     private final Server server;
     private final ManagedChannel channel;
 
     public TestCluster() {
         store.requireTerm(TERM);
+        reads.reset = new NodeStatesReset() {};
         members.add(new Membership.Member(1, SELF, "127.0.0.1:4242", "", true, true));
         String name = InProcessServerBuilder.generateName();
         try {
@@ -90,7 +93,12 @@ public final class TestCluster implements AutoCloseable {
     }
 
     ControlReads reads() {
-        return new ControlReads(new Manager(), new Members(), new Placements(), store);
+        return reads;
+    }
+
+    /** Until its dispatcher has reset the states of the nodes. */
+    public void becomeNewLeader() {
+        reads.reset = null;
     }
 
     /** The handler of calls from SwarmKit nodes that ask to be managers. */

@@ -36,6 +36,7 @@ public final class DispatcherComponent implements BindableService {
     private final DispatcherService service;
     private final StoreLoop loop;
     private final Registration members;
+    private final CompletableFuture<Boolean> reset = new CompletableFuture<>();
 
     @Activate
     public DispatcherComponent(
@@ -79,6 +80,7 @@ public final class DispatcherComponent implements BindableService {
             resolveHosts(membership);
         });
         dispatching.ownInstance(NodeInstance.of(settings.stateDir()).id());
+        writer.afterwards(() -> reset.complete(true));
         loop.start();
         resolveHosts(membership);
     }
@@ -103,6 +105,11 @@ public final class DispatcherComponent implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         return service.bindService();
+    }
+
+    /** Runs the action on a thread of its own after the first write, which has made the nodes UNKNOWN. */
+    void afterReset(Runnable action) {
+        reset.thenRunAsync(action, task -> Thread.ofVirtual().name("dispatcher-reset").start(task));
     }
 
     /** The service for this leader's observations of the nodes; for the other components of this bundle. */
