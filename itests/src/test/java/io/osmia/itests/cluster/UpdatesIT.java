@@ -43,6 +43,35 @@ class UpdatesIT {
         }
     }
 
+    @Test
+    void anUpdateAndADrainWaitForAnUnreadyReplicaUnlessTheyAreAllowed() throws Exception {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            cluster.found("m1");
+            Node node = cluster.leader();
+            Result created = node.cli("service", "create", "--name", "db", "--replicas", "3", "--min-running", "2",
+                    "--update-monitor", "1ms",
+                    "--env", "SLOT={{.Task.Slot}}", "--ready", "exec:sh -c 'test $SLOT != 3'", "osmia/host", "sleep",
+                    "1000");
+            assertThat(created.code()).as(created.err()).isZero();
+            String veto = "db needs 2 of 3 replicas ready, and db.3 fails its readiness probe";
+            Awaitility.await().atMost(Node.SOON)
+                    .untilAsserted(() -> assertThat(node.cli("service", "update", "--force", "--plan", "db"))
+                            .satisfies(plan -> assertThat(plan.out() + plan.err())
+                                    .contains(veto + "; an update by a command stops tasks nevertheless")));
+
+            succeed(node, "service update db --label-rm osmia.min-running --max-unavailable 1");
+            assertThat(succeed(node, "service restart db").err())
+                    .contains(veto + "; ready tasks wait for their update");
+
+            String drain = "node drain " + node.id().orElseThrow();
+            assertThat(succeed(node, drain).err()).contains("waits: db needs 2 of 3 replicas ready");
+            assertThat(node.cli((drain + " --wait --deadline 1s").split(" ")).err())
+                    .containsPattern("db.1 on \\S+ stays: db needs 2 of 3");
+            succeed(node, drain + " --allow-unavailable --wait --deadline 1m");
+            succeed(node, "service update --allow-unavailable db");
+        }
+    }
+
     private static Result succeed(Node node, String command) throws Exception {
         Result result = node.cli(command.split(" "));
         assertThat(result.code()).as(result.err()).isZero();

@@ -188,7 +188,7 @@ public final class ConvergenceRules {
     }
 
     private static boolean runs(Task task) {
-        return task.getDesiredState() == TaskState.RUNNING && task.getStatus().getState() == TaskState.RUNNING;
+        return task.getDesiredState() == TaskState.RUNNING && TaskReadiness.passes(task);
     }
 
     private static List<Task> select(List<Task> tasks, Predicate<Task> test) {

@@ -34,6 +34,7 @@ import io.osmia.wire.osmia.RevisionsProto;
 import io.osmia.wire.osmia.ShellProto;
 import io.osmia.wire.osmia.StacksProto;
 import io.osmia.wire.osmia.StatisticsProto;
+import io.osmia.wire.osmia.StopsProto;
 import io.osmia.wire.osmia.TeamAccess;
 import io.osmia.wire.osmia.TeamsProto;
 import io.osmia.wire.osmia.TrialProto;
@@ -85,6 +86,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             StacksProto.getDescriptor(),
             ProblemsProto.getDescriptor(),
             PromotionsProto.getDescriptor(),
+            StopsProto.getDescriptor(),
             AccessProto.getDescriptor(),
             TeamsProto.getDescriptor(),
             RegistryProto.getDescriptor(),

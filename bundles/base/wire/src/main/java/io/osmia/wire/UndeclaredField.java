@@ -26,6 +26,8 @@ public enum UndeclaredField {
     TASK_READY(TaskStatus.class, 1011),
     /** Repeated text; see {@link ProbeResults}. */
     TASK_ROLES(TaskStatus.class, 1012),
+    /** A mark of the message; see {@link Unconfirmed}. */
+    TASK_UNCONFIRMED(TaskStatus.class, 1020),
     /** Repeated text; see {@link RoleAddresses}. */
     ROLE_ADDRESSES(Endpoint.VirtualIP.class, 1001),
     /** A mark of the message. */

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
+import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.EndpointSpecs;
@@ -87,7 +88,8 @@ public final class Revision {
                 .collect(Collectors.partitioningBy(
                         task -> check.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()))));
         List<Task> own = byDirty.getOrDefault(false, List.of());
-        if (own.stream().anyMatch(task -> STARTED.contains(task.getStatus().getState()))) {
+        if (own.stream()
+                .anyMatch(task -> STARTED.contains(task.getStatus().getState()) && !TaskStates.isStarting(task))) {
             return false;
         }
         // After a completed update, ended tasks are mere history if the new ones may have run and been stopped too.

@@ -39,9 +39,11 @@ public record ServiceView(View view, Service service, PlacementRules placement) 
             asked.getSpecBuilder().getReplicatedBuilder()
                     .setReplicas(Math.max(0, service.getSpec().getReplicated().getReplicas() - stopped.size()));
         }
-        return ConvergenceRules.evaluate(asked.build(), tasks, this::isUpToDate,
+        ServiceConvergence state = ConvergenceRules.evaluate(asked.build(), tasks, this::isUpToDate,
                 ConvergenceRules.needsNodes(service) ? view.find(Table.NODES, By.ALL) : List.of(),
                 node -> placement.matches(service.getSpec().getTask().getPlacement(), node));
+        return new ServiceStops(view, service.getId()).updateVeto(this::isUpToDate)
+                .map(veto -> state.toBuilder().setStopVeto(veto).build()).orElse(state);
     }
 
     /** All tasks, also those that have ended, apart from a set that stands by. */

@@ -3,12 +3,17 @@ package io.osmia.orchestrator;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
+import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.EndpointSpecs;
+import io.osmia.settings.MaxUnavailable;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.Service;
@@ -78,15 +83,30 @@ public final class Staging {
         return StagingLabels.isBlueGreen(spec) ? Phase.PREVIEW : Phase.CANARY;
     }
 
-    /** Follows a rollback: the old set gets all traffic, unless none of its tasks runs any more. */
+    /** Follows a rollback: the old set gets all traffic, unless too few of its tasks are ready. */
     public static void rolledBack(Tx tx, String serviceId) {
         StagedUpdate update = STAGED_UPDATE.get(tx, serviceId);
-        if (update.getPhase() == Phase.STANDBY && tx.find(Table.TASKS, By.service(serviceId)).stream()
-                .anyMatch(task -> TaskFacts.isRunning(task) && TaskRole.of(update, task) == TaskRole.STANDBY)) {
+        if (update.getPhase() == Phase.STANDBY && canTakeTraffic(tx, update)) {
             put(tx, update.toBuilder().setPhase(Phase.CLEANUP).clearSince());
         } else if (hasTwoSets(update)) {
             put(tx, withLiveSet(update));
         }
+    }
+
+    /** Whether the set that stands by has a ready task, and as many as the gate demands of the service (rule 3.19). */
+    private static boolean canTakeTraffic(View view, StagedUpdate update) {
+        List<Task> ready = view.find(Table.TASKS, By.service(update.getServiceId())).stream()
+                .filter(task -> TaskFacts.isWanted(task) && TaskReadiness.passes(task)
+                        && TaskRole.of(update, task) == TaskRole.STANDBY)
+                .toList();
+        if (view.get(Table.SERVICES, update.getServiceId()) instanceof Service service
+                && ServiceSettings.MAX_UNAVAILABLE.find(service.getSpec())
+                        .orElse(null) instanceof MaxUnavailable most) {
+            long replicas = service.getSpec().getReplicated().getReplicas();
+            return ready.stream().filter(task -> TaskStates.serves(view, task)).count() >= Math.max(1,
+                    replicas - most.of(replicas));
+        }
+        return !ready.isEmpty();
     }
 
     /** Promotes an update for which {@link #isUnpromoted} holds, and returns the changed service. */

@@ -38,6 +38,7 @@ class ClientRightsTest {
             "osmia.v1.Machines/GetRemovedOutput",
             "osmia.v1.Containers/GetContainer", "osmia.v1.Containers/ListContainers",
             "osmia.v1.Revisions/ListRevisions", "osmia.v1.Promotions/ListStagedUpdates",
+            "osmia.v1.Stops/ListDrainVetoes",
             "osmia.v1.Containers/CountContainers", "osmia.v1.Containers/RefreshContainer",
             "osmia.v1.Dashboards/CreateLink", "osmia.v1.Overviews/WatchSummary", "osmia.v1.Overviews/WatchNodes",
             "osmia.v1.Overviews/WatchServices", "osmia.v1.Overviews/WatchTasks", "osmia.v1.Overviews/WatchEvents",
@@ -59,6 +60,7 @@ class ClientRightsTest {
             "osmia.v1.Machines/PruneImages", "osmia.v1.Deployments/SubmitDeployment",
             "osmia.v1.Deployments/CancelDeployment", "osmia.v1.Stacks/PlanStack", "osmia.v1.Stacks/DeployStack",
             "osmia.v1.Stacks/RollBackStack",
+            "osmia.v1.Stops/AllowUpdate", "osmia.v1.Stops/AllowDrain",
             "osmia.v1.Promotions/PromoteService", "osmia.v1.Trials/Run");
 
     /** Methods that clients may not call: calls among managers, calls of nodes, and calls that give out keys. */

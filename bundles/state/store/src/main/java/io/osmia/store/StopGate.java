@@ -5,6 +5,8 @@ import io.osmia.model.TaskRole;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.Unconfirmed;
+import io.osmia.wire.Unobserved;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -43,7 +45,8 @@ public final class StopGate {
     private final View view;
     private final Service service;
     private final Set<String> evicted;
-    /** The tasks that are meant to run and to get traffic, by slot. */
+    private final long wantedReplicas;
+    /** The wanted tasks by slot, without the second set of a staged update, which a rollback may discard at any time. */
     private final SortedMap<Long, List<Task>> slots = new TreeMap<>();
 
     private StopGate(View view, Service service) {
@@ -51,8 +54,12 @@ public final class StopGate {
         this.service = service;
         this.evicted = new TreeSet<>(DataScheduling.evicted(view));
         StagedUpdate staged = RecordKind.STAGED_UPDATE.get(view, service.getId());
+        boolean unpromoted =
+                staged.getPhase() == StagedUpdate.Phase.CANARY || staged.getPhase() == StagedUpdate.Phase.PREVIEW;
+        this.wantedReplicas =
+                (unpromoted ? service.getPreviousSpec() : service.getSpec()).getReplicated().getReplicas();
         for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
-            if (TaskFacts.isWanted(task) && TaskRole.of(staged, task).getsTraffic()) {
+            if (TaskFacts.isWanted(task) && TaskRole.of(staged, task) == TaskRole.LIVE) {
                 slots.computeIfAbsent(task.getSlot(), _ -> new ArrayList<>()).add(task);
             }
         }
@@ -70,7 +77,7 @@ public final class StopGate {
      * @param tasks of any services
      */
     public static Optional<String> veto(View view, Collection<Task> tasks, Origin origin) {
-        for (String id : new TreeSet<>(tasks.stream().map(Task::getServiceId).toList())) {
+        for (String id : new TreeSet<>(tasks.stream().filter(TaskReadiness::passes).map(Task::getServiceId).toList())) {
             if (view.get(Table.SERVICES, id) instanceof Service service && limits(service.getSpec(), origin)) {
                 Optional<String> veto = new StopGate(view, service)
                         .veto(new TreeSet<>(tasks.stream().map(Task::getId).toList()), origin);
@@ -104,7 +111,7 @@ public final class StopGate {
 
     /** Surplus slots count until they are removed: they may be the ones that are ready. */
     private long replicas() {
-        return Math.max(service.getSpec().getReplicated().getReplicas(), slots.size());
+        return Math.max(wantedReplicas, slots.size());
     }
 
     private long required(Origin origin) {
@@ -121,12 +128,16 @@ public final class StopGate {
     }
 
     private boolean isReady(Task task) {
-        return mayBeReady(task) && nodeState(task) == NodeStatus.State.READY;
+        return mayBeReady(task) && nodeState(task) == NodeStatus.State.READY && isKnown(task);
     }
 
     /** All nodes are UNKNOWN to a new leader. Their tasks do not count as ready, but must not be stopped as unready ones either. */
     private boolean mayBeReady(Task task) {
         return TaskReadiness.passes(task) && !isStopping(task) && nodeState(task) != NodeStatus.State.DOWN;
+    }
+
+    private static boolean isKnown(Task task) {
+        return !Unconfirmed.is(task.getStatus()) && !Unobserved.is(task.getStatus());
     }
 
     private boolean isStopping(Task task) {
@@ -160,6 +171,9 @@ public final class StopGate {
         }
         if (nodeState(task) != NodeStatus.State.READY) {
             return "is on " + DataNodes.name(view, task.getNodeId()) + ", which is " + nodeState(task);
+        }
+        if (!isKnown(task)) {
+            return "has no current status";
         }
         return TaskFacts.isRunning(task) && !isStopping(task) ? "fails its readiness probe" : "does not run";
     }

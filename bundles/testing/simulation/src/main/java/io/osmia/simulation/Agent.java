@@ -7,7 +7,9 @@ import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.transport.Caller;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Times;
+import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
@@ -228,19 +230,20 @@ final class Agent {
 
     /** Kills one of the workloads. */
     void killWorkload() {
-        List<SimulatedTask> alive = jobs.values().stream().filter(SimulatedTask::runs).toList();
+        List<SimulatedTask> alive = runningTasks();
         if (running && !alive.isEmpty()) {
             cluster.chance().of(alive).end(1);
         }
     }
 
-    /** The workload of that slot ends by itself; false when this machine has none. */
-    boolean endWorkload(String slot, int exitCode) {
-        List<SimulatedTask> found = jobs.values().stream()
-                .filter(job -> job.runs() && Rules.isCalled(job.task(), slot))
-                .toList();
-        found.forEach(job -> job.end(exitCode));
-        return !found.isEmpty();
+    /** Those of {@link #runningTasks()} whose slot has this name. */
+    List<SimulatedTask> runningTasks(String slot) {
+        return runningTasks().stream().filter(job -> Rules.isCalled(job.task(), slot)).toList();
+    }
+
+    /** The tasks whose workloads run. */
+    List<SimulatedTask> runningTasks() {
+        return jobs.values().stream().filter(SimulatedTask::runs).toList();
     }
 
     /** Changes the node's description; the agent reports it in a new session. */
@@ -450,7 +453,8 @@ final class Agent {
         if (removed) {
             remove(task.getId());
         } else if (job != null) {
-            if (job.status().getStateValue() > task.getStatus().getStateValue()) {
+            if (job.status().getStateValue() > task.getStatus().getStateValue() || Unconfirmed.is(task.getStatus())
+                    || !ProbeResults.of(job.status()).equals(ProbeResults.of(task.getStatus()))) {
                 unreported.add(task.getId());
             }
             job.assign(task);

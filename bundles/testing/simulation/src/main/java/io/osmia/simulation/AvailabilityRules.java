@@ -6,10 +6,12 @@ import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
+import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -114,7 +116,7 @@ final class AvailabilityRules {
     }
 
     private static void stopped(View view, Service service, Task task, boolean live) {
-        boolean moved = live && task.getStatus().getState() == TaskState.RUNNING
+        boolean moved = live && TaskReadiness.passes(task) && !new ServiceStops(view, service.getId()).isAllowed(task)
                 && (isDrained(view, task) || Rebalance.moves(service, task))
                 && !Rules.isOnDownNode(task, view)
                 && task.getSpec().getRestart().getCondition() != RestartPolicy.RestartCondition.NONE;

@@ -31,6 +31,8 @@ enum Program {
     INITIALIZING,
     /** Never becomes healthy, and has a start period of a day. */
     UNHEALTHY,
+    /** Runs, and never passes its readiness probe. */
+    UNREADY,
     /** Runs for longer than an update monitors it, and then ends with an error. */
     LATE;
 

@@ -7,11 +7,11 @@ import java.util.List;
  * All features on one service, switched on and off at any moment. The users do not know which settings go together: the API
  * decides that. After the faults the service converges or says why not, and then it takes a version that works.
  */
-final class RandomMixedRun extends SeededRun {
+sealed class RandomMixedRun extends SeededRun permits RandomStopRun {
 
-    private static final String WEB = "web";
+    static final String WEB = "web";
 
-    private final DataOperator operator = new DataOperator(cluster, users);
+    final DataOperator operator = new DataOperator(cluster, users);
     private int version;
 
     RandomMixedRun(long seed) {
@@ -26,7 +26,7 @@ final class RandomMixedRun extends SeededRun {
         }
         users.network("ingress", true);
         users.create("migrate", "completions=1", "image=finishing", "restart=none");
-        users.create(WEB, chance.in(5) ? "global" : "replicas=3");
+        createService();
         if (chance.in(3)) {
             change("local-volume=" + oneOf("data", "data-{{.Task.Slot}}") + oneOf("", " volume-policy=stay"));
         }
@@ -45,6 +45,10 @@ final class RandomMixedRun extends SeededRun {
         deployWhatWorks();
         operator.resolve();
         Outcome.await(cluster);
+    }
+
+    void createService() {
+        users.create(WEB, chance.in(5) ? "global" : "replicas=3");
     }
 
     @Override
@@ -69,12 +73,12 @@ final class RandomMixedRun extends SeededRun {
         }
     }
 
-    private String anyImage() {
+    String anyImage() {
         return "image=" + oneOf("steady-", "steady-", "steady-", "slow-", "flaky-", "crashing-", "broken-", "missing-")
                 + ++version;
     }
 
-    private String anyFeature() {
+    String anyFeature() {
         return switch (chance.below(12)) {
             case 0 -> "autoscale=" + (chance.in(4) ? ""
                     : "cpu=70%,period=10s,down=10s,min=" + oneOf("1", "2") + ",max=" + oneOf("2", "4"));
@@ -93,7 +97,7 @@ final class RandomMixedRun extends SeededRun {
         };
     }
 
-    private void change(String settings) {
+    void change(String settings) {
         users.attempt(() -> users.set(WEB, settings.split(" ")));
     }
 

@@ -135,7 +135,8 @@ final class RandomProblemRun extends SeededRun {
         cluster.history().add("a workload of %s ends with %d", service, exitCode);
         hit.add(service);
         Optional<Task> first = workloads(service).min(TaskFacts.BY_SLOT);
-        first.ifPresent(task -> cluster.agent(task.getNodeId()).endWorkload(Rules.slot(task), exitCode));
+        first.ifPresent(task -> cluster.agent(task.getNodeId()).runningTasks(Rules.slot(task))
+                .forEach(running -> running.end(exitCode)));
         return first;
     }
 

@@ -6,6 +6,7 @@ import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.internal.start.DelayedStarts;
 import io.osmia.scheduler.PlacementRules.Match;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -78,6 +79,7 @@ final class Rules {
                 ScheduleRules.look(commit);
                 ScalingRules.look(commit);
                 AvailabilityRules.look(commit, this::limits);
+                StopRules.look(commit);
                 ApiRules.look(cluster, commit);
                 QuotaRules.look(commit.after());
                 staging.look(commit);
@@ -162,7 +164,8 @@ final class Rules {
 
     private void tell(Task former, Task task) {
         if (former.getStatus().getState() != task.getStatus().getState()
-                || former.getDesiredState() != task.getDesiredState()) {
+                || former.getDesiredState() != task.getDesiredState()
+                || TaskReadiness.passes(former) != TaskReadiness.passes(task)) {
             cluster.history().add("  %s", new Told(task));
         }
     }
@@ -379,7 +382,7 @@ final class Rules {
     private static boolean isReplaced(Task former, Task task, List<Task> tasks, View view) {
         return wanted(former)
                 && !wanted(task)
-                && former.getStatus().getState() == TaskState.RUNNING
+                && TaskReadiness.passes(former)
                 && task.getStatus().getState() == TaskState.RUNNING
                 && isWell(view.get(Table.NODES, task.getNodeId())) && !DataScheduling.isEvicted(view, task)
                 && tasks.stream().anyMatch(other -> wanted(other)

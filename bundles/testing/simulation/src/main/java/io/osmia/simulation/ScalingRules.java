@@ -38,7 +38,8 @@ final class ScalingRules {
 
     private static void scaled(Service former, Service service, ScaleChange change) {
         require(SETTLED.contains(former.getUpdateStatus().getState())
-                || UpdateCodes.of(former.getUpdateStatus()) == UpdateCode.AWAITING_DEPENDENCY,
+                || UpdateCodes.of(former.getUpdateStatus()) == UpdateCode.AWAITING_DEPENDENCY
+                || UpdateCodes.of(former.getUpdateStatus()) == UpdateCode.AWAITING_REPLICAS,
                 "no scaling during an update", former);
         require(change.getFrom() == former.getSpec().getReplicated().getReplicas()
                 && change.getTo() == service.getSpec().getReplicated().getReplicas()

@@ -81,6 +81,8 @@ public final class Script {
      * deploy atomic; web image=x; ...  a deployment of the stack 'shop': see {@link Deployments#submit}; also: cancel, show deployments
      * cluster deployments              the loop for deployments runs without one, for the deadlines of updates
      * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
+     * task db.1 ready|unready          the result of its probe, if the service is 'probed'; also: task db.1 role primary
+     * allow db                         --allow-unavailable for the update of a service, or the drain of a node
      * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1, discard db.1
      * backup db.1 [unattended]         also of a stack; restart|stop|start db.1; these and a move take allow-unavailable
      * write|delete VOLUME NODE         by hand; show data: the files; also: show data problems, show data advice
@@ -166,7 +168,8 @@ public final class Script {
             case "rollback" -> users.rollBack(name);
             case "promote" -> users.promote(name);
             case "remove" -> users.removeService(name);
-            case "task" -> fate(more, () -> end(name, 1), () -> end(name, 0));
+            case "task" -> task(name, more);
+            case "allow" -> users.allowStops(name);
             case "leader" -> cluster.leaderFails();
             case "clock" -> cluster.setClock(name.startsWith("-")
                     ? Settings.time(name.substring(1)).negated()
@@ -223,9 +226,17 @@ public final class Script {
         }
     }
 
-    private void end(String slot, int exitCode) {
-        if (cluster.agents().stream().noneMatch(agent -> agent.endWorkload(slot, exitCode))) {
+    private void task(String slot, List<String> more) {
+        List<SimulatedTask> found =
+                cluster.agents().stream().flatMap(agent -> agent.runningTasks(slot).stream()).toList();
+        if (found.isEmpty()) {
             throw new IllegalArgumentException("nothing runs as " + slot);
+        }
+        SimulatedTask task = found.getFirst();
+        switch (more.getFirst()) {
+            case "ready", "unready" -> task.setReady(more.contains("ready"));
+            case "role" -> task.setRoles(more.subList(1, more.size()));
+            default -> fate(more, () -> task.end(1), () -> task.end(0));
         }
     }
 

@@ -81,6 +81,7 @@ final class Settings {
             case "compose" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.COMPOSE.key(), "true")
                     .putLabels(Ownership.STACK_LABEL, value);
             case "stack" -> spec.getAnnotationsBuilder().putLabels(Ownership.STACK_LABEL, value);
+            case "probed" -> ServiceSettings.READY.set(spec, value.equals("no") ? "" : "tcp://:80");
             case "former-writers" -> ServiceSettings.FORMER_WRITERS.set(spec, value);
             case "writers" -> ServiceSettings.VOLUME_WRITERS.set(spec, value);
             case "volume-policy" -> label(spec, ServiceSettings.VOLUMES.key(), value);

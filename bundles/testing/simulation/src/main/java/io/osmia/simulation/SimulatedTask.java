@@ -6,10 +6,13 @@ import io.osmia.agent.internal.task.TaskMachine;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.model.DataClaims;
+import io.osmia.settings.TaskReadiness;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Instant;
+import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -26,6 +29,8 @@ final class SimulatedTask {
     private TaskStatus status;
     private Recovery workload = new Recovery.Gone();
     private boolean removed;
+    private boolean ready;
+    private List<String> roles = List.of();
 
     /** Number of the current step; the result of an abandoned step is ignored. */
     private int step;
@@ -175,9 +180,36 @@ final class SimulatedTask {
         workload = new Recovery.Running();
         MachineRules.started(cluster, agent, task);
         cluster.rules().data.started(cluster, agent, task);
+        if (TaskReadiness.isProbed(task)) {
+            cluster.after(cluster.chance().millis(0, 10_000), () -> setReady(true));
+        }
     }
 
-    private void become(TaskStatus next) {
+    /** The workload begins or ceases to pass its readiness probe. */
+    void setReady(boolean passes) {
+        ready = passes && Program.of(task.getSpec().getContainer().getImage()) != Program.UNREADY;
+        probe();
+    }
+
+    void setRoles(List<String> passed) {
+        roles = passed;
+        probe();
+    }
+
+    private void probe() {
+        if (agent.running() && runs()) {
+            become(status);
+        }
+    }
+
+    private TaskStatus withProbeResults(TaskStatus next) {
+        return next.getState() == TaskState.RUNNING && TaskReadiness.isProbed(task)
+                ? new ProbeResults(ready, roles).in(next.toBuilder().setErr(ready ? "" : "not ready").build())
+                : next;
+    }
+
+    private void become(TaskStatus observed) {
+        TaskStatus next = withProbeResults(observed);
         if (!next.equals(status)) {
             status = next;
             told.run();

@@ -9,6 +9,7 @@ import io.osmia.control.calls.NetworkCalls;
 import io.osmia.control.calls.NodeCalls;
 import io.osmia.control.calls.PromotionCalls;
 import io.osmia.control.calls.ServiceCalls;
+import io.osmia.control.calls.StopCalls;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.control.calls.TeamCalls;
 import io.osmia.control.calls.VolumeCalls;
@@ -22,6 +23,8 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.transport.Caller;
+import io.osmia.wire.osmia.AllowDrainRequest;
+import io.osmia.wire.osmia.AllowUpdateRequest;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.osmia.PromoteServiceRequest;
 import io.osmia.wire.osmia.RunJobRequest;
@@ -230,6 +233,17 @@ final class Users {
     void promote(String name) {
         cluster.history().add("%s is promoted", name);
         new PromotionCalls(access()).promote(PromoteServiceRequest.newBuilder().setServiceId(name).build());
+    }
+
+    /** Overrides the gate for the update of a service, or for the drain of a node. */
+    void allowStops(String name) {
+        cluster.history().add("the stops of %s are allowed", name);
+        StopCalls calls = new StopCalls(access(), cluster.placement());
+        if (hasService(name)) {
+            calls.allowUpdate(AllowUpdateRequest.newBuilder().setServiceId(name).build());
+        } else {
+            calls.allowDrain(AllowDrainRequest.newBuilder().setNodeId(name).build());
+        }
     }
 
     void run(String name) {

@@ -24,7 +24,8 @@ record Rescale(Service measured, long replicas, String reason) implements Edit {
     /** Whether an update or a rollback is under way. An update that cannot go on leaves the running version to scale. */
     static boolean isUpdating(Service service) {
         return switch (service.getUpdateStatus().getState()) {
-            case UPDATING -> UpdateCodes.of(service.getUpdateStatus()) != UpdateCode.AWAITING_DEPENDENCY;
+            case UPDATING -> UpdateCodes.of(service.getUpdateStatus()) != UpdateCode.AWAITING_DEPENDENCY
+                    && UpdateCodes.of(service.getUpdateStatus()) != UpdateCode.AWAITING_REPLICAS;
             case ROLLBACK_STARTED, ROLLBACK_PAUSED -> true;
             case PAUSED, COMPLETED, ROLLBACK_COMPLETED, UNKNOWN, UNRECOGNIZED -> false;
         };

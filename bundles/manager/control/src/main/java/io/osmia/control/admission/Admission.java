@@ -100,6 +100,12 @@ public record Admission(Policies policies, boolean recorded, Consumer<PolicyFind
                 .ifPresent(text -> notes.accept(finding.setRule("one-writer").setReason(text).build()));
     }
 
+    /** Warns of an update that meets too few ready replicas (rule 3.19.3). */
+    public void noteStops(ServiceSpec spec, String text) {
+        notes.accept(PolicyFinding.newBuilder().setPolicy("availability").setRule("ready-replicas").setKind("service")
+                .setName(spec.getAnnotations().getName()).setReason(text).build());
+    }
+
     /** Scaling down, or the same spec, as for a promotion. Each update of a job runs it again. */
     private static boolean addsNothing(ServiceSpec before, ServiceSpec after) {
         if (before.hasReplicated() && Long.compareUnsigned(after.getReplicated().getReplicas(),

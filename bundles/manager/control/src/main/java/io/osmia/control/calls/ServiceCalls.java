@@ -15,6 +15,7 @@ import io.osmia.model.ServiceDefaults;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.StackHistory;
 import io.osmia.orchestrator.Staging;
@@ -159,9 +160,12 @@ public final class ServiceCalls {
         Refusal.raise(ConstraintRules.check(request.getSpec(), known.getSpec(), placement));
         Refusal.raise(StrategyRules.check(store.store().view(), request.getSpec(), known.getSpec(), placement));
         StackHistory history = history();
+        View before = store.store().view();
         Service updated = admission.update(store, request,
                 tx -> promotes ? promote(tx, request, history) : update(tx, request, history));
         admission.noteWriters(store.store().view(), known.getSpec(), updated.getSpec());
+        StopCalls.warning(before, known, updated.getSpec())
+                .ifPresent(text -> admission.noteStops(updated.getSpec(), text));
         return UpdateServiceResponse.newBuilder().setService(updated).build();
     }
 
@@ -202,6 +206,9 @@ public final class ServiceCalls {
         Refusal.raise(DependencyRules.circle(tx, updated.getSpec()));
         TeamQuotas.check(tx, stored, formerStaging, updated);
         SpecHistory.add(tx, stored, updated.getSpec(), history.author());
+        if (!Revision.sameTasks(stored.getSpec(), updated.getSpec())) {
+            ServiceStops.TERMS.remove(tx, stored.getId());
+        }
         withEachWrite.accept(tx);
         return updated;
     }
@@ -270,6 +277,7 @@ public final class ServiceCalls {
             tx.delete(Table.SERVICES, stored.getId());
             SpecHistory.remove(tx, stored.getId());
             STAGED_UPDATE.remove(tx, stored.getId());
+            ServiceStops.TERMS.remove(tx, stored.getId());
             withEachWrite.accept(tx);
             return stored;
         });

@@ -1,6 +1,7 @@
 package io.osmia.deployments.internal;
 
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -24,7 +25,7 @@ final class LostNodes {
                 continue;
             }
             if (node.getStatus().getState() == NodeStatus.State.READY) {
-                if (TaskFacts.isAlive(task) && !TaskFacts.isRunning(task)
+                if (TaskFacts.isAlive(task) && !TaskReadiness.passes(task)
                         && task.getStatus().getState() != TaskState.READY) {
                     return Optional.empty();
                 }

@@ -166,6 +166,9 @@ final class ServiceJudge {
         if (code == UpdateCode.PROMOTABLE || isWorkingJob()) {
             return Optional.of(Finding.BUSY);
         }
+        if (!state.getStopVeto().isEmpty()) {
+            return Optional.of(new Finding.Waiting("service " + state.getStopVeto(), false));
+        }
         List<String> awaited = new ArrayList<>();
         if (code == UpdateCode.AWAITING_DEPENDENCY || tasks.counted().stream().anyMatch(Dependencies::isHeld)) {
             awaited.addAll(ServiceSettings.DEPENDS_ON.of(service.getSpec()));

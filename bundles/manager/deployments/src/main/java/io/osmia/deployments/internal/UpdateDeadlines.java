@@ -2,6 +2,7 @@ package io.osmia.deployments.internal;
 
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.settings.UpdateTimes;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -48,7 +49,9 @@ final class UpdateDeadlines {
 
     void start(View view, Instant now) {
         deadlines.clear();
-        view.find(Table.TASKS, By.observed(TaskState.STARTING)).forEach(task -> taskChanged(view, task, now));
+        view.find(Table.SERVICES, By.ALL).stream().filter(UpdateDeadlines::isUpdating)
+                .flatMap(service -> view.find(Table.TASKS, By.service(service.getId())).stream())
+                .forEach(task -> taskChanged(view, task, now));
     }
 
     void taskChanged(View view, Task task, Instant now) {
@@ -79,11 +82,16 @@ final class UpdateDeadlines {
         }
     }
 
-    /** Empty unless the task is starting in an update that has a deadline. */
+    private static boolean isUpdating(Service service) {
+        return service.getUpdateStatus().getState() == UpdateStatus.UpdateState.UPDATING;
+    }
+
+    /** Empty unless the task is starting, or fails its readiness probe, in an update that has a deadline. */
     private Optional<Duration> limit(View view, Task task) {
-        if (task.getStatus().getState() != TaskState.STARTING || !TaskFacts.isWanted(task)
+        if (task.getStatus().getStateValue() < TaskState.STARTING_VALUE || !TaskFacts.isAlive(task)
+                || TaskReadiness.passes(task)
                 || !(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service)
-                || service.getUpdateStatus().getState() != UpdateStatus.UpdateState.UPDATING) {
+                || !isUpdating(service)) {
             return Optional.empty();
         }
         ServiceSpec spec = service.getSpec();

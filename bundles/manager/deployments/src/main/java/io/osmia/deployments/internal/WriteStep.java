@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.osmia.control.RefusedException;
 import io.osmia.control.admission.Admission;
+import io.osmia.orchestrator.ServiceStops;
 import io.osmia.settings.ServiceWrites;
 import io.osmia.store.StoreException;
 import io.osmia.store.Tx;
@@ -40,6 +41,10 @@ record WriteStep(DeploymentParts parts, StoredDeployment stored) {
             for (Map.Entry<String, ServiceWrite> next : pending(parts.view()).entrySet()) {
                 Finding finding = write(next.getValue(), tx -> {
                     DeploymentRecords.WRITES.remove(tx, next.getKey());
+                    if (stored.getDeployment().getUnattended()) {
+                        Specs.service(tx, ServiceWrites.name(next.getValue()))
+                                .ifPresent(service -> ServiceStops.markUnattended(tx, service));
+                    }
                     if (rollsBack()) {
                         Rollback.explain(tx, next.getValue());
                     }

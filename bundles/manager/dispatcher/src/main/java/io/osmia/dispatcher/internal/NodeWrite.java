@@ -3,11 +3,17 @@ package io.osmia.dispatcher.internal;
 import io.osmia.model.MassSilence;
 import io.osmia.model.NodeCondition;
 import io.osmia.model.NodeMachine;
+import io.osmia.model.TaskFacts;
+import io.osmia.store.By;
+import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,11 +68,23 @@ record NodeWrite(
         }
         if (description != null) {
             next.setDescription(description);
+            markTasksUnconfirmed(tx);
         }
         Node changed = NodeCondition.set(NodeMachine.withClones(next.build(), NodeMachine.clones(node)),
                 node.getDescription().getEngine().getLabelsMap());
         if (!changed.equals(node)) {
             tx.update(Table.NODES, changed);
+        }
+    }
+
+    /** A description comes with each session, before the node repeats its reports. Only the gate for planned stops needs the mark. */
+    private void markTasksUnconfirmed(Tx tx) {
+        for (Task task : tx.find(Table.TASKS, By.node(nodeId))) {
+            if (TaskFacts.isRunning(task) && !Unconfirmed.is(task.getStatus())
+                    && tx.get(Table.SERVICES, task.getServiceId()) instanceof Service service
+                    && StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED)) {
+                tx.update(Table.TASKS, task.toBuilder().setStatus(Unconfirmed.set(task.getStatus(), true)).build());
+            }
         }
     }
 }

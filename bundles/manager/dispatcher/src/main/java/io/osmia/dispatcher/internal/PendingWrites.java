@@ -7,6 +7,7 @@ import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -45,7 +46,7 @@ final class PendingWrites {
     }
 
     void task(String taskId, TaskStatus status) {
-        tasks.put(taskId, status);
+        tasks.put(taskId, Unconfirmed.set(status, false)); // a node without its journal repeats the stored status
     }
 
     /** Marks a task as orphaned, because its node was DOWN for too long. */

@@ -272,7 +272,8 @@ public final class Overview {
             reviewed = now;
             due.addAll(unsettled);
         }
-        ServiceProblems.Facts facts = new ServiceProblems.Facts(view, index, this::suitableNodes, now, patience);
+        ServiceProblems.Facts facts =
+                new ServiceProblems.Facts(view, index, dirtyCheck, this::suitableNodes, now, patience);
         for (String id : due) {
             Service service = view.get(Table.SERVICES, id);
             mark(globalServices, id, service != null && ConvergenceRules.needsNodes(service));

@@ -6,6 +6,7 @@ import io.osmia.api.notification.Problem;
 import io.osmia.model.GoDuration;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.model.TaskFacts;
+import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.Schedule;
@@ -13,6 +14,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.PinnedTasks;
 import io.osmia.store.RecordKind;
+import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
@@ -84,7 +86,8 @@ final class ServiceProblems {
     private static final Duration UPDATE_OUTAGE = Duration.ofMinutes(2);
 
     /** @param suitableNodes the ids of the nodes that should have a task of a global service */
-    record Facts(View view, TaskIndex index, Function<Service, List<String>> suitableNodes, Instant now,
+    record Facts(View view, TaskIndex index, DirtyCheck dirtyCheck, Function<Service, List<String>> suitableNodes,
+            Instant now,
             Duration patience) {}
 
     private final Facts facts;
@@ -134,14 +137,21 @@ final class ServiceProblems {
         Optional<Concern> ofTasks = unobserved().or(ConvergenceRules.isJob(service) ? this::failedJob : this::failing)
                 .or(() -> outage(outageSince))
                 .or(this::waiting).or(this::lost).or(() -> missing(shortSince)).or(this::slowLoop);
-        Optional<Concern> ofUpdate = ofUpdate().or(() -> ofTasks.isEmpty() ? stalled() : Optional.empty());
-        return Stream.of(ofUpdate, ofTasks, overdue(), notStopping()).flatMap(Optional::stream).toList();
+        ReadinessProblems readiness = new ReadinessProblems(facts, service);
+        Optional<Concern> unready = readiness.unready();
+        Optional<Concern> blocked = readiness.blocked();
+        boolean explained = ofTasks.isPresent() || unready.isPresent() || blocked.isPresent();
+        Optional<Concern> ofUpdate = ofUpdate().or(() -> explained ? Optional.empty() : stalled());
+        return Stream.of(ofUpdate, ofTasks, unready, blocked, overdue(), notStopping()).flatMap(Optional::stream)
+                .toList();
     }
 
     /** Whether the result can change without a change of the service or its tasks. */
     boolean isUnsettled() {
         return isUpdating() || census.isShort() || !tasks.starting.isEmpty() || !tasks.stopping.isEmpty()
-                || loops.latest() != null || Schedule.isPeriodic(service.getSpec());
+                || loops.latest() != null || Schedule.isPeriodic(service.getSpec())
+                || !tasks.unready.isEmpty() || (StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED)
+                        && !facts.index().lost(service).isEmpty());
     }
 
     boolean isUpdating() {
@@ -431,7 +441,7 @@ final class ServiceProblems {
         return withTask(problem.next("Read the output of the failed task.", command("logs")), failed);
     }
 
-    private static Optional<Concern> withTask(Problem problem, @Nullable Task example) {
+    static Optional<Concern> withTask(Problem problem, @Nullable Task example) {
         return Optional
                 .of(ProblemMessages.of(problem).toBuilder().setTaskId(example == null ? "" : example.getId()).build());
     }

@@ -3,6 +3,7 @@ package io.osmia.overview.internal;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.ConvergenceRules;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -57,6 +58,8 @@ final class TaskIndex {
 
         /** By id, the tasks that should run, and whose end no executor would notice. */
         final SortedMap<String, Task> unobserved = new TreeMap<>();
+        /** By id, the running tasks that fail their readiness probe, in the order of their last change. */
+        final SequencedMap<String, Task> unready = new LinkedHashMap<>();
         /** By id, the tasks that their nodes should stop. */
         final SortedMap<String, Task> stopping = new TreeMap<>();
 
@@ -116,6 +119,8 @@ final class TaskIndex {
             service.starting.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
         } else if (TaskFacts.isWanted(task) && Unobserved.is(task.getStatus())) {
             service.unobserved.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
+        } else if (TaskFacts.isRunning(task) && !TaskReadiness.passes(task)) {
+            service.unready.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
         } else if (!TaskFacts.isWanted(task) && Rejections.isOnNode(task)) {
             service.stopping.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
         }

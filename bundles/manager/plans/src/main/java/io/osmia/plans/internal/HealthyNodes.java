@@ -2,6 +2,7 @@ package io.osmia.plans.internal;
 
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
@@ -10,6 +11,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Task;
@@ -117,7 +119,8 @@ final class HealthyNodes implements Reconciler {
         public void apply(Tx tx) {
             if (tx.get(Table.TASKS, taskId) instanceof Task task && isUp(tx, task.getNodeId())) {
                 next(task).ifPresent(state -> tx.update(Table.TASKS, task.toBuilder()
-                        .setStatus(task.getStatus().toBuilder().setState(state).setTimestamp(tx.now())
+                        .setStatus(new ProbeResults(TaskReadiness.isProbed(task), List.of()).in(task.getStatus())
+                                .toBuilder().setState(state).setTimestamp(tx.now())
                                 .setAppliedAt(tx.now()))
                         .build()));
             }

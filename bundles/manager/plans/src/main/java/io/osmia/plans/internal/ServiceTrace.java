@@ -4,6 +4,7 @@ import static io.osmia.model.TaskFacts.isAlive;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.StagingLabels;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.DataScheduling;
@@ -197,7 +198,7 @@ final class ServiceTrace {
     ServicePlan.Builder summary(View end, PendingReasons reasons) {
         List<Task> live = end.find(Table.TASKS, By.service(id)).stream().filter(TaskFacts::isAlive).toList();
         List<Task> pending = live.stream().map(task -> PinnedTasks.asCounted(end, task))
-                .filter(task -> task.getStatus().getState() != TaskState.RUNNING).toList();
+                .filter(task -> !TaskReadiness.passes(task)).toList();
         long wanted = wanted(end, live);
         boolean awaitsPromotion =
                 end.get(Table.SERVICES, id) instanceof Service service && StagingLabels.awaitsPromotion(service);

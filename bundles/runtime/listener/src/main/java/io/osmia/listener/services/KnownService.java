@@ -36,6 +36,7 @@ import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.RevisionsGrpc;
 import io.osmia.wire.osmia.StacksGrpc;
 import io.osmia.wire.osmia.StatisticsGrpc;
+import io.osmia.wire.osmia.StopsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
 import io.osmia.wire.osmia.TeamsGrpc;
@@ -98,6 +99,7 @@ public record KnownService(
             led(StatisticsGrpc.SERVICE_NAME, StatisticsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(AutoscalingGrpc.SERVICE_NAME, AutoscalingGrpc::getServiceDescriptor, KnownService::unavailable),
             led(PromotionsGrpc.SERVICE_NAME, PromotionsGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(StopsGrpc.SERVICE_NAME, StopsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(DeploymentsGrpc.SERVICE_NAME, DeploymentsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(RevisionsGrpc.SERVICE_NAME, RevisionsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(VolumesGrpc.SERVICE_NAME, VolumesGrpc::getServiceDescriptor, KnownService::unavailable),

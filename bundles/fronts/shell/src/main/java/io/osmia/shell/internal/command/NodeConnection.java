@@ -37,6 +37,7 @@ import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.RevisionsGrpc;
 import io.osmia.wire.osmia.ShellsGrpc;
 import io.osmia.wire.osmia.StatisticsGrpc;
+import io.osmia.wire.osmia.StopsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TeamsGrpc;
 import io.osmia.wire.osmia.VolumesGrpc;
@@ -293,6 +294,10 @@ public final class NodeConnection {
 
     public PromotionsGrpc.PromotionsBlockingStub promotions() {
         return bounded(PromotionsGrpc.newBlockingStub(channel()));
+    }
+
+    public StopsGrpc.StopsBlockingStub stops() {
+        return bounded(StopsGrpc.newBlockingStub(channel()));
     }
 
     public RevisionsGrpc.RevisionsBlockingStub revisions() {

@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -96,9 +97,11 @@ final class DrainWait {
         List<Task> all = services.isEmpty()
                 ? List.of()
                 : list(session, ListTasksRequest.Filters.newBuilder().addAllServiceIds(services));
+        Map<String, String> vetoes = services.isEmpty() ? Map.of() : DrainWarnings.vetoes(session, node);
         return tasks.stream()
                 .map(task -> task.getServiceAnnotations().getName() + (task.getSlot() == 0 ? "" : "." + task.getSlot())
-                        + " on " + NodeName.of(node) + " " + state(task, all))
+                        + " on " + NodeName.of(node) + " "
+                        + (vetoes.get(task.getId()) instanceof String veto ? "stays: " + veto : state(task, all)))
                 .toList();
     }
 

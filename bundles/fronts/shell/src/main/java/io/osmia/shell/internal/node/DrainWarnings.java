@@ -5,9 +5,12 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.GetPlanRequest;
+import io.osmia.wire.osmia.ListDrainVetoesRequest;
 import io.osmia.wire.osmia.PendingTasks;
 import io.osmia.wire.osmia.ServicePlan;
+import io.osmia.wire.swarmkit.Node;
 import java.util.List;
+import java.util.Map;
 
 /** Names the services that a drain cannot move, before it begins (rule 3.14.5). */
 final class DrainWarnings {
@@ -41,6 +44,16 @@ final class DrainWarnings {
                     .getServicesList();
         } catch (StatusRuntimeException noPlan) {
             return List.of();
+        }
+    }
+
+    /** By task id, why tasks stay on a drained node. Empty if the leader does not answer, since the drain goes on without this. */
+    static Map<String, String> vetoes(NodeConnection session, Node node) {
+        try {
+            return session.stops().listDrainVetoes(ListDrainVetoesRequest.newBuilder().setNodeId(node.getId()).build())
+                    .getVetoesMap();
+        } catch (StatusRuntimeException noAnswer) {
+            return Map.of();
         }
     }
 }

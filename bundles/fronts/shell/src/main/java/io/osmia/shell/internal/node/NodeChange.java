@@ -6,12 +6,15 @@ import io.osmia.model.DrainDeadline;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.volume.VolumeOperations;
+import io.osmia.wire.osmia.AllowDrainRequest;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -65,6 +68,9 @@ abstract class NodeChange extends SessionCommand {
         @Option(names = "--move-volumes", description = "First move the tasks with local volumes, one by one, with their data.")
         private boolean moveVolumes;
 
+        @Mixin
+        private final GateOverride override = new GateOverride();
+
         Drain(NodeConnection session) {
             this(session, new DrainWait());
         }
@@ -74,10 +80,11 @@ abstract class NodeChange extends SessionCommand {
             this.wait = wait;
         }
 
-        /** With {@code --wait}, a node may be drained already, so that the command can be repeated. */
+        /** With a flag, a node may be drained already, so that the command can be repeated. */
         @Override
         protected void run() {
             if (plan.isAsked(wait.isAsked())) {
+                override.refuseInPlan();
                 if (moveVolumes) {
                     throw Failure
                             .usage("a plan moves no volumes; without --move-volumes it names the tasks that have some");
@@ -86,21 +93,33 @@ abstract class NodeChange extends SessionCommand {
                 return;
             }
             if (moveVolumes) {
-                new VolumeOperations(session).moveAllFrom(super.nodes.stream().map(this::paused).toList());
+                new VolumeOperations(session).moveAllFrom(super.nodes.stream().map(this::paused).toList(),
+                        override.isAsked());
             }
-            DrainWarnings.print(session, super.nodes);
-            if (!wait.isAsked() && !moveVolumes) {
-                super.run();
-                return;
+            if (!override.isAsked()) {
+                DrainWarnings.print(session, super.nodes);
             }
-            super.change(super.nodes.stream().filter(node -> {
-                NodeSpec spec = session.node(node).getSpec();
-                return !wait.drain(spec.toBuilder()).build().equals(spec);
-            }).toList());
+            boolean repeatable = wait.isAsked() || moveVolumes || override.isAsked();
+            super.change(super.nodes.stream().filter(node -> !repeatable || !isDrained(node)).toList());
             session.out().flush();
+            for (String name : super.nodes) {
+                Node node = session.node(name);
+                if (override.isAsked()) {
+                    session.stops().allowDrain(AllowDrainRequest.newBuilder().setNodeId(node.getId()).build());
+                }
+                DrainWarnings.vetoes(session, node).values().stream().distinct().sorted()
+                        .forEach(veto -> Warning.print(session,
+                                "the drain of " + NodeName.of(node) + " waits: " + veto
+                                        + "; --allow-unavailable overrides that"));
+            }
             if (wait.isAsked()) {
                 wait.await(session, super.nodes);
             }
+        }
+
+        private boolean isDrained(String name) {
+            NodeSpec spec = session.node(name).getSpec();
+            return wait.drain(spec.toBuilder()).build().equals(spec);
         }
 
         /** Keeps the node from becoming the target of a move, and returns its id. */

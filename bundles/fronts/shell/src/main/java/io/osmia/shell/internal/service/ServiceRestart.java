@@ -1,17 +1,18 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.OptimisticUpdate;
+import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 @Command(name = "restart", description = "Replace all tasks of a service, at the pace of an update; or that of one slot, such as db.2.")
 final class ServiceRestart extends ServiceChangeCommand {
 
-    @Option(names = "--allow-unavailable", description = "Stop tasks even if more replicas are then unready than --max-unavailable allows.")
-    private boolean allowUnavailable;
+    @Mixin
+    private final GateOverride override = new GateOverride();
 
     ServiceRestart(NodeConnection session) {
         super(session);
@@ -25,6 +26,7 @@ final class ServiceRestart extends ServiceChangeCommand {
             return;
         }
         Service updated = OptimisticUpdate.of(this::restart);
+        override.applyTo(session, updated);
         reportAndWait(updated,
                 "the tasks of service " + updated.getSpec().getAnnotations().getName() + " are being replaced", false);
     }
@@ -37,7 +39,7 @@ final class ServiceRestart extends ServiceChangeCommand {
     }
 
     private void restart(ServiceSlot slot) {
-        slot.awaitEnd(session.localVolumes().restartSlot(slot.request(allowUnavailable)), wait);
+        slot.awaitEnd(session.localVolumes().restartSlot(slot.request(override.isAsked())), wait);
         // The status of an earlier rollback remains, and is no failure of this command.
         reportAndWait(slot.service(), "the task of " + slot.name() + " is being replaced", true);
     }

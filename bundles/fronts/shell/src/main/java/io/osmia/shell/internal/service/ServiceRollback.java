@@ -3,6 +3,7 @@ package io.osmia.shell.internal.service;
 import io.osmia.client.OptimisticUpdate;
 import io.osmia.model.FormerSpecs;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.plan.Changes;
@@ -27,6 +28,9 @@ final class ServiceRollback extends ServiceChangeCommand {
     @Mixin
     private final PlanOptions plan = new PlanOptions();
 
+    @Mixin
+    private final GateOverride override = new GateOverride();
+
     /** The service as the last request has read it. */
     private Service read = Service.getDefaultInstance();
 
@@ -43,10 +47,12 @@ final class ServiceRollback extends ServiceChangeCommand {
             return revision == null ? request(found) : request(found, revision);
         };
         if (plan.isAsked(wait.isAsked())) {
+            override.refuseInPlan();
             exitWith(plan.show(session, () -> List.of(Changes.of(request.get()))));
             return;
         }
         Service rolledBack = OptimisticUpdate.of(() -> session.control().updateService(request.get()).getService());
+        override.applyTo(session, rolledBack);
         if (revision == null) {
             sayWhatWasUndone();
         }

@@ -1,14 +1,15 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.NodeConnection;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 @Command(name = "stop", description = "Stop one slot with local volumes, such as db.2, until 'service start'.")
 final class ServiceStop extends ServiceChangeCommand {
 
-    @Option(names = "--allow-unavailable", description = "Stop tasks even if more replicas are then unready than --max-unavailable allows.")
-    private boolean allowUnavailable;
+    @Mixin
+    private final GateOverride override = new GateOverride();
 
     ServiceStop(NodeConnection session) {
         super(session);
@@ -18,7 +19,7 @@ final class ServiceStop extends ServiceChangeCommand {
     protected void run() {
         wait.check();
         ServiceSlot slot = ServiceSlot.find(session, service);
-        slot.awaitEnd(session.localVolumes().stopSlot(slot.request(allowUnavailable)), wait);
+        slot.awaitEnd(session.localVolumes().stopSlot(slot.request(override.isAsked())), wait);
         report(slot.service(), slot.name() + " stays stopped until 'osmia service start " + slot.name() + "'");
     }
 }

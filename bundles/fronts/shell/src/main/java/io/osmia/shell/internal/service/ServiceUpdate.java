@@ -2,6 +2,7 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Prompt;
@@ -13,6 +14,7 @@ import io.osmia.shell.internal.service.flags.ServiceFlags;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
+import io.osmia.wire.swarmkit.UpdateStatus;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -40,6 +42,9 @@ final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFla
     @Mixin
     private final PlanOptions plan = new PlanOptions();
 
+    @Mixin
+    private final GateOverride override = new GateOverride();
+
     ServiceUpdate(NodeConnection session) {
         super(session);
     }
@@ -48,14 +53,25 @@ final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFla
     protected void run() throws Exception {
         wait.check();
         if (plan.isAsked(wait.isAsked())) {
+            override.refuseInPlan();
             exitWith(plan.show(session, () -> request().map(Changes::of).stream().toList()));
             return;
         }
-        Service updated = OptimisticUpdate.of(() -> {
-            UpdateServiceRequest request = request().orElseThrow(() -> Failure.refused("no changes detected"));
-            return session.control().updateService(request).getService();
-        });
-        reportAndWait(updated, "service " + updated.getSpec().getAnnotations().getName() + " updated", rollback);
+        Optional<Service> updated = OptimisticUpdate
+                .of(() -> request().map(request -> session.control().updateService(request).getService()));
+        if (updated.isPresent()) {
+            override.applyTo(session, updated.get());
+            reportAndWait(updated.get(), "service " + updated.get().getSpec().getAnnotations().getName() + " updated",
+                    rollback);
+        } else if (override.isAsked()) {
+            Service found = find();
+            override.applyTo(session, found);
+            reportAndWait(found,
+                    "the outdated tasks of service " + found.getSpec().getAnnotations().getName() + " may stop",
+                    found.getUpdateStatus().getState() == UpdateStatus.UpdateState.ROLLBACK_STARTED);
+        } else {
+            throw Failure.refused("no changes detected");
+        }
     }
 
     /** Empty if the flags change nothing. */

@@ -3,6 +3,7 @@ package io.osmia.shell.internal.volume;
 import com.google.protobuf.Timestamp;
 import io.osmia.model.FeatureLevel;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,8 +31,8 @@ abstract class SlotCommand extends SessionCommand {
         @Option(names = "--overwrite", description = "Replace the files that these volumes have on that node; they stay until 'volume discard'.")
         private boolean overwrite;
 
-        @Option(names = "--allow-unavailable", description = "Stop tasks even if more replicas are then unready than --max-unavailable allows.")
-        private boolean allowUnavailable;
+        @Mixin
+        private final GateOverride override = new GateOverride();
 
         Move(NodeConnection session) {
             super(session);
@@ -39,7 +41,7 @@ abstract class SlotCommand extends SessionCommand {
         @Override
         protected void run() {
             new VolumeOperations(session)
-                    .move(request(node).setOverwrite(overwrite).setAllowUnavailable(allowUnavailable).build());
+                    .move(request(node).setOverwrite(overwrite).setAllowUnavailable(override.isAsked()).build());
         }
     }
 
@@ -102,8 +104,8 @@ abstract class SlotCommand extends SessionCommand {
         @Option(names = "--accept", description = "The data are right, although they have shrunk or begun anew; older backups may go.")
         private boolean accept;
 
-        @Option(names = "--allow-unavailable", description = "Stop tasks even if more replicas are then unready than --max-unavailable allows.")
-        private boolean allowUnavailable;
+        @Mixin
+        private final GateOverride override = new GateOverride();
 
         Backup(NodeConnection session) {
             super(session);
@@ -114,7 +116,7 @@ abstract class SlotCommand extends SessionCommand {
             VolumeOperations operations = new VolumeOperations(session);
             for (SlotVolumes slot : operations
                     .awaitRun(session.localVolumes().backUpVolumes(
-                            slotOrStack("").setAccept(accept).setAllowUnavailable(allowUnavailable).build()))) {
+                            slotOrStack("").setAccept(accept).setAllowUnavailable(override.isAsked()).build()))) {
                 operations.print(slot, "is saved as backup " + slot.getOperation().getId());
                 if (!slot.getBackupDoubt().isEmpty()) {
                     session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()

@@ -25,12 +25,13 @@ public record VolumeOperations(NodeConnection session) {
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** Moves the slots that have a task and their data on these nodes. */
-    public void moveAllFrom(List<String> nodeIds) {
+    public void moveAllFrom(List<String> nodeIds, boolean allowUnavailable) {
         for (SlotVolumes slot : list("")) {
             // An earlier move may have taken the slot along.
             if (nodeIds.contains(slot.getNodeId()) && hasTask(slot) && list(slot.getServiceId()).stream()
                     .anyMatch(now -> now.getSlot() == slot.getSlot() && nodeIds.contains(now.getNodeId()))) {
-                move(SlotVolumesRequest.newBuilder().setServiceId(slot.getServiceId()).setSlot(slot.getSlot()).build());
+                move(SlotVolumesRequest.newBuilder().setServiceId(slot.getServiceId()).setSlot(slot.getSlot())
+                        .setAllowUnavailable(allowUnavailable).build());
             }
         }
     }

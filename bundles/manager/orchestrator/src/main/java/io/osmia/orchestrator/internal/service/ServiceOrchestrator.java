@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal.service;
 
 import io.osmia.model.Rebalance;
 import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.internal.start.Evictions;
 import io.osmia.orchestrator.internal.start.LostNodes;
@@ -19,6 +20,7 @@ import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskSet;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.orchestrator.internal.update.Drains;
+import io.osmia.orchestrator.internal.update.PlannedStops;
 import io.osmia.orchestrator.internal.update.Successors;
 import io.osmia.orchestrator.internal.update.UpdateHolds;
 import io.osmia.orchestrator.internal.update.Updates;
@@ -28,6 +30,7 @@ import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
+import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -35,6 +38,7 @@ import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
@@ -76,6 +80,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
     final SlotCheck check;
     final PlacementCheck placement;
     final LostNodes lost = new LostNodes();
+    final PlannedStops stops = new PlannedStops(this::reviewStops);
     /** Ids of all services that this orchestrator owns. */
     final SortedSet<String> known = new TreeSet<>();
 
@@ -100,9 +105,9 @@ public abstract class ServiceOrchestrator implements Reconciler {
                 new SlotCheck(new DirtyCheck((p, n) -> placement.check(p, n) != PlacementRules.Match.NO));
         this.restarts = new RestartSupervisor(tasks, new NewTaskSpecs(check), lost);
         this.starts = new TaskStarts(tasks, check, restarts.starts(), order);
-        this.drains = new Drains(check, tasks, restarts.rules());
+        this.drains = new Drains(check, tasks, restarts.rules(), stops);
         this.evictions = new Evictions(tasks, new NewTaskSpecs(check), restarts.starts());
-        UpdateHolds holds = new UpdateHolds(order, lost, drains);
+        UpdateHolds holds = new UpdateHolds(order, lost, drains, stops);
         this.successors = new Successors(check, holds, services::add);
         this.updates = new Updates(check, tasks, restarts, holds, services::add);
     }
@@ -143,6 +148,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         restarts.clear();
         order.clear();
         drains.clear();
+        stops.clear();
         successors.clear();
         staged.clear();
         lost.start(view, now);
@@ -155,10 +161,12 @@ public abstract class ServiceOrchestrator implements Reconciler {
         lost.storeChanged();
         for (Change<?> change : commit.changes()) {
             evictions.touched(commit.after(), change.object());
+            stops.touched(change.object());
             switch (change.object()) {
                 case Service service -> serviceTouched(change, service, commit.after(), now);
                 case Task task -> taskTouched(change.kind(), task, commit.after(), now);
                 case Node node -> nodeTouched(change.kind(), node, commit.after(), now);
+                case Resource resource -> ServiceStops.TERMS.key(resource).ifPresent(drains::touched);
                 default -> {}
             }
         }
@@ -286,6 +294,17 @@ public abstract class ServiceOrchestrator implements Reconciler {
         return new Result(edits, !last);
     }
 
+    /** An update whose stop was refused in the transaction has lost track of that slot. It goes on from the store, as under a new leader. */
+    @Override
+    public void written(View view, Instant now) {
+        stops.written(view).forEach(updates::drop);
+    }
+
+    /** The review of a service's drains includes its update. */
+    private void reviewStops(String serviceId) {
+        drains.begin(serviceId);
+    }
+
     private static List<Edit> each(SortedSet<String> ids, Function<String, List<Edit>> handle) {
         if (ids.isEmpty()) {
             return List.of();
@@ -358,7 +377,11 @@ public abstract class ServiceOrchestrator implements Reconciler {
                 && !NodeLossPolicy.of(service.getSpec()).replacesAtOnce()) {
             mark(service.getId()); // an update may have skipped the slot
         }
-        return taskEnded(set.view(), set.service(), task, now);
+        // Only a ready task on a drained node can have to wait here.
+        List<Edit> edits = new ArrayList<>();
+        stops.attempt(view, StopGate.Origin.COMMAND, List.of(task),
+                () -> taskEnded(set.view(), set.service(), task, now), edits);
+        return edits;
     }
 
     /** Also reviews the service: updates skip a slot during its move, and a move may have lost its reason. */

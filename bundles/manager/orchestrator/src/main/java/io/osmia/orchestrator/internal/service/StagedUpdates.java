@@ -17,8 +17,10 @@ import io.osmia.orchestrator.internal.update.UpdateRules;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.DataScheduling;
+import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -164,17 +166,19 @@ final class StagedUpdates {
         for (Slot slot : diff.keep()) {
             List<Task> running = slot.tasks().stream().filter(task -> TaskStates.serves(set.view(), task))
                     .sorted(TaskStates.BY_CREATION).toList();
-            if (running.size() > 1) {
-                edits.add(TaskEdits.retire(List.of(running.getFirst().getId()), running.getLast()));
+            if (running.size() > 1
+                    && (TaskReadiness.passes(running.getLast()) || !TaskReadiness.passes(running.getFirst()))) {
+                orchestrator.stops.retire(set.view(), StopGate.Origin.COMMAND, List.of(running.getFirst()),
+                        running.getLast(), edits);
             }
         }
         return edits;
     }
 
-    /** Whether each slot of the set has a running task. Slots that are stopped, or wait for a lost or paused node, do not count. */
+    /** Whether each slot of the set has a ready task. Slots that are stopped, or wait for a lost or paused node, do not count. */
     private boolean runs(TaskSet set, TaskDiff diff, Instant now) {
         View view = set.view();
-        Predicate<Slot> serves = slot -> slot.tasks().stream().anyMatch(task -> TaskStates.serves(view, task));
+        Predicate<Slot> serves = slot -> slot.tasks().stream().anyMatch(task -> TaskStates.isReady(view, task));
         return diff.create().isEmpty()
                 && (diff.keep().isEmpty() || diff.keep().stream().anyMatch(serves))
                 && diff.keep().stream().allMatch(slot -> serves.test(slot)

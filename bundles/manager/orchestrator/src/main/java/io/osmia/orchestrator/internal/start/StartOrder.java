@@ -63,9 +63,10 @@ public final class StartOrder {
         ServiceSpec spec = dependency.getSpec();
         boolean ready = (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0)
                 || view.find(Table.TASKS, By.service(dependency.getId())).stream()
-                        .anyMatch(task -> TaskStates.serves(view, task) || hasDoneItsWork(spec.getTask(), task)
-                                || (startSuffices && isStarting(view, task)));
-        return ready ? Optional.empty() : Optional.of("has no running task");
+                        .anyMatch(task -> TaskStates.isReady(view, task) || hasDoneItsWork(spec.getTask(), task)
+                                || (startSuffices && (TaskStates.serves(view, task) || isStarting(view, task))));
+        return ready ? Optional.empty()
+                : Optional.of(ServiceSettings.READY.isSet(spec) ? "has no ready task" : "has no running task");
     }
 
     private static boolean isStarting(View view, Task task) {

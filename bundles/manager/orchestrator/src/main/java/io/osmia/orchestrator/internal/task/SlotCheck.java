@@ -1,7 +1,9 @@
 package io.osmia.orchestrator.internal.task;
 
 import io.osmia.model.Rebalance;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -33,14 +35,14 @@ public final class SlotCheck {
         return check.dirtyOn(compared, task, () -> view.get(Table.NODES, task.getNodeId()));
     }
 
-    /** An up-to-date task of the slot, preferably a running one, else one with the desired state RUNNING. */
+    /** An up-to-date task of the slot, preferably a ready or running one, else one with the desired state RUNNING. */
     public Optional<Task> clean(View view, Service service, Slot slot) {
         List<Task> clean = slot.tasks().stream()
                 .filter(t -> TaskStates.runnable(t) && !dirty(view, service, t))
                 .toList();
         return clean.stream()
                 .filter(t -> TaskStates.desires(t, TaskState.RUNNING))
-                .min(Comparator.comparing(t -> t.getStatus().getState() != TaskState.RUNNING))
+                .max(Comparator.comparing(TaskReadiness::passes).thenComparing(TaskFacts::isRunning))
                 .or(() -> clean.stream().findFirst());
     }
 }

@@ -35,6 +35,11 @@ public final class SlotTasks {
                 .toList();
     }
 
+    /** The tasks of a slot that are meant to run. */
+    public static List<Task> wanted(View view, SlotKey key) {
+        return tasks(view, key).stream().filter(TaskStates::runnable).toList();
+    }
+
     /** The tasks of a slot that may still run, including those that were told to stop. */
     public static List<Task> alive(View view, SlotKey key) {
         return tasks(view, key).stream().filter(task -> !TaskStates.stopped(view, task)).toList();

@@ -3,6 +3,7 @@ package io.osmia.orchestrator.internal.task;
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
 import io.osmia.settings.OneShots;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Interruptions;
@@ -26,6 +27,10 @@ public final class TaskStates {
     /** Orders tasks by creation, the newest last. */
     public static final Comparator<Task> BY_CREATION =
             Comparator.comparing(TaskStates::created).thenComparing(Task::getId);
+
+    /** Orders ready tasks after the others, and then by creation. */
+    public static final Comparator<Task> BY_READINESS =
+            Comparator.comparing(TaskReadiness::passes).thenComparing(BY_CREATION);
 
     private TaskStates() {}
 
@@ -61,6 +66,16 @@ public final class TaskStates {
     /** Whether the task runs, is meant to, and its node is not DOWN. */
     public static boolean serves(View view, Task task) {
         return runnable(task) && task.getStatus().getState() == TaskState.RUNNING && !unreachable(view, task);
+    }
+
+    /** Whether the task {@link #serves}, and passes its readiness probe or has none. */
+    public static boolean isReady(View view, Task task) {
+        return serves(view, task) && TaskReadiness.passes(task);
+    }
+
+    /** Whether the task has not ended, and has yet to run or to pass its readiness probe. */
+    public static boolean isStarting(Task task) {
+        return !dead(task) && !TaskReadiness.passes(task);
     }
 
     /** Whether the task is a successor whose predecessor has not been told to stop (rule 3.6.8). */

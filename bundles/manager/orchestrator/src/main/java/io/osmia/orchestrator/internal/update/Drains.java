@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.internal.start.RestartRules;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
 import io.osmia.orchestrator.internal.task.SlotCheck;
@@ -10,7 +11,9 @@ import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskSet;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.DataScheduling;
+import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -35,13 +38,15 @@ public final class Drains {
     private final TaskFactory tasks;
     private final NewTaskSpecs versions;
     private final RestartRules rules;
+    private final PlannedStops stops;
 
     /** Ids of the services that have leaving tasks. */
     private final SortedSet<String> active = new TreeSet<>();
 
     private final SortedSet<String> due = new TreeSet<>();
 
-    public Drains(SlotCheck check, TaskFactory tasks, RestartRules rules) {
+    public Drains(SlotCheck check, TaskFactory tasks, RestartRules rules, PlannedStops stops) {
+        this.stops = stops;
         this.check = check;
         this.tasks = tasks;
         this.versions = new NewTaskSpecs(check);
@@ -90,7 +95,7 @@ public final class Drains {
         List<Edit> edits = new ArrayList<>();
         List<Task> waiting = new ArrayList<>();
         Collection<List<Task>> slots = SlotTasks.of(view, service).values();
-        long spare = slots.stream().filter(slot -> slot.stream().anyMatch(t -> TaskStates.serves(view, t))).count()
+        long spare = slots.stream().filter(slot -> slot.stream().anyMatch(t -> TaskStates.isReady(view, t))).count()
                 - DataScheduling.writers(view, service.getSpec()).minRunning().orElse(0);
         long moving = 0;
         for (List<Task> slot : slots) {
@@ -111,9 +116,15 @@ public final class Drains {
                 if (!isGivenUp(view, service, slot, old)) {
                     waiting.add(old);
                 }
-            } else if (TaskStates.serves(view, next) || (hasNoNode(next) && spare-- > 0)) {
-                edits.add(TaskEdits.retire(List.of(old.getId()), next));
-            } else {
+                continue;
+            }
+            boolean isSpare = hasNoNode(next) && (!TaskReadiness.passes(old) || spare-- > 0
+                    || new ServiceStops(view, service.getId()).isAllowed(old));
+            boolean isReplaced =
+                    TaskStates.serves(view, next) && (TaskReadiness.passes(next) || !TaskReadiness.passes(old));
+            // As for an unattended stop, the gate judges the minimum when a slot loses its only ready task.
+            StopGate.Origin origin = isSpare ? StopGate.Origin.UNATTENDED : StopGate.Origin.COMMAND;
+            if (!(isReplaced || isSpare) || !stops.retire(view, origin, List.of(old), next, edits)) {
                 moving++;
                 renew(view, service, next).ifPresent(edits::add);
             }
@@ -139,7 +150,7 @@ public final class Drains {
 
     /** Replaces an outdated replacement, since updates skip its slot and the new spec may be the one that can run. */
     private Optional<Edit> renew(View view, Service service, Task next) {
-        return TaskStates.observed(next) < TaskState.RUNNING_VALUE
+        return TaskStates.isStarting(next)
                 && check.dirty(view, versions.inPlaceOf(view, service, next), next)
                         ? Optional.of(TaskEdits.replace(List.of(next.getId()), replacement(view, service, next)))
                         : Optional.empty();

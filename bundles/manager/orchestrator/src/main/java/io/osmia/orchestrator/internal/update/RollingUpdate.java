@@ -4,6 +4,7 @@ import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
 import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
@@ -12,11 +13,14 @@ import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.DataScheduling;
+import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -45,7 +49,7 @@ final class RollingUpdate {
      * A slot that is being updated.
      *
      * @param task id of its new task
-     * @param since start of the update delay; null while the new task does not run yet
+     * @param since start of the update delay; null while the new task is not ready
      */
     private record SlotProgress(String task, @Nullable Instant since) {}
 
@@ -57,13 +61,7 @@ final class RollingUpdate {
     private final RestartSupervisor restarts;
     private final UpdateHolds holds;
     private final UpdateFailures failures;
-    private final NavigableSet<SlotKey> waiting = new TreeSet<>();
-
-    /**
-     * Waiting slots without a running task. They are updated first, so that no working slot is stopped while they are
-     * down.
-     */
-    private final NavigableSet<SlotKey> idle = new TreeSet<>();
+    private final WaitingSlots waiting = new WaitingSlots();
 
     /**
      * Waiting slots with several tasks, left by an abandoned start-first update. This update has to stop their older
@@ -78,6 +76,7 @@ final class RollingUpdate {
     private @Nullable Instant watchedSince;
     /** Whether all slots are updated at once, and one still prepares its successor; they then wait, to stop together. */
     private boolean gathering;
+    private StopGate.Origin origin = StopGate.Origin.COMMAND;
     private boolean reviewed;
     private boolean over;
 
@@ -101,10 +100,7 @@ final class RollingUpdate {
     private void add(Collection<Slot> dirty) {
         for (Slot slot : dirty) {
             SlotKey key = slot.key();
-            if (!busy.containsKey(key) && waiting.add(key)) {
-                if (slot.tasks().stream().noneMatch(RollingUpdate::runs)) {
-                    idle.add(key);
-                }
+            if (!busy.containsKey(key) && waiting.add(slot)) {
                 if (slot.tasks().size() > 1) {
                     doubled.add(key);
                 }
@@ -121,7 +117,8 @@ final class RollingUpdate {
     void inherit(View view, RollingUpdate former) {
         former.busy.forEach((key, work) -> {
             // A slot that is being moved is not among the waiting ones even if it is outdated.
-            boolean moved = wanted(view, key).stream().anyMatch(task -> holds.drains().leaves(view, service, task));
+            boolean moved =
+                    SlotTasks.wanted(view, key).stream().anyMatch(task -> holds.drains().leaves(view, service, task));
             if (work.since() == null && !waiting.contains(key) && !moved) {
                 busy.put(key, work);
                 failures.watch(work.task());
@@ -136,7 +133,8 @@ final class RollingUpdate {
     void adopt(View view, Collection<Slot> slots) {
         for (Slot slot : slots) {
             Task clean = check.clean(view, service, slot).orElse(null);
-            if (clean != null && !waiting.contains(slot.key()) && !runs(clean) && replaces(view, slot.key(), clean)) {
+            if (clean != null && !waiting.contains(slot.key()) && !TaskReadiness.passes(clean)
+                    && replaces(view, slot.key(), clean)) {
                 busy.put(slot.key(), new SlotProgress(clean.getId(), null));
                 failures.watch(clean.getId());
             }
@@ -154,7 +152,7 @@ final class RollingUpdate {
      */
     void resume(View view, Collection<Slot> slots, Instant now) {
         List<Slot> done = slots.stream()
-                .filter(slot -> waiting.isEmpty() || slot.key().compareTo(waiting.first()) < 0)
+                .filter(slot -> waiting.areAllAfter(slot.key()))
                 .filter(slot -> !busy.containsKey(slot.key()))
                 .sorted(Comparator.comparing(Slot::key).reversed())
                 .toList();
@@ -165,7 +163,7 @@ final class RollingUpdate {
             }
             if (clean.isPresent() && belowParallelism()) {
                 Task task = clean.get();
-                Instant since = task.getStatus().getState() == TaskState.RUNNING ? runningSince(task, now) : null;
+                Instant since = TaskReadiness.passes(task) ? runningSince(task, now) : null;
                 busy.put(slot.key(), new SlotProgress(task.getId(), since));
                 failures.watch(task.getId(), since);
             }
@@ -226,6 +224,8 @@ final class RollingUpdate {
     /** Returns the edits for all steps of the update that are possible now. */
     List<Edit> advance(View view, Instant now) {
         List<Edit> edits = new ArrayList<>();
+        ServiceStops stops = new ServiceStops(view, service.getId());
+        origin = stops.originOfUpdate();
         gathering = rules.parallelism() == 0
                 && busy.values().stream().anyMatch(work -> Successors.isUnderWay(view, work.task()));
         List<SlotKey> inWork = List.copyOf(busy.keySet());
@@ -241,36 +241,52 @@ final class RollingUpdate {
         if (edits.size() > before) {
             return edits; // the view still has the retired tasks, so take() could keep one of them and stop the other
         }
-        boolean held = belowParallelism() && !waiting.isEmpty() && holds.waits(view, service, edits);
-        while (!held && belowParallelism() && !waiting.isEmpty()) {
-            while (!idle.isEmpty() && wanted(view, idle.first()).stream().anyMatch(RollingUpdate::runs)) {
-                idle.removeFirst(); // the slot has a running task by now, and loses its priority
-            }
-            SlotKey next = idle.isEmpty() ? waiting.first() : idle.removeFirst();
-            waiting.remove(next);
-            take(view, next, now, edits);
-        }
-        if (busy.isEmpty() && !held) {
+        takeSlots(stops, now, edits);
+        if (busy.isEmpty() && waiting.isEmpty()) {
             watch(now, edits);
         }
         return edits;
     }
 
+    /** Begins as many slots as the parallelism, the dependencies and the gate allow, and shows in the status what the update waits for. */
+    private void takeSlots(ServiceStops stops, Instant now, List<Edit> edits) {
+        View view = stops.view();
+        if (!mayTakeSlot(view)) {
+            return;
+        }
+        if (holds.dependency(view, service).orElse(null) instanceof String reason) {
+            UpdateReport.waiting(view, service, UpdateCode.AWAITING_DEPENDENCY, reason).ifPresent(edits::add);
+            return;
+        }
+        boolean limited = stops.isLimited(origin);
+        Optional<String> veto = Optional.empty();
+        while (veto.isEmpty() && mayTakeSlot(view)) {
+            veto = take(view, waiting.next(view, limited), now, edits);
+        }
+        String reason = veto.filter(_ -> busy.isEmpty()).map("waiting for replicas: "::concat).orElse("");
+        UpdateReport.waiting(view, service, UpdateCode.AWAITING_REPLICAS, reason).ifPresent(edits::add);
+    }
+
+    /** New tasks may need a quorum to get ready. So they do not hold up the slots that were unready before the update (rule 3.19.4). */
+    private boolean mayTakeSlot(View view) {
+        return !waiting.isEmpty() && (belowParallelism() || (busy.values().stream()
+                .allMatch(work -> view.get(Table.TASKS, work.task()) instanceof Task task && runs(task)
+                        && !TaskReadiness.passes(task))
+                && waiting.firstIdle(view).isPresent()));
+    }
+
     /**
-     * Stops the slot's tasks that are older than its newest running task. Returns false while a still newer task has
+     * Stops the slot's tasks that are older than its newest ready task. Returns false while a still newer task has
      * yet to run.
      */
-    private static boolean isSingle(View view, SlotKey key, List<Edit> edits) {
-        List<Task> tasks = wanted(view, key);
-        Task newest = tasks.stream().filter(RollingUpdate::runs).max(BY_SPEC).orElse(null);
+    private boolean isSingle(View view, SlotKey key, List<Edit> edits) {
+        List<Task> tasks = SlotTasks.wanted(view, key);
+        Task newest = tasks.stream().filter(TaskReadiness::passes).max(BY_SPEC).orElse(null);
         if (newest == null) {
             return tasks.size() < 2;
         }
         List<Task> older = tasks.stream().filter(t -> BY_SPEC.compare(t, newest) < 0).toList();
-        if (!older.isEmpty()) {
-            edits.add(TaskEdits.retire(ids(older), newest));
-        }
-        return older.size() + 1 >= tasks.size();
+        return holds.stops().retire(view, origin, older, newest, edits) && older.size() + 1 >= tasks.size();
     }
 
     /** Whether another slot may be updated now. The parallelism is unsigned, and 0 means no limit. */
@@ -292,11 +308,12 @@ final class RollingUpdate {
                 .orElse(null);
     }
 
-    /** Advances a slot in progress, and returns its new state; null when the slot is done. */
+    /** Advances a slot in progress, and returns its new state; null when the slot is done, or waits at the gate. */
     private @Nullable SlotProgress advanceSlot(View view, SlotKey key, SlotProgress work, Instant now,
             List<Edit> edits) {
         SlotProgress left = work.since() == null ? await(view, key, work, now, edits) : work;
-        return left.since() != null && !now.isBefore(left.since().plus(rules.delay())) ? null : left;
+        boolean done = left.since() != null && !now.isBefore(left.since().plus(rules.delay()));
+        return done || waiting.contains(key) ? null : left;
     }
 
     private SlotProgress await(View view, SlotKey key, SlotProgress work, Instant now, List<Edit> edits) {
@@ -310,12 +327,12 @@ final class RollingUpdate {
         if (task != null && isCancelled(task) && Successors.isPredecessorRestarting(SlotTasks.tasks(view, key), task)) {
             return work; // otherwise the restarted task would be replaced at once, as one that does not run
         }
-        if (task != null && TaskStates.observed(task) < TaskState.RUNNING_VALUE) {
+        if (task != null && TaskStates.isStarting(task)) {
             if (TaskStates.isBesidePredecessor(view, task)) {
-                takeOver(view, new Slot(key, wanted(view, key)), task, now, edits);
+                takeOver(view, new Slot(key, SlotTasks.wanted(view, key)), task, now, edits);
             } else if (canNoLongerStartFirst(view, service, task)) {
                 // In a rebalance the running task is up to date, and is the one that stays.
-                Task kept = check.clean(view, service, new Slot(key, wanted(view, key))).orElse(task);
+                Task kept = check.clean(view, service, new Slot(key, SlotTasks.wanted(view, key))).orElse(task);
                 retireOthers(view, key, kept, edits);
             }
             return TaskStates.runnable(task) ? work : awaitSuccessor(view, key, work, now);
@@ -336,28 +353,27 @@ final class RollingUpdate {
                 && DataScheduling.writers(view, service.getSpec()).stopsFirst();
     }
 
-    private static void retireOthers(View view, SlotKey key, Task task, List<Edit> edits) {
-        List<Task> others = others(wanted(view, key), task);
-        if (!others.isEmpty()) {
-            edits.add(TaskEdits.retire(ids(others), task));
+    /** A slot whose tasks may not stop waits again, so that unready slots can go first. Returns false then. */
+    private boolean retireOthers(View view, SlotKey key, Task task, List<Edit> edits) {
+        Slot slot = new Slot(key, SlotTasks.wanted(view, key));
+        boolean retired = holds.stops().retire(view, origin, others(slot.tasks(), task), task, edits);
+        if (!retired) {
+            waiting.add(slot);
         }
+        return retired;
     }
 
     /** Stops the predecessor of a task as soon as that task is prepared (rule 3.6.8). */
     private void takeOver(View view, Slot slot, Task next, Instant now, List<Edit> edits) {
         if (Successors.canTakeOver(next) && !gathering && !failures.tooMany(rules)
-                && !TaskStates.onInvalidNode(view, next) && !holds.skips(view, service, slot, now)) {
-            edits.add(TaskEdits.retire(ids(others(slot.tasks(), next)), next));
+                && !TaskStates.onInvalidNode(view, next) && !holds.skips(view, service, slot, now)
+                && retireOthers(view, slot.key(), next, edits)) {
             restarts.starts().add(next, others(SlotTasks.alive(view, slot.key()), next), Duration.ZERO, now);
         }
     }
 
     private static boolean runs(Task task) {
         return task.getStatus().getState() == TaskState.RUNNING;
-    }
-
-    private static List<Task> wanted(View view, SlotKey key) {
-        return SlotTasks.tasks(view, key).stream().filter(TaskStates::runnable).toList();
     }
 
     private static List<Task> others(List<Task> tasks, Task task) {
@@ -368,12 +384,12 @@ final class RollingUpdate {
         return tasks.stream().map(Task::getId).toList();
     }
 
-    /** After a failure of the update, stops the slot's new tasks that do not run yet, if an old task still runs. */
+    /** After a failure of the update, stops the slot's new tasks that are not ready, if an old task is. */
     private void leaveToOld(View view, List<Task> slot, List<Edit> edits) {
         List<Task> tasks = slot.stream().filter(TaskStates::runnable).toList();
-        if (tasks.stream().anyMatch(t -> runs(t) && check.dirty(view, service, t))) {
+        if (tasks.stream().anyMatch(t -> TaskReadiness.passes(t) && check.dirty(view, service, t))) {
             tasks.stream()
-                    .filter(t -> !runs(t) && !check.dirty(view, service, t))
+                    .filter(t -> !TaskReadiness.passes(t) && !check.dirty(view, service, t))
                     .forEach(t -> edits.add(TaskEdits.desire(t.getId(), TaskState.SHUTDOWN)));
         }
     }
@@ -383,7 +399,7 @@ final class RollingUpdate {
      * failure too.
      */
     private SlotProgress awaitSuccessor(View view, SlotKey key, SlotProgress work, Instant now) {
-        return wanted(view, key).stream()
+        return SlotTasks.wanted(view, key).stream()
                 .filter(t -> !check.dirty(view, service, t))
                 .max(TaskStates.BY_TIME)
                 .map(t -> {
@@ -393,21 +409,41 @@ final class RollingUpdate {
                 .orElseGet(() -> new SlotProgress(work.task(), now));
     }
 
-    private void take(View view, SlotKey key, Instant now, List<Edit> edits) {
-        Slot slot = restarts.rules().updatable(key, SlotTasks.tasks(view, key), service)
-                .orElse(null);
+    /** Begins a waiting slot, or drops it if it needs no update now. Returns the veto of the gate if the slot has to wait on. */
+    private Optional<String> take(View view, SlotKey key, Instant now, List<Edit> edits) {
+        waiting.remove(key);
+        Slot slot = restarts.rules().updatable(key, SlotTasks.tasks(view, key), service).orElse(null);
         if (slot == null || holds.skips(view, service, slot, now)) {
-            return;
+            return Optional.empty();
         }
         if (!check.dirty(view, service, slot)) {
             adopt(view, List.of(slot));
-            return;
+            return Optional.empty();
         }
         Optional<Task> clean = check.clean(view, service, slot);
+        Optional<String> veto = holds.stops().veto(view, origin, stoppedFirst(view, slot));
+        if (veto.isPresent()) {
+            waiting.add(slot);
+            return veto;
+        }
         SlotProgress work =
                 clean.map(task -> keep(view, slot, task, now, edits)).orElseGet(() -> replace(view, slot, now, edits));
         failures.watch(work.task());
         busy.put(key, work);
+        return Optional.empty();
+    }
+
+    /** The tasks that the update of the slot stops before another one of its tasks gets ready. */
+    private List<Task> stoppedFirst(View view, Slot slot) {
+        boolean startsFirst = rules.startsFirst(view, service);
+        if (check.clean(view, service, slot).orElse(null) instanceof Task clean) {
+            return startsFirst && !TaskReadiness.passes(clean) && !TaskStates.isBesidePredecessor(view, clean)
+                    ? List.of()
+                    : others(slot.tasks(), clean);
+        }
+        // With start-first one task runs on. That of an intermediate version would be a third task in the slot.
+        return slot.tasks().stream().filter(task -> startsFirst && runs(task)).max(TaskStates.BY_READINESS)
+                .map(kept -> others(slot.tasks(), kept)).orElse(slot.tasks());
     }
 
     /** Updates a slot that already has an up-to-date task beside outdated ones. */
@@ -419,11 +455,10 @@ final class RollingUpdate {
             if (!Successors.canTakeOver(clean) && Successors.predecessor(view, service, slot).isPresent()) {
                 return replace(view, slot, now, edits);
             }
-            edits.add(TaskEdits.retire(ids(others(slot.tasks(), clean)), clean));
-            if (waits) {
+            if (retireOthers(view, slot.key(), clean, edits) && waits) {
                 restarts.starts().add(clean, others(SlotTasks.alive(view, slot.key()), clean), Duration.ZERO, now);
             }
-        } else if (runs(clean)) {
+        } else if (TaskReadiness.passes(clean)) {
             retireOthers(view, slot.key(), clean, edits); // a task that hangs in its start causes no further step
         } else if (waits && !restarts.starts().contains(clean.getId())) {
             restarts.starts().add(clean, List.of(), Duration.ZERO, now);
@@ -432,19 +467,22 @@ final class RollingUpdate {
     }
 
     private SlotProgress replace(View view, Slot slot, Instant now, List<Edit> edits) {
-        Task task = tasks.make(view, service, slot.key(), TaskState.READY);
+        Task made = tasks.make(view, service, slot.key(), TaskState.READY);
         if (rules.startsFirst(view, service)) {
-            // A task of an intermediate version that does not run yet is stopped; it would be a third task in the slot.
-            List<Task> unstarted = slot.tasks().stream().filter(t -> !runs(t)).toList();
-            edits.add(unstarted.isEmpty() ? TaskEdits.create(task) : TaskEdits.replace(ids(unstarted), task));
-            restarts.starts().add(task, List.of(), Duration.ZERO, now);
+            create(view, made, stoppedFirst(view, slot), edits);
+            restarts.starts().add(made, List.of(), Duration.ZERO, now);
         } else {
-            edits.add(Successors.predecessor(view, service, slot)
-                    .map(old -> TaskEdits.replace(ids(others(slot.tasks(), old)), Succession.linked(task, old.getId())))
-                    .orElseGet(() -> TaskEdits.replace(ids(slot.tasks()), task)));
-            restarts.starts().add(task, SlotTasks.alive(view, slot.key()), Duration.ZERO, now);
+            Successors.predecessor(view, service, slot).ifPresentOrElse(
+                    old -> create(view, Succession.linked(made, old.getId()), others(slot.tasks(), old), edits),
+                    () -> create(view, made, slot.tasks(), edits));
+            restarts.starts().add(made, SlotTasks.alive(view, slot.key()), Duration.ZERO, now);
         }
-        return new SlotProgress(task.getId(), null);
+        return new SlotProgress(made.getId(), null);
+    }
+
+    /** {@link #take} has asked the gate about the replaced tasks, so it can refuse them only in the transaction. */
+    private void create(View view, Task task, List<Task> replaced, List<Edit> edits) {
+        holds.stops().attempt(view, origin, replaced, () -> List.of(TaskEdits.replace(ids(replaced), task)), edits);
     }
 
     /** Completes the update when the monitor period after the last slot has passed. */

@@ -2,7 +2,6 @@ package io.osmia.orchestrator.internal.update;
 
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.Succession;
-import io.osmia.model.TaskFacts;
 import io.osmia.model.VolumeWait;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.internal.task.Slot;
@@ -10,6 +9,7 @@ import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -17,7 +17,6 @@ import io.osmia.store.loop.Edit;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
-import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -53,11 +52,11 @@ public final class Successors {
         ExecutorNeed need = ExecutorNeed.of(service.getSpec().getTask());
         return need.generic() || need.hostProcess()
                 ? Optional.empty()
-                : slot.tasks().stream().filter(task -> TaskStates.serves(view, task)).max(TaskStates.BY_CREATION);
+                : slot.tasks().stream().filter(task -> TaskStates.serves(view, task)).max(TaskStates.BY_READINESS);
     }
 
     /** Whether the predecessor may stop: the task is prepared, or lacks an address or a volume that only one of them can have. */
-    static boolean canTakeOver(Task task) {
+    public static boolean canTakeOver(Task task) {
         return switch (task.getStatus().getState()) {
             case READY, STARTING, RUNNING -> true;
             case NEW -> !task.getStatus().getErr().isEmpty();
@@ -81,7 +80,8 @@ public final class Successors {
 
     /** Whether the task has come so far that an old task beside it has to stop. */
     public static boolean endsOldTask(View view, Task task) {
-        return TaskFacts.isRunning(task) || (TaskStates.isBesidePredecessor(view, task) && canTakeOver(task));
+        return (TaskStates.runnable(task) && TaskReadiness.passes(task))
+                || (TaskStates.isBesidePredecessor(view, task) && canTakeOver(task));
     }
 
     public void taskTouched(Task task, boolean removed) {
@@ -123,9 +123,8 @@ public final class Successors {
     }
 
     private boolean isExpected(View view, Service service, Task task, Instant now) {
-        UpdateState state = service.getUpdateStatus().getState();
         List<Task> old = Stream.ofNullable(view.get(Table.TASKS, Succession.predecessorId(task))).toList();
-        return state != UpdateState.PAUSED && state != UpdateState.ROLLBACK_PAUSED
+        return !Updates.isPaused(service)
                 && !check.dirty(view, service, task)
                 && !UpdateRules.of(service).startsFirst(view, service)
                 && !Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(view, service.getId()))

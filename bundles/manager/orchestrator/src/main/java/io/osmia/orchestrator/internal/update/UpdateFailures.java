@@ -1,8 +1,8 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import java.time.Instant;
 import java.util.SortedMap;
@@ -17,7 +17,7 @@ final class UpdateFailures {
 
     private static final Instant NOT_YET = Instant.MAX;
 
-    /** New tasks that may still fail, with the time they were first seen running. */
+    /** New tasks that may still fail, with the time they were first seen ready. */
     private final SortedMap<String, Instant> watched = new TreeMap<>();
 
     private int slots;
@@ -47,7 +47,7 @@ final class UpdateFailures {
         if (since == null) {
             return;
         }
-        if (task.getStatus().getState() == TaskState.RUNNING && since.equals(NOT_YET)) {
+        if (TaskReadiness.passes(task) && since.equals(NOT_YET)) {
             watched.put(task.getId(), now);
         } else if (TaskStates.dead(task)) {
             watched.remove(task.getId());

@@ -2,6 +2,8 @@ package io.osmia.orchestrator.internal.update;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.model.Rebalance;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.UpdateCode;
@@ -9,16 +11,32 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import java.util.Optional;
 
 /** Builds the edits of a service's update status (rules 3.6.3, 3.6.6, 3.6.7). */
 public final class UpdateReport {
 
-    static final String IN_PROGRESS = "update in progress";
+    private static final String IN_PROGRESS = "update in progress";
 
     private UpdateReport() {}
 
     public static Edit begun(Service service) {
         return progress(service, status(UpdateState.UPDATING, IN_PROGRESS));
+    }
+
+    /**
+     * The edit that shows in the status why the update waits, or that it no longer does. Rollbacks and rebalances keep their message.
+     *
+     * @param reason empty if it does not wait
+     */
+    static Optional<Edit> waiting(View view, Service service, UpdateCode code, String reason) {
+        String message = reason.isEmpty() ? IN_PROGRESS : reason;
+        return Optional.ofNullable(view.get(Table.SERVICES, service.getId()))
+                .filter(stored -> stored.getUpdateStatus().getState() == UpdateState.UPDATING
+                        && !Rebalance.isUnderWay(stored)
+                        && !stored.getUpdateStatus().getMessage().equals(message))
+                .map(_ -> UpdateEdits.explain(service.getId(), reason.isEmpty() ? UpdateCode.PLAIN_UPDATE : code,
+                        message));
     }
 
     static Edit completed(Service service, boolean rollback) {

@@ -4,6 +4,7 @@ import io.osmia.model.HostPorts;
 import io.osmia.model.Rebalance;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.settings.MinRunning;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.DataScheduling;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
@@ -41,7 +42,7 @@ public record UpdateRules(
         UpdateConfig config = config(service.getSpec(), rollback);
         return new UpdateRules(
                 rollback,
-                config.getParallelism(),
+                parallelism(service.getSpec(), config),
                 Times.of(config.getDelay()),
                 config.getFailureAction(),
                 config.hasMonitor() ? Times.of(config.getMonitor()) : ServiceDefaults.MONITOR,
@@ -53,6 +54,15 @@ public record UpdateRules(
     /** Whether the new task runs before the old one is stopped. Both must not write the same local data (rule 4.9.6). */
     boolean startsFirst(View view, Service service) {
         return startFirst && !DataScheduling.writers(view, service.getSpec()).stopsFirst();
+    }
+
+    /** More prepared tasks than may stop would wait at the gate, and pass it in any order. */
+    private static long parallelism(ServiceSpec spec, UpdateConfig config) {
+        long asked = config.getParallelism();
+        return ServiceSettings.MAX_UNAVAILABLE.find(spec)
+                .filter(_ -> config.getOrder() != UpdateConfig.UpdateOrder.START_FIRST)
+                .map(most -> most.of(spec.getReplicated().getReplicas())).filter(most -> asked <= 0 || most < asked)
+                .orElse(asked);
     }
 
     /** Whether old and new task need the same host port on the same node, which rules out start-first. */

@@ -3,9 +3,9 @@ package io.osmia.orchestrator.internal.update;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
-import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.StopGate;
 import io.osmia.store.View;
 import io.osmia.store.loop.DeadlineQueue;
 import io.osmia.store.loop.Edit;
@@ -49,7 +49,7 @@ public final class Updates {
     public List<Edit> update(View view, Service service, List<Slot> slots, Instant now) {
         RollingUpdate current = running.get(service.getId());
         UpdateState state = service.getUpdateStatus().getState();
-        if (state == UpdateState.PAUSED || state == UpdateState.ROLLBACK_PAUSED) {
+        if (isPaused(service)) {
             drop(service.getId());
             return List.of();
         }
@@ -91,16 +91,20 @@ public final class Updates {
         for (Slot slot : slots) {
             if (slot.tasks().size() > 2
                     && slot.tasks().stream().anyMatch(task -> holds.lost().keeps(view, task, now))) {
-                List<String> former = slot.tasks().stream()
+                List<Task> former = slot.tasks().stream()
                         .filter(task -> check.dirty(view, service, task) && !holds.lost().keeps(view, task, now))
-                        .map(Task::getId)
                         .toList();
                 check.clean(view, service, slot)
-                        .filter(task -> TaskStates.serves(view, task) && !former.isEmpty())
-                        .ifPresent(task -> edits.add(TaskEdits.retire(former, task)));
+                        .filter(task -> TaskStates.isReady(view, task))
+                        .ifPresent(task -> holds.stops().retire(view, StopGate.Origin.COMMAND, former, task, edits));
             }
         }
         return edits;
+    }
+
+    public static boolean isPaused(Service service) {
+        UpdateState state = service.getUpdateStatus().getState();
+        return state == UpdateState.PAUSED || state == UpdateState.ROLLBACK_PAUSED;
     }
 
     /** Whether the last update or rollback has completed. Slots that it skipped, or whose new task failed, may still be outdated. */

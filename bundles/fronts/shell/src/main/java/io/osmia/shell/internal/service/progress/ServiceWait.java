@@ -79,6 +79,8 @@ public final class ServiceWait {
                     waiting.stream().filter(task -> task.getState() != TaskState.RUNNING).toList());
         } else if (awaitsPromotion(state)) {
             progress.show(state.getUpdateStatus().getMessage(), List.of());
+        } else if (!state.getStopVeto().isEmpty()) {
+            progress.show("the update waits: " + state.getStopVeto(), List.of());
         } else {
             progress.show(count(state) + (state.getState() == State.CONVERGED
                     ? "; watching them for " + wait.stableFor().toSeconds() + " s"
@@ -98,6 +100,9 @@ public final class ServiceWait {
     private static String missing(ServiceConvergence state) {
         if (awaitsPromotion(state)) {
             return "; " + state.getUpdateStatus().getMessage();
+        }
+        if (!state.getStopVeto().isEmpty()) {
+            return "; the update waits: " + state.getStopVeto();
         }
         if (state.getState() == State.CONVERGED) {
             return "; they have not run long enough yet to be sure of them";

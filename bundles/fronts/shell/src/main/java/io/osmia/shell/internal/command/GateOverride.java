@@ -1,0 +1,29 @@
+package io.osmia.shell.internal.command;
+
+import io.osmia.wire.osmia.AllowUpdateRequest;
+import io.osmia.wire.swarmkit.Service;
+import picocli.CommandLine.Option;
+
+/** {@code --allow-unavailable}, for the commands that stop tasks on purpose (rule 3.19.5). */
+public final class GateOverride {
+
+    @Option(names = "--allow-unavailable", description = "Stop tasks even if more replicas are then unready than their service allows.")
+    private boolean asked;
+
+    public boolean isAsked() {
+        return asked;
+    }
+
+    /** With the flag, lets the service's present update pass the gate. */
+    public void applyTo(NodeConnection session, Service service) {
+        if (asked) {
+            session.stops().allowUpdate(AllowUpdateRequest.newBuilder().setServiceId(service.getId()).build());
+        }
+    }
+
+    public void refuseInPlan() {
+        if (asked) {
+            throw Failure.usage("a plan keeps the limits of services; give either --plan or --allow-unavailable");
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.osmia.overview.internal;
+
+import io.osmia.api.notification.Problem;
+import io.osmia.orchestrator.ServiceStops;
+import io.osmia.roles.loops.Ticker;
+import io.osmia.store.By;
+import io.osmia.store.DataNodes;
+import io.osmia.store.StopGate;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.Concern;
+import io.osmia.wire.swarmkit.Meta;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The problems of a service whose tasks fail their readiness probe, or wait at the gate for planned stops (rule 3.19.6). */
+record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
+
+    /** Problem: running tasks have failed their readiness probe for too long. */
+    static final String TASKS_UNREADY = "tasks-unready";
+    /** Problem: an update or a drain has waited too long for enough ready replicas. */
+    static final String STOP_BLOCKED = "stop-blocked";
+
+    /** A service without any ready task is down, so that is reported before the usual time. */
+    private static final Duration OUTAGE = Duration.ofMinutes(1);
+
+    Optional<Concern> unready() {
+        TaskIndex.OfService tasks = facts.index().service(service.getId());
+        List<Task> unready = tasks.unready.values().stream()
+                .filter(task -> !DataNodes.isDown(facts.view(), task.getNodeId())).toList();
+        if (unready.isEmpty()) {
+            return Optional.empty();
+        }
+        int running = tasks.tally.counts().getRunning()
+                - facts.index().lost(service).values().stream().mapToInt(Integer::intValue).sum();
+        boolean down = unready.size() >= running;
+        Task task = unready.getFirst();
+        if (!hasLasted(facts.patience(), task.getMeta()) && !(down && hasLasted(OUTAGE, task.getMeta()))) {
+            return Optional.empty();
+        }
+        String cause = unready.size() + " of " + running + " running tasks get no traffic; "
+                + Texts.name(task, facts.view()) + ": "
+                + (task.getStatus().getErr().isEmpty() ? "it has not passed its readiness probe"
+                        : task.getStatus().getErr());
+        Problem problem = down ? Problem.critical(TASKS_UNREADY, "service", service.getId(), name(), cause)
+                : Problem.warning(TASKS_UNREADY, "service", service.getId(), name(), cause);
+        return ServiceProblems.withTask(
+                problem.next("Read the output of the task, and check the probe.", "osmia service logs " + name()),
+                task);
+    }
+
+    Optional<Concern> blocked() {
+        if (!StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED)
+                || !Ticker.hasPassed(facts.patience(), facts.index().service(service.getId()).lastChange(service),
+                        facts.now())) {
+            return Optional.empty();
+        }
+        View view = facts.view();
+        ServiceStops stops = new ServiceStops(view, service.getId());
+        for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
+            if (view.get(Table.NODES, task.getNodeId()) instanceof Node node
+                    && hasLasted(facts.patience(), node.getMeta())
+                    && stops.drainVeto(task).orElse(null) instanceof String veto) {
+                return blocked("The drain of " + Texts.name(node), veto,
+                        "node drain --allow-unavailable " + Texts.name(node));
+            }
+        }
+        return stops
+                .updateVeto(task -> !facts.dirtyCheck().dirty(service, task, view.get(Table.NODES, task.getNodeId())))
+                .flatMap(veto -> blocked("The update", veto, "service update --allow-unavailable " + name()));
+    }
+
+    private Optional<Concern> blocked(String what, String veto, String override) {
+        return ServiceProblems.withTask(
+                Problem.warning(STOP_BLOCKED, "service", service.getId(), name(), what + " waits: " + veto + ".")
+                        .next("Bring the missing replicas back, or accept an outage with 'osmia " + override + "'.",
+                                "osmia service ps " + name()),
+                null);
+    }
+
+    private boolean hasLasted(Duration time, Meta unchanged) {
+        return Ticker.hasPassed(time, Times.of(unchanged.getUpdatedAt()), facts.now());
+    }
+
+    private String name() {
+        return service.getSpec().getAnnotations().getName();
+    }
+}
