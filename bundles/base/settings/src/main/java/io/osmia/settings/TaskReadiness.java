@@ -12,7 +12,7 @@ public final class TaskReadiness {
     /** Whether the task's status is RUNNING, and it passes its probe or has none. Its node may be DOWN, and it may have been told to stop. */
     public static boolean passes(Task task) {
         return task.getStatus().getState() == TaskState.RUNNING
-                && (!isProbed(task) || ProbeResults.of(task.getStatus()).ready());
+                && (ProbeResults.isReady(task.getStatus()) || !isProbed(task));
     }
 
     public static boolean isProbed(Task task) {

@@ -30,6 +30,11 @@ public record ProbeResults(boolean ready, List<String> roles) {
                 fields.getField(ROLES).getLengthDelimitedList().stream().map(ByteString::toStringUtf8).toList());
     }
 
+    /** As {@code of(status).ready()}, without reading the roles. */
+    public static boolean isReady(TaskStatus status) {
+        return status.getUnknownFields().hasField(READY);
+    }
+
     /** The status with these results in place of its own. */
     public TaskStatus in(TaskStatus status) {
         UnknownFieldSet.Builder fields = status.getUnknownFields().toBuilder().clearField(READY).clearField(ROLES);

@@ -6,8 +6,9 @@ import io.osmia.dispatcher.internal.Dispatching;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
 import io.osmia.model.ExecutorClaims;
+import io.osmia.settings.TaskReadiness;
+import io.osmia.store.Table;
 import io.osmia.transport.Caller;
-import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Times;
 import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.osmia.DataClaim;
@@ -350,10 +351,18 @@ final class Agent {
         }
         session = message.getSessionId();
         applied = "?";
+        jobs.values().stream().map(SimulatedTask::task).filter(this::needsRepetition)
+                .forEach(task -> unreported.add(task.getId()));
         beat(mine, Duration.ZERO);
         MessageStream<AssignmentsMessage> line = line(mine, this::assigned);
         lines.add(line);
         call(mine, dispatching -> dispatching.assignments(caller(), session, line));
+    }
+
+    /** A real agent repeats all statuses in a new session. For other tasks that matters only if the state differs; see {@link #apply}. */
+    private boolean needsRepetition(Task task) {
+        return TaskReadiness.isProbed(task) || (cluster.view().get(Table.TASKS, task.getId()) instanceof Task stored
+                && Unconfirmed.is(stored.getStatus()));
     }
 
     private void beat(long mine, Duration after) {
@@ -453,8 +462,7 @@ final class Agent {
         if (removed) {
             remove(task.getId());
         } else if (job != null) {
-            if (job.status().getStateValue() > task.getStatus().getStateValue() || Unconfirmed.is(task.getStatus())
-                    || !ProbeResults.of(job.status()).equals(ProbeResults.of(task.getStatus()))) {
+            if (job.status().getStateValue() > task.getStatus().getStateValue()) {
                 unreported.add(task.getId());
             }
             job.assign(task);

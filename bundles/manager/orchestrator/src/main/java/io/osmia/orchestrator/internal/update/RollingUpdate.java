@@ -349,7 +349,7 @@ final class RollingUpdate {
 
     /** If its data have begun to count meanwhile, the node holds a prepared task back until the old one stops (rule 4.9.6). */
     private static boolean canNoLongerStartFirst(View view, Service service, Task task) {
-        return TaskStates.desires(task, TaskState.RUNNING) && Successors.canTakeOver(task)
+        return TaskStates.desires(task, TaskState.RUNNING) && Successors.canTakeOver(task) && !runs(task)
                 && DataScheduling.writers(view, service.getSpec()).stopsFirst();
     }
 
