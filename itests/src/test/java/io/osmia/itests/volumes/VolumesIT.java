@@ -72,6 +72,13 @@ class VolumesIT {
     }
 
     @Nested
+    class Slots extends SlotCases {
+        Slots() {
+            super(VolumesIT.hosts);
+        }
+    }
+
+    @Nested
     class RunningMove extends RunningMoveCase {
         RunningMove() {
             super(VolumesIT.hosts);

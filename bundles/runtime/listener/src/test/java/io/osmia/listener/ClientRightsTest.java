@@ -60,6 +60,7 @@ class ClientRightsTest {
             "osmia.v1.Machines/PruneImages", "osmia.v1.Deployments/SubmitDeployment",
             "osmia.v1.Deployments/CancelDeployment", "osmia.v1.Stacks/PlanStack", "osmia.v1.Stacks/DeployStack",
             "osmia.v1.Stacks/RollBackStack",
+            "osmia.v1.LocalVolumes/RestartSlot", "osmia.v1.LocalVolumes/StopSlot", "osmia.v1.LocalVolumes/StartSlot",
             "osmia.v1.Stops/AllowUpdate", "osmia.v1.Stops/AllowDrain",
             "osmia.v1.Promotions/PromoteService", "osmia.v1.Trials/Run");
 

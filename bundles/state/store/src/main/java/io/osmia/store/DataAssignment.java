@@ -129,10 +129,20 @@ public final class DataAssignment {
         if (record.on(nodeId).isEmpty() && runsWithoutEngine()) {
             target = target.toBuilder().clearEngine().build();
         }
-        record.start(record.usedBy(use.user()).map(own -> new DataUsers(tx, own).sharingWith(use))
-                .orElse(List.of(use.user())), target);
+        record.start(sharing(record), target);
         LocalData copy = demanded(record.present(target));
         record.put(copy.toBuilder().setUsed(tx.now()).setAssignments(Math.min(2, copy.getAssignments() + 1)));
+    }
+
+    /** The slots that go to a copy with this one. If their common copy is gone, they are those that miss the same one. */
+    private List<String> sharing(DataRecord record) {
+        if (record.usedBy(use.user()).orElse(null) instanceof LocalData own) {
+            return new DataUsers(tx, own).sharingWith(use);
+        }
+        List<String> withoutCopy = record.missedBy(use.user()).stream().flatMap(copy -> copy.getMissedByList().stream())
+                .filter(user -> record.usedBy(user).isEmpty()).distinct().toList();
+        return new DataUsers(tx, LocalData.newBuilder().setName(record.name()).addAllUsers(withoutCopy).build())
+                .sharingWith(use);
     }
 
     private boolean runsWithoutEngine() {

@@ -109,7 +109,7 @@ final class BackupTimer {
     static Optional<Instant> next(View view, VolumeSlot slot) {
         SlotVolumes record = slot.stored(view);
         if (!(view.get(Table.SERVICES, slot.serviceId()) instanceof Service service) || record.getReleased()
-                || record.getVolumesCount() == 0 || record.getStopped()
+                || record.getVolumesCount() == 0 || record.getStopped() || record.getRejoins()
                 || record.getOperation().getStep() != Step.ENDED || slot.tasks(view, TaskFacts::isWanted).isEmpty()
                 || BackupOrigin.isRehearsal(view)) {
             return Optional.empty();

@@ -6,6 +6,8 @@ import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -106,6 +109,35 @@ class BackupTimerTest {
         now.updateAndGet(time -> time.plus(Duration.ofHours(7)));
         timer.review(store.view(), slots);
         assertThat(timer.overdue()).isEqualTo(slots);
+    }
+
+    @Test
+    void aBackupAtTheGateHoldsUpNoOtherServiceAndBecomesAProblem() {
+        VolumeSlot held = createService("db").getFirst();
+        VolumeSlot other = createService("wiki").getFirst();
+        store.update(1, tx -> {
+            Service.Builder db = Objects.requireNonNull(tx.get(Table.SERVICES, "db")).toBuilder();
+            db.getSpecBuilder().getAnnotationsBuilder().putLabels("osmia.min-running", "1");
+            tx.update(Table.SERVICES, db.build());
+            tx.create(Table.NODES, Node.newBuilder().setId("a")
+                    .setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.READY)).build());
+            return tx.update(Table.TASKS, held.sample(tx).toBuilder().setNodeId("a").build());
+        });
+        AtomicReference<Instant> now = new AtomicReference<>(CREATED.plus(Duration.ofDays(1)));
+        BackupTimer timer = new BackupTimer(now::get, Runnable::run, store::view, (slot, _) -> {
+            events.add(slot.serviceId());
+            if (events.size() == 2) { // the timer has seen both slots by now
+                Thread.currentThread().interrupt();
+            }
+        });
+        timer.review(store.view(), List.of(held, other));
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(events).containsExactly("wiki", "wiki");
+        assertThat(timer.waits().problems(store.view())).isEmpty();
+        now.updateAndGet(time -> time.plus(Duration.ofMinutes(11)));
+        assertThat(timer.waits().problems(store.view())).singleElement().asString()
+                .contains("The backup of db.1 waits: db needs 1 of 2 replicas ready, and db.2 has no node.");
     }
 
     private List<VolumeSlot> createService(String name) {

@@ -29,7 +29,8 @@ record ServiceSlot(NodeConnection session, Service service, long number) {
         Matcher parts = NAME.matcher(name);
         if (!parts.matches()) {
             throw Failure
-                    .usage("'" + name + "' is no slot; give one such as db.2, or use 'osmia service scale' for all");
+                    .usage("'" + name
+                            + "' is no slot; give one such as db.2, or stop and start all with 'scale SERVICE=N'");
         }
         return new ServiceSlot(session, session.client().services().get(parts.group(1)),
                 Long.parseLong(parts.group(2)));

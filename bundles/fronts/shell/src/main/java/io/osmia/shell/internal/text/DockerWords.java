@@ -15,8 +15,6 @@ public final class DockerWords {
             Map.entry("show", "inspect"),
             Map.entry("describe", "inspect"),
             Map.entry("edit", "update"),
-            Map.entry("stop", "scale SERVICE=0"),
-            Map.entry("start", "scale SERVICE=1"),
             Map.entry("up", "deploy"),
             Map.entry("down", "rm"),
             Map.entry("ps", "service ps"),

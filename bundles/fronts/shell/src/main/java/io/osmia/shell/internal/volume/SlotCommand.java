@@ -151,7 +151,7 @@ abstract class SlotCommand extends SessionCommand {
                                 : "; the replaced files stay until 'osmia volume discard'"));
                 if (slot.getOperation().hasBackupTime()) {
                     Timestamp time = slot.getOperation().getBackupTime();
-                    session.err().println("osmia: its backup is from " + Instant.ofEpochSecond(time.getSeconds()) + ", "
+                    operations.print(slot, "has the data of " + Instant.ofEpochSecond(time.getSeconds()) + ", "
                             + Age.of(time, session.now()));
                 }
             }
