@@ -60,7 +60,8 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
         new DataGroup(tx, use.homes(tx)).slots().stream().filter(user -> user.equals(slot)
                 || homes.stream().anyMatch(home -> home.getNodeId().equals(nodeId)))
                 .forEach(user -> user.change(tx, stored -> stored.setBeganAnew(true)));
-        return slot.read(tx);
+        // During an update the running task may have other volumes, on another node.
+        return slot.read(tx).toBuilder().setNodeId(nodeId).build();
     }
 
     /** The node to which {@link #goBack} leads. */
