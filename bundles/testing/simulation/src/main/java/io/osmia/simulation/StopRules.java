@@ -25,6 +25,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,8 +62,14 @@ final class StopRules {
         VolumeOperation operation = slot.getOperation();
         if (operation.getStep() == VolumeOperation.Step.STOPPED
                 && operation.getKind() != VolumeOperation.Kind.RESTORE && !operation.getAllowUnavailable()) {
-            slot.getEvictedTaskIdsList().stream().flatMap(id -> Stream.ofNullable(commit.before().get(Table.TASKS, id)))
-                    .forEach(task -> stopped(commit, task, operation.getUnattended()));
+            List<Task> tasks = slot.getEvictedTaskIdsList().stream()
+                    .flatMap(id -> Stream.ofNullable(commit.before().get(Table.TASKS, id))).toList();
+            for (Task task : tasks) {
+                // Only osmia.max-unavailable limits the backup of a volume that several replicas share (rule 4.9.16).
+                boolean alone = tasks.stream().noneMatch(
+                        other -> other.getServiceId().equals(task.getServiceId()) && !Rules.sameSlot(other, task));
+                stopped(commit, task, operation.getUnattended() && alone);
+            }
         }
     }
 

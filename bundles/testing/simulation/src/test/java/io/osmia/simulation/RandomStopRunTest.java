@@ -8,4 +8,10 @@ class RandomStopRunTest {
     void noPlannedStopLeavesMoreSlotsUnreadyThanTheServiceAllows() {
         Seeds.check(50, RandomStopRun::new);
     }
+
+    /** Each review of the waiting update changed its message, which caused the next review. */
+    @Test
+    void anUpdateThatWaitsBesideARejectedTaskComesToRest() {
+        new RandomStopRun(16_694).check();
+    }
 }

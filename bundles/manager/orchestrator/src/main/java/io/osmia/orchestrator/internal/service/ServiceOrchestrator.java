@@ -161,7 +161,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         lost.storeChanged();
         for (Change<?> change : commit.changes()) {
             evictions.touched(commit.after(), change.object());
-            stops.touched(change.object());
+            stops.touched(change);
             switch (change.object()) {
                 case Service service -> serviceTouched(change, service, commit.after(), now);
                 case Task task -> taskTouched(change.kind(), task, commit.after(), now);

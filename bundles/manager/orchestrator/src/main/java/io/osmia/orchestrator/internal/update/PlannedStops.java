@@ -3,6 +3,7 @@ package io.osmia.orchestrator.internal.update;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.Change;
 import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -97,11 +98,15 @@ public final class PlannedStops {
         return refused;
     }
 
-    /** Called for each changed object of the store. Nodes and records can concern any service. */
-    public void touched(Object object) {
-        switch (object) {
+    /** Nodes and records can concern any service. The status of an update does not count: a review may write it. */
+    public void touched(Change<?> change) {
+        switch (change.object()) {
             case Task task -> wake(task.getServiceId());
-            case Service service -> wake(service.getId());
+            case Service service -> {
+                if (!(change.former() instanceof Service former && former.getSpec().equals(service.getSpec()))) {
+                    wake(service.getId());
+                }
+            }
             default -> List.copyOf(waiting).forEach(this::wake);
         }
     }
