@@ -1,6 +1,8 @@
 package io.osmia.simulation;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RandomStopRunTest {
 
@@ -9,9 +11,10 @@ class RandomStopRunTest {
         Seeds.check(50, RandomStopRun::new);
     }
 
-    /** Each review of the waiting update changed its message, which caused the next review. */
-    @Test
-    void anUpdateThatWaitsBesideARejectedTaskComesToRest() {
-        new RandomStopRun(16_694).check();
+    /** In this order: a waiting update that changed its message without end; a task and its successor that were both restarted. */
+    @ParameterizedTest
+    @ValueSource(longs = {16_694, 18_666})
+    void whatOnceFailedDoesNotFailAgain(long seed) {
+        new RandomStopRun(seed).check();
     }
 }

@@ -59,7 +59,8 @@ public final class RestartSupervisor {
         List<Task> successors = SlotTasks.tasks(view, SlotKey.of(service, old)).stream()
                 .filter(other -> TaskStates.runnable(other) && Succession.predecessorId(other).equals(old.getId()))
                 .toList();
-        if (!rules.wants(service, old) || (successors.isEmpty() && isReplaced(view, old))) {
+        if (!rules.wants(service, old) || (successors.isEmpty() && isReplaced(view, old))
+                || hasLostPredecessor(view, service, old)) {
             return List.of(TaskEdits.desire(old.getId(), TaskState.SHUTDOWN));
         }
         SlotKey key = SlotKey.of(service, old);
@@ -74,6 +75,14 @@ public final class RestartSupervisor {
         // A successor may never be able to start, so the version that ran comes back first (rule 3.6.8).
         return List.of(TaskEdits.replace(Stream.concat(Stream.of(old), successors.stream()).map(Task::getId).toList(),
                 replacement));
+    }
+
+    /** Whether the task is a successor whose predecessor needs a restart too. Two replacements would both run in the slot. */
+    private boolean hasLostPredecessor(View view, Service service, Task task) {
+        return TaskStates.isBesidePredecessor(view, task)
+                && view.get(Table.TASKS, Succession.predecessorId(task)) instanceof Task predecessor
+                && (TaskStates.dead(predecessor) || TaskStates.onInvalidNode(view, predecessor))
+                && rules.wants(service, predecessor);
     }
 
     /**
