@@ -123,6 +123,7 @@
     <felix.scr.version>2.2.18</felix.scr.version>
     <felix.configadmin.version>1.9.26</felix.configadmin.version>
     <felix.gogo.runtime.version>1.1.6</felix.gogo.runtime.version>
+    <felix.gogo.jline.version>1.1.8</felix.gogo.jline.version>
     <osgi.component.version>1.5.1</osgi.component.version>
     <osgi.cm.version>1.6.1</osgi.cm.version>
     <osgi.promise.version>1.3.0</osgi.promise.version>
@@ -249,6 +250,7 @@
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.scr</artifactId><version>${felix.scr.version}</version></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.configadmin</artifactId><version>${felix.configadmin.version}</version></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.runtime</artifactId><version>${felix.gogo.runtime.version}</version></dependency>
+      <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.jline</artifactId><version>${felix.gogo.jline.version}</version></dependency>
 
       <!-- libraries that are bundles themselves -->
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

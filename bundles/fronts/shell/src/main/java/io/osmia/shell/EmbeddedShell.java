@@ -33,7 +33,9 @@ import org.jspecify.annotations.Nullable;
 /** The commands of the command line and the filters for pipes, for one session inside a node. Thread-safe. */
 public final class EmbeddedShell {
 
-    private final ClientRole role;
+    private static final Set<String> LISTS = Set.of("ls", "ps", "services", "settings", "history", "runs");
+
+private final ClientRole role;
     private final CommandContext context;
     private final Channel manager;
     private final Path socket;
@@ -126,7 +128,22 @@ public final class EmbeddedShell {
         return new Completion(tree, role, manager).next(words, begun);
     }
 
-    private Surroundings surroundings(InputStream in, PrintStream out, PrintStream err, Channel channel) {
+    /**
+ * The columns of a command's table, as filters name them. Only the table knows them, so this runs the command without its flags, if it
+ * is a built-in one that lists objects.
+ */
+public List<String> columns(List<String> words) {
+boolean lists = words.size() > 1 && LISTS.contains(words.get(1)) && CommandTree.entries(context).stream()
+.filter(group -> group.name().equals(words.getFirst())).flatMap(group -> group.children().stream())
+.anyMatch(command -> command.name().equals(words.get(1)));
+if (!lists) { return List.of(); }
+ColumnNames output = new ColumnNames();
+new EmbeddedShell(role, ColumnNames.withTimeLimit(manager), socket, _ -> {})
+.run(InputStream.nullInputStream(), output, output,
+words.stream().takeWhile(word -> !word.startsWith("-")).toArray(String[]::new));
+return output.names(); }
+
+private Surroundings surroundings(InputStream in, PrintStream out, PrintStream err, Channel channel) {
         return Surroundings.inNode(in, out, err, Map.of("SWARM_SOCKET", socket.toString()), channel);
     }
 }

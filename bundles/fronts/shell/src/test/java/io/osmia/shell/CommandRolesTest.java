@@ -51,7 +51,7 @@ class CommandRolesTest {
                 "count",
                 "events",
                 "executor inspect", "executor ls",
-                "get", "grep", "head",
+                "get", "grep", "head", "tail",
                 "network inspect", "network ls",
                 "node inspect", "node ls", "node ps", "node top",
                 "plugin inspect", "plugin ls", "plugin settings",

@@ -51,6 +51,7 @@ final class Console implements AutoCloseable {
     private final ClientRole role;
     private final ManagedChannel manager;
     private final EmbeddedShell shell;
+private final ScriptFiles files;
     private final RoleProcessor processor;
     private final CommandSessionImpl session;
     private final PrintStream out;
@@ -58,6 +59,7 @@ final class Console implements AutoCloseable {
     private final Map<Process, PipeStage.Table> tables = Collections.synchronizedMap(new WeakHashMap<>());
     private final @Nullable ScreenOutput screen;
     private final AtomicLong inputSinceLine = new AtomicLong();
+private final AtomicLong commandsRun = new AtomicLong();
     private volatile Interruption interruption = new Interruption();
     private volatile int code;
     /** The code for a bare {@code exit}: that of the previous statement, until a command of this one has ended. */
@@ -67,12 +69,12 @@ final class Console implements AutoCloseable {
      * @param manager the channel of the shell, which {@link #close} shuts down
      * @param in standard input of the first command of each pipe
      */
-    Console(GogoCommands commands, ClientRole role, ManagedChannel manager, EmbeddedShell shell, InputStream in,
+    Console(GogoCommands commands, ClientRole role, ManagedChannel manager, EmbeddedShell shell, ScriptFiles files, InputStream in,
             OutputStream out, OutputStream err) {
         this.commands = new SessionCommands(commands, shell);
         this.role = role;
         this.manager = manager;
-        this.shell = shell;
+        this.shell = shell; this.files = files;
         this.processor = new RoleProcessor(this);
         this.screen = out instanceof ScreenOutput shown ? shown : null;
         this.out = new PrintStream(out, true, StandardCharsets.UTF_8);
@@ -94,7 +96,13 @@ final class Console implements AutoCloseable {
         return commands;
     }
 
-    /** Runs a text of one or more lines; none of them if one has a syntax error. {@link #lastCode} has the exit code. */
+    ScriptFiles files() { return files; }
+
+/** Runs the start-up file, which needs the whole language. Returns whether it has succeeded, or there is none. */
+boolean startUp() { return role != ClientRole.OPERATOR || !files.hasProfile()
+|| (execute("gogo:source " + ScriptFiles.PROFILE + "; null") == Ending.FINISHED && code == ExitCode.DONE); }
+
+/** Runs a text of one or more lines; none of them if one has a syntax error. {@link #lastCode} has the exit code. */
     Ending execute(String text) {
         return execute(text, 1);
     }
@@ -154,11 +162,8 @@ final class Console implements AutoCloseable {
         return Ending.ABORTED;
     }
 
-    private String unknown(String command) {
-        return "there is no command '" + command + "'" + (command.equals("osmia")
-                ? "; leave this word out here, as in 'service ls'"
-                : Nearest.withHint(EmbeddedShell.suggestion(command, commandNames()), "'help' lists them"));
-    }
+    String unknown(String command) { return "there is no command '" + command + "'"
++ Nearest.withHint(EmbeddedShell.suggestion(command, commandNames()), "'help' lists them"); }
 
     /** Prints a line break if a command has left the cursor in the middle of a line. */
     void endLine() {
@@ -198,7 +203,16 @@ final class Console implements AutoCloseable {
         codeForExit = ExitCode.DONE;
     }
 
-    void exitWith(OptionalInt given) {
+    /** Runs a command of any bundle. One that has no exit code of its own succeeds by returning. */
+@Nullable Object call(GogoCommands.Command command, List<Object> words) throws Exception {
+commandsRun.incrementAndGet();
+@Nullable Object result = command.body().execute(session, words);
+if (command.isOnlyInGogo() && !LanguageCommands.WITH_EXIT_CODE.contains(command.name()) && currentStage().isLast()) { succeeded(); }
+return result; }
+
+long commandsRun() { return commandsRun.get(); }
+
+void exitWith(OptionalInt given) {
         code = given.orElse(codeForExit);
     }
 
@@ -248,7 +262,7 @@ final class Console implements AutoCloseable {
         ended(stage, ExitCode.REFUSED);
     }
 
-    private GogoStage currentStage() {
+    GogoStage currentStage() {
         return new GogoStage(Process.Utils.current(), interruption, tables, this::columns);
     }
 

@@ -26,20 +26,22 @@ public final class Consoles {
     private final AuditTrail audit;
     private final String nodeName;
     private final Histories histories;
+private final Path scripts;
 
     /**
      * @param socket the node's control socket, for messages that name it
      * @param channels opens a channel to this manager
      * @param nodeName for the prompt
+     * @param scripts the folder of the start-up file
      */
     Consoles(GogoCommands commands, Path socket, Function<ApiUser, ManagedChannel> channels, AuditTrail audit,
-            String nodeName, Histories histories) {
+            String nodeName, Histories histories, Path scripts) {
         this.commands = commands;
         this.socket = socket;
         this.channels = channels;
         this.audit = audit;
         this.nodeName = nodeName;
-        this.histories = histories;
+        this.histories = histories; this.scripts = scripts;
     }
 
     Console open(ConsoleUser user, InputStream in, OutputStream out, OutputStream err) {
@@ -50,7 +52,7 @@ public final class Consoles {
         GogoCommands offered = user.teams().isEmpty() ? commands
                 : () -> commands.all().stream().filter(command -> command.scope().equals(RegisteredCommands.SCOPE))
                         .toList();
-        return new Console(offered, user.role(), manager, shell, in, out, err);
+        return new Console(offered, user.role(), manager, shell, new ScriptFiles(scripts), in, out, err);
     }
 
     /** Runs the line or, if it is empty, the input as a script. Returns the exit code of the last command. */
@@ -58,7 +60,8 @@ public final class Consoles {
             throws IOException {
         // A command that read from the script would take an arbitrary part of it away.
         try (Console console = open(user, line.isEmpty() ? InputStream.nullInputStream() : in, out, err)) {
-            if (line.isEmpty()) {
+            if (!console.startUp()) { return console.lastCode(); }
+if (line.isEmpty()) {
                 return Script.run(console, in);
             }
             console.execute(line);

@@ -9,7 +9,8 @@ import java.util.TreeSet;
 /** Tab completion for a line of Gogo. It completes the first word of a command itself, and asks the shell for later words. */
 final class LineCompletion {
 
-    private static final Set<String> SEPARATORS = Set.of("|", ";", "&&", "||", "{", "(");
+    private static final Set<String> SEPARATORS = Set.of(";", "&&", "||", "{", "(");
+private static final Set<String> TAKE_COLUMNS = Set.of("where", "get", "sort");
 
     private final Console console;
 
@@ -22,23 +23,36 @@ final class LineCompletion {
      * @param begun the beginning of the word at the cursor
      */
     List<String> after(List<String> before, String begun) {
-        List<String> words = new ArrayList<>();
-        for (String word : before) {
-            if (SEPARATORS.contains(word)) {
-                words.clear();
-            } else if (word.startsWith("(")) {
-                words.clear();
-                words.add(word.substring(1));
-            } else {
-                words.add(word);
-            }
-        }
-        List<String> all =
-                words.isEmpty() || words.equals(List.of("help")) ? commands() : arguments(words, begun);
-        return all.stream().filter(word -> word.startsWith(begun)).distinct().toList();
+        List<List<String>> pipe = lastPipe(before);
+List<String> words = pipe.removeLast();
+List<String> all;
+if (words.isEmpty() || words.equals(List.of("help"))) { all = commands();
+} else if (TAKE_COLUMNS.contains(words.getFirst()) && !pipe.isEmpty() && !begun.startsWith("-")) {
+String ending = words.getFirst().equals("where") ? "=" : "";
+all = columns(pipe).stream().map(column -> column + ending).toList();
+} else { all = arguments(words, begun); }
+return all.stream().filter(word -> word.startsWith(begun)).distinct().toList();
     }
 
-    private List<String> commands() {
+    /** The words of each command in the pipe at the cursor, without {@code osmia} before them. */
+private static List<List<String>> lastPipe(List<String> before) {
+List<List<String>> pipe = new ArrayList<>(List.of(new ArrayList<>()));
+for (String word : before) {
+if (SEPARATORS.contains(word) || word.startsWith("(")) { pipe.clear(); pipe.add(new ArrayList<>()); }
+String bare = pipe.getLast().isEmpty() ? word.replaceFirst("^[(]?(osmia(:|$))?", "") : word;
+if (word.equals("|")) { pipe.add(new ArrayList<>());
+} else if (!SEPARATORS.contains(word) && !bare.isEmpty()) { pipe.getLast().add(bare); } }
+return pipe; }
+
+/** The columns of the table that comes out of these commands. */
+private List<String> columns(List<List<String>> pipe) {
+for (List<String> command : pipe.reversed()) {
+String name = command.isEmpty() ? "" : command.getFirst();
+if (name.equals("get")) { return command.subList(1, command.size()); }
+if (!TAKE_COLUMNS.contains(name)) { return console.shell().columns(command); } }
+return List.of(); }
+
+private List<String> commands() {
         Set<String> found = new TreeSet<>();
         for (GogoCommands.Command command : console.allowedCommands()) {
             found.add(command.name());

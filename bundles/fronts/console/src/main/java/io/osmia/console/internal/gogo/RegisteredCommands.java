@@ -20,7 +20,7 @@ import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
 /**
- * The commands in the service registry: services with Gogo's properties {@code osgi.command.scope} and {@code
+ * The commands of the language, and those in the service registry: services with Gogo's properties {@code osgi.command.scope} and {@code
  * osgi.command.function}. A command without the property {@value #ROLE} is refused for every role.
  */
 final class RegisteredCommands implements GogoCommands {
@@ -47,7 +47,7 @@ final class RegisteredCommands implements GogoCommands {
 
     @Override
     public List<Command> all() {
-        List<Command> all = new ArrayList<>();
+        List<Command> all = new ArrayList<>(LanguageCommands.ALL);
         try {
             @Nullable ServiceReference<?>[] found = bundles.getAllServiceReferences(null, FILTER);
             for (ServiceReference<?> reference : found == null ? new ServiceReference<?>[0] : found) {

@@ -72,7 +72,8 @@ public final class RemoteTerminals {
                 VisibleText.line(nodeName) + " osmia"
                         + (console.role() == ClientRole.OPERATOR ? "" : " (" + console.role().word() + ")")
                         + "> ";
-        while (true) {
+        console.startUp(); // a person sees its errors, and may go on
+while (true) {
             try {
                 String line = reader.readLine(prompt).strip();
                 if (LEAVE.contains(line) || console.execute(line) == Console.Ending.EXITED) {
@@ -111,7 +112,7 @@ public final class RemoteTerminals {
         String lastLine = typed.substring(typed.lastIndexOf('\n') + 1);
         ParsedLine command = new DefaultParser().parse(lastLine, lastLine.length(), Parser.ParseContext.COMPLETE);
         return completion.after(command.words().subList(0, command.wordIndex()), begun).stream()
-                .map(Candidate::new)
+                .map(word -> new Candidate(word, word, null, null, null, null, !word.endsWith("=")))
                 .toList();
     }
 

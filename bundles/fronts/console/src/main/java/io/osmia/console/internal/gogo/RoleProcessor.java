@@ -58,7 +58,7 @@ final class RoleProcessor extends CommandProcessorImpl {
                 console.refused(refusal.get());
                 return null;
             }
-            return command.body().execute(session, words);
+            return console.call(command, words);
         };
     }
 

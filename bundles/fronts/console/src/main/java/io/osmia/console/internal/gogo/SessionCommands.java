@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The registered commands and {@code exit}, and after them those of command plugins, whose calls the manager authorizes. */
+/** The registered commands, {@code exit} and {@code osmia}, and after them those of command plugins, whose calls the manager authorizes. */
 record SessionCommands(GogoCommands registered, EmbeddedShell shell) implements GogoCommands {
 
     @Override
@@ -23,6 +23,6 @@ record SessionCommands(GogoCommands registered, EmbeddedShell shell) implements 
 
     /** The commands that are known without a call of the manager. */
     private GogoCommands own() {
-        return () -> Stream.concat(registered.all().stream(), Stream.of(ExitCommand.COMMAND)).toList();
+        return () -> Stream.concat(registered.all().stream(), Stream.of(ExitCommand.COMMAND, PastedCommand.COMMAND)).toList();
     }
 }

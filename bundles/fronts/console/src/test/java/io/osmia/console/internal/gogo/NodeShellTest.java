@@ -261,7 +261,7 @@ class NodeShellTest {
         assertThat(consoles.run(OPERATOR, "servcie ls").err())
                 .isEqualTo("osmia: there is no command 'servcie'; did you mean 'service'? ('help' lists them)\n");
         assertThat(consoles.run(OPERATOR, "exec web").err()).contains("'exec'; did you mean 'task exec'? (");
-        assertThat(consoles.run(OPERATOR, "osmia service ls").err()).contains("leave this word out");
+        assertThat(consoles.run(OPERATOR, "osmia servcie ls").err()).contains("did you mean 'service'?");
         assertThat(consoles.run(OPERATOR, "service lss").err()).endsWith("(see 'service --help')\n");
     }
 
@@ -309,4 +309,26 @@ class NodeShellTest {
         assertThat(consoles.typed(OPERATOR, "task exec -i t1 cat", "version", "exit"))
                 .contains("there is no program cat", "osmia version");
     }
+
+@Test
+void aPastedLineRunsWithTheRightsOfTheSession() throws IOException {
+assertThat(consoles.run(VIEWER, "osmia service ls | count && osmia --version").out()).startsWith("2\nosmia ");
+assertThat(consoles.run(VIEWER, "osmia service rm web").err()).contains("is for the role operator");
+assertThat(consoles.run(VIEWER, "osmia source file").err()).contains("there is no command");
+assertThat(consoles.run(OPERATOR, "osmia quickstart").err()).contains("cannot run");
+assertThat(consoles.run(OPERATOR, "osmia --context other service rm web").code()).isEqualTo(2);
+assertThat(manager.services).hasSize(2); }
+
+@ParameterizedTest
+@ValueSource(strings = {"tail 1", "tail -1", "tail -n 1", "tail -n +4", "grep -E '^id[[:digit:]]+ +(web|www)'"})
+void filtersTakeTheFlagsOfUnix(String filter) throws IOException {
+assertThat(consoles.run(VIEWER, "service ls | sort name | " + filter).out()).startsWith("id1").hasLineCount(1); }
+
+@Test
+void columnsAreCompletedWithoutAChange() {
+assertThat(consoles.complete(VIEWER, "osmia service ls | where na".split(" "))).containsExactly("name=");
+assertThat(consoles.complete(VIEWER, "each (service ls | where name=x | get id re".split(" "))).containsExactly("replicas");
+assertThat(consoles.complete(VIEWER, "service ls | get id name | sort ".split(" ", -1))).containsExactly("id", "name");
+assertThat(consoles.complete(OPERATOR, "service rm web | get n".split(" "))).isEmpty();
+assertThat(manager.services).hasSize(2); }
 }

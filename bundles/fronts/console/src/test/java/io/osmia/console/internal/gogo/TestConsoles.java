@@ -1,6 +1,7 @@
 package io.osmia.console.internal.gogo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -28,7 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.apache.felix.gogo.runtime.CommandSessionImpl;
+import org.apache.felix.service.command.Function;
 import org.apache.felix.service.command.Process;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 
@@ -52,9 +53,11 @@ final class TestConsoles {
         return this;
     }
 
-    private Consoles consoles() {
+    TestConsoles with(String name, Function body) { others.add(new GogoCommands.Command("test", name, body, ClientRole.OPERATOR)); return this; }
+
+private Consoles consoles() {
         return new Consoles(this::commands, socket, user -> channel(),
-                record -> {}, "node-1", new Histories(socket.resolveSibling("shell")));
+                record -> {}, "node-1", new Histories(socket.resolveSibling("shell")), socket.getParent());
     }
 
     /** Calls have no deadline here: a busy machine exceeds the two seconds of a completion. */
@@ -76,11 +79,7 @@ final class TestConsoles {
         Stream<GogoCommands.Command> own = EmbeddedShell.commands().entrySet().stream()
                 .map(command -> new GogoCommands.Command("osmia", command.getKey(), new OsmiaCommand(command.getKey()),
                         command.getValue() ? ClientRole.VIEWER : null));
-        Stream<GogoCommands.Command> language = LanguageCommands.NAMES.stream()
-                .map(name -> new GogoCommands.Command(LanguageCommands.SCOPE, name,
-                        (session, words) -> ((CommandSessionImpl) session).invoke(new LanguageCommands(), name, words),
-                        ClientRole.OPERATOR));
-        return Stream.of(own, language, others.stream()).flatMap(some -> some).toList();
+        return Stream.of(own, LanguageCommands.ALL.stream(), others.stream()).flatMap(some -> some).toList();
     }
 
     Result run(ClientRole role, String line) throws IOException {

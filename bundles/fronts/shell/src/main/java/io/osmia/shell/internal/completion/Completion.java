@@ -34,7 +34,7 @@ public final class Completion {
     public List<String> next(List<String> words, String begun) {
         CommandLine line = tree.root();
         @Nullable OptionSpec open = null;
-        int positionals = 0;
+        List<String> positionals = new ArrayList<>();
         for (String word : words) {
             CommandSpec spec = line.getCommandSpec();
             CommandLine inner = line.getSubcommands().get(word);
@@ -46,7 +46,7 @@ public final class Completion {
             } else if (inner != null) {
                 line = inner;
             } else {
-                positionals++;
+                positionals.add(word);
             }
         }
         if (open != null) {
@@ -55,7 +55,8 @@ public final class Completion {
         return begun.startsWith("-") ? flags(line.getCommandSpec()) : follow(line, positionals);
     }
 
-    private List<String> follow(CommandLine line, int positionals) {
+    private List<String> follow(CommandLine line, List<String> positionals) {
+if (line.getCommandSpec().qualifiedName().endsWith("plugin set") && !positionals.isEmpty()) { return names.settingsOf(positionals.getFirst()); }
         List<String> found = new ArrayList<>();
         line.getSubcommands().forEach((name, inner) -> {
             ClientRole role = tree.role(inner.getCommandSpec());
@@ -65,7 +66,7 @@ public final class Completion {
             }
         });
         line.getCommandSpec().positionalParameters().stream()
-                .filter(parameter -> parameter.index().contains(positionals))
+                .filter(parameter -> parameter.index().contains(positionals.size()))
                 .forEach(parameter -> found.addAll(values(parameter)));
         return found;
     }

@@ -5,8 +5,10 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.NodeNames;
+import io.osmia.wire.osmia.ListPluginSettingsRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.Plugin;
+import io.osmia.wire.osmia.PluginSettingsGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.ListNetworksRequest;
@@ -51,7 +53,14 @@ final class ObjectNames {
         }
     }
 
-    private static List<String> names(Stream<String> names) {
+    /** The keys of a plugin, each as {@code KEY=}. */
+List<String> settingsOf(String plugin) { try {
+return names(PluginSettingsGrpc.newBlockingStub(manager).withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
+.listPluginSettings(ListPluginSettingsRequest.newBuilder().setName(plugin).build())
+.getSettingsList().stream().map(setting -> setting.getKey() + "="));
+} catch (StatusRuntimeException e) { return List.of(); } }
+
+private static List<String> names(Stream<String> names) {
         return names.filter(name -> !name.isEmpty()).sorted().distinct().toList();
     }
 

@@ -4,6 +4,8 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import picocli.CommandLine.Command;
@@ -21,6 +23,9 @@ final class Grep extends PipeFilter {
 
     @Option(names = {"-v", "--invert-match"}, description = "Print the lines that do not match.")
     private boolean invert;
+
+@Option(names = {"-E", "--extended-regexp"}, description = "Also read classes such as [[:digit:]]. Groups, | and + always work.")
+private boolean extended;
 
     Grep(NodeConnection session) {
         super(session);
@@ -43,9 +48,15 @@ final class Grep extends PipeFilter {
 
     private Pattern wanted() {
         try {
-            return Pattern.compile(pattern, ignoreCase ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
+            return Pattern.compile(extended ? withJavaClasses() : pattern, ignoreCase ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
         } catch (PatternSyntaxException e) {
             throw Failure.usage("'" + pattern + "' is no regular expression: " + e.getDescription());
         }
     }
+
+/** Java would take {@code [:digit:]} for a set of these letters. */
+private String withJavaClasses() { String translated = pattern;
+for (String name : List.of("Alnum", "Alpha", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print", "Punct", "Space", "Upper", "XDigit")) {
+translated = translated.replace("[:" + name.toLowerCase(Locale.ROOT) + ":]", "\\p{" + name + "}"); }
+return translated; }
 }

@@ -12,7 +12,8 @@ public final class PipeFilters {
             Entry.command("sort", Sort::new).callingNothing(),
             Entry.command("count", Count::new).callingNothing(),
             Entry.command("grep", Grep::new).callingNothing(),
-            Entry.command("head", Head::new).callingNothing());
+            Entry.command("head", Head::new).callingNothing(),
+Entry.command("tail", Tail::new).callingNothing());
 
     private PipeFilters() {}
 }
