@@ -110,7 +110,9 @@ function Dialog({ label, explanation, nodes, update = false, rollback, onChanged
     if (change) call.current = rollOut(change, false, setRun);
   }
 
-  const accepted = run?.ended && !run.error && run.results.every((result) => result.change);
+  const impacts = [...new Set(run?.results.flatMap((result) => result.change?.impacts ?? []).map(describeImpact))];
+  const harmful = update && impacts.length > 0;
+  const accepted = run?.ended && !run.error && !harmful && run.results.every((result) => result.change);
   const away = nodes.length - reached.length;
   return html`
     <dialog ref=${dialog} aria-labelledby="rollout-title" onClose=${onClose}>
@@ -119,6 +121,8 @@ function Dialog({ label, explanation, nodes, update = false, rollback, onChanged
         ${!rollback && html`<label class="field">Jar<input type="file" accept=".jar" disabled=${made} onChange=${chosen} /></label>`}
         <div class="plan stack" aria-live="polite">
           ${[problem, run?.error].map((text) => text && html`<${Notice} tone="bad"><${Text} value=${text} limit=${1000} /><//>`)}
+          ${impacts.slice(0, SHOWN_NODES).map((text) => html`<${Notice} tone="warn"><${Text} value=${text} limit=${1000} /><//>`)}
+          ${harmful && html`<${Notice} tone="bad">This update harms tasks. Only osmia plugin update --force makes it.<//>`}
           ${away > 0 && html`<${Notice} tone="warn">No answer from ${counted(away, 'node')}. A node gets the change when it returns.<//>`}
           ${change?.nodes.length === 0 && html`<${Notice} tone="idle">No node needs this change.<//>`}
           ${change && run && html`<${Progress} nodes=${change.nodes} run=${run} />`}
@@ -150,6 +154,12 @@ function Progress({ nodes, run: { dryRun, results, ended } }) {
           </li>`,
       )}
     </ul>`;
+}
+
+/** @param {Wire.PluginImpact} impact */
+function describeImpact({ effect, tasks, reason }) {
+  const harm = effect === 'STOP' ? 'would be stopped' : 'could not start again';
+  return `${counted(tasks.length, 'task')} ${harm}: ${reason} (${tasks.join(', ')})`;
 }
 
 /** @param {Wire.PluginChange} change */

@@ -153,7 +153,7 @@ class ControllersAndCommandsIT {
         out("plugin", "set", "scripted", "count=7");
 
         assertThat(out("scripted", "get", "count")).isEqualTo("7\n");
-        assertThat(out("plugin", "settings", "scripted")).containsPattern("count +7 +3 +Integer +How many");
+        assertThat(out("plugin", "settings", "scripted")).containsPattern("count +7 +3 +Integer +7 +cluster +How many");
         soon(() -> assertThat(second.cli("scripted", "get", "count").out()).isEqualTo("7\n"));
         soon(() -> assertThat(filesWith(worker, "count=I\"7\"")).isNotEmpty());
         out("plugin", "set", "scripted", "count=");

@@ -3,6 +3,7 @@ package io.osmia.roles;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Replaces an executor while its workloads run. The worker of this node provides this service; the plugin installer
@@ -56,7 +57,12 @@ public interface ExecutorExchange {
          * @return empty on success; otherwise the reason, and the executor has only been asked about workloads, not
          *     used
          */
-        Optional<String> takenOver(long bundle, Duration bound);
+        default Optional<String> takenOver(long bundle, Duration bound) {
+            return takenOver(bundle, bound, Optional::empty);
+        }
+
+        /** @param veto is asked last, before the executor is put to use */
+        Optional<String> takenOver(long bundle, Duration bound, Supplier<Optional<String>> veto);
 
         /** Ends the exchange. If no executor has taken over, the tasks wait for one. */
         @Override

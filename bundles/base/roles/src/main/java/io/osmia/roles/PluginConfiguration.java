@@ -13,7 +13,16 @@ public interface PluginConfiguration {
     /** Begins a value that names a secret. */
     String SECRET = "secret:";
 
-    /** The settings that the metatype of a loaded plugin declares, without values. */
+    /** The source of a value from {@code osmia plugin set}. */
+    String CLUSTER = "cluster";
+
+    /** Begins the source of a value from a file of the node. */
+    String FILE = "file ";
+
+    /** Stands for a value from a file that may be a credential. */
+    String HIDDEN = "(hidden)";
+
+    /** The settings that the metatype of a loaded plugin declares, with their effective values on this node. */
     List<PluginSetting> declared(String plugin);
 
     /** The requirement that a value for a declared key violates, such as "is true or false". */

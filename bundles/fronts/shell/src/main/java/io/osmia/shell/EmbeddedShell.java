@@ -35,7 +35,7 @@ public final class EmbeddedShell {
 
     private static final Set<String> LISTS = Set.of("ls", "ps", "services", "settings", "history", "runs");
 
-private final ClientRole role;
+    private final ClientRole role;
     private final CommandContext context;
     private final Channel manager;
     private final Path socket;
@@ -129,21 +129,24 @@ private final ClientRole role;
     }
 
     /**
- * The columns of a command's table, as filters name them. Only the table knows them, so this runs the command without its flags, if it
- * is a built-in one that lists objects.
- */
-public List<String> columns(List<String> words) {
-boolean lists = words.size() > 1 && LISTS.contains(words.get(1)) && CommandTree.entries(context).stream()
-.filter(group -> group.name().equals(words.getFirst())).flatMap(group -> group.children().stream())
-.anyMatch(command -> command.name().equals(words.get(1)));
-if (!lists) { return List.of(); }
-ColumnNames output = new ColumnNames();
-new EmbeddedShell(role, ColumnNames.withTimeLimit(manager), socket, _ -> {})
-.run(InputStream.nullInputStream(), output, output,
-words.stream().takeWhile(word -> !word.startsWith("-")).toArray(String[]::new));
-return output.names(); }
+    * The columns of a command's table, as filters name them. Only the table knows them, so this runs the command without its flags, if it
+    * is a built-in one that lists objects.
+    */
+    public List<String> columns(List<String> words) {
+        boolean lists = words.size() > 1 && LISTS.contains(words.get(1)) && CommandTree.entries(context).stream()
+                .filter(group -> group.name().equals(words.getFirst())).flatMap(group -> group.children().stream())
+                .anyMatch(command -> command.name().equals(words.get(1)));
+        if (!lists) {
+            return List.of();
+        }
+        ColumnNames output = new ColumnNames();
+        new EmbeddedShell(role, ColumnNames.withTimeLimit(manager), socket, _ -> {})
+                .run(InputStream.nullInputStream(), output, output,
+                        words.stream().takeWhile(word -> !word.startsWith("-")).toArray(String[]::new));
+        return output.names();
+    }
 
-private Surroundings surroundings(InputStream in, PrintStream out, PrintStream err, Channel channel) {
+    private Surroundings surroundings(InputStream in, PrintStream out, PrintStream err, Channel channel) {
         return Surroundings.inNode(in, out, err, Map.of("SWARM_SOCKET", socket.toString()), channel);
     }
 }

@@ -6,6 +6,7 @@ import io.osmia.wire.swarmkit.Placement;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Evaluates placement constraints for a node (rule 3.10) with the installed evaluators. An OSGi service on every node;
@@ -45,6 +46,16 @@ public interface PlacementRules {
     /** The reasons for which the installed strategies of a service refuse its spec (rule 4.4.13). */
     default List<String> strategyObjections(View view, ServiceSpec spec) {
         return List.of();
+    }
+
+    /** Why the executor that all nodes would use refuses the spec (rule 4.4.13). */
+    default Optional<String> executorObjection(View view, ServiceSpec spec) {
+        return Optional.empty();
+    }
+
+    /** The names of the installed strategies; empty while they are not known. */
+    default Set<String> strategies() {
+        return Set.of();
     }
 
     /**

@@ -49,6 +49,7 @@ class ClientRightsTest {
 
     private static final List<String> CHANGES = List.of(
             CONTROL + "CreateService", CONTROL + "UpdateNode", "osmia.v1.Audit/ListAuditRecords",
+            "osmia.v1.PluginSettings/ChangePluginSettings",
             "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/RollOut",
             "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership", "osmia.v1.Rebalancing/Rebalance",
             "osmia.v1.Containers/CreateContainer", "osmia.v1.Containers/RenameContainer",

@@ -31,6 +31,7 @@ public abstract class ExecutorTck
         ListingTck,
         TextTck,
         RefusalsTck,
+        ValidationTck,
         HealthTck,
         HealthEndsTck,
         ExtrasTck {
@@ -93,6 +94,11 @@ public abstract class ExecutorTck
      */
     protected Optional<TaskHandle> formerHandle(ExecutorTask task, TaskHandle handle) {
         return Optional.empty();
+    }
+
+    /** Workloads that the executor's {@link TaskValidator} refuses; at least one, if it has that interface. */
+    protected List<Workload> invalidWorkloads() {
+        return List.of();
     }
 
     /** A memory limit that is too small for any workload, in bytes. */

@@ -32,6 +32,7 @@ import io.osmia.transport.Caller;
 import io.osmia.wire.DeploymentId;
 import io.osmia.wire.osmia.ListRevisionsRequest;
 import io.osmia.wire.osmia.ListRevisionsResponse;
+import io.osmia.wire.osmia.PolicyFinding;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateServiceResponse;
@@ -141,6 +142,7 @@ public final class ServiceCalls {
                     return stored;
                 });
         admission.noteWriters(store.store().view(), ServiceSpec.getDefaultInstance(), created.getSpec());
+        noteStrategies(ServiceSpec.getDefaultInstance(), created.getSpec());
         return CreateServiceResponse.newBuilder().setService(created).build();
     }
 
@@ -166,7 +168,17 @@ public final class ServiceCalls {
         admission.noteWriters(store.store().view(), known.getSpec(), updated.getSpec());
         StopCalls.warning(before, known, updated.getSpec())
                 .ifPresent(text -> admission.noteStops(updated.getSpec(), text));
+        noteStrategies(known.getSpec(), updated.getSpec());
         return UpdateServiceResponse.newBuilder().setService(updated).build();
+    }
+
+    private void noteStrategies(ServiceSpec before, ServiceSpec after) {
+        for (String warning : StrategyRules.missing(after.getAnnotations(), before.getAnnotations(), placement)) {
+            admission.notes()
+                    .accept(PolicyFinding.newBuilder().setPolicy("placement").setRule("unknown-strategy")
+                            .setKind("service")
+                            .setName(after.getAnnotations().getName()).setReason(warning).build());
+        }
     }
 
     private static UpdateServiceRequest withoutPromotion(UpdateServiceRequest request) {

@@ -16,6 +16,7 @@ import io.osmia.control.calls.ResourceCalls;
 import io.osmia.control.calls.SecretCalls;
 import io.osmia.control.calls.ServiceCalls;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.control.calls.StrategyRules;
 import io.osmia.control.calls.TaskCalls;
 import io.osmia.control.calls.UnlockKeySource;
 import io.osmia.control.calls.VolumeCalls;
@@ -29,6 +30,8 @@ import io.osmia.roles.Membership;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.secrets.SecretDrivers;
 import io.osmia.store.Store;
+import io.osmia.wire.PolicyWarnings;
+import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import java.security.SecureRandom;
 import org.osgi.service.component.annotations.Activate;
@@ -77,7 +80,11 @@ public final class ControlWrites extends UnaryService {
 
         ClusterCalls clusters = new ClusterCalls(access, new JoinTokenSource(random), new UnlockKeySource(random),
                 new CaConfiguration(credentials, clock));
-        serve(ControlGrpc.getUpdateClusterMethod(), clusters::update);
+        serve(ControlGrpc.getUpdateClusterMethod(), request -> {
+            StrategyRules.missing(request.getSpec().getAnnotations(), Annotations.getDefaultInstance(), placement)
+                    .forEach(PolicyWarnings::add);
+            return clusters.update(request);
+        });
 
         SecretCalls secrets = new SecretCalls(access);
         serve(ControlGrpc.getUpdateSecretMethod(), secrets::update);

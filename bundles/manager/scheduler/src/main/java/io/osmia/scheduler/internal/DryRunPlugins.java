@@ -4,6 +4,7 @@ import io.osmia.api.scheduling.NodeLoad;
 import io.osmia.containment.Containment;
 import io.osmia.containment.WatchedAttempts;
 import io.osmia.roles.Clock;
+import io.osmia.roles.ExecutorValidation;
 import io.osmia.scheduler.DryRunPlacement;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.PlacementRules;
@@ -40,18 +41,24 @@ public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
     private final Supplier<PluginSet> installed;
     private final Clock running;
     private final Supplier<Map<String, NodeLoad>> loads;
-    private final InstalledRules rules = new InstalledRules(this::current, listener -> () -> {});
+    private final InstalledRules rules;
 
     // guarded by this
     private ConstraintCompiler compiler = new ConstraintCompiler(PluginSet.EMPTY);
 
     @Activate
     public DryRunPlugins(@Reference PlacementPlugins plugins, @Reference Clock clock, @Reference LoadCache loads) {
-        this(clock, () -> plugins.current().plugins(), loads::await);
+        this(clock, () -> plugins.current().plugins(), loads::await, plugins::executorRefusal);
     }
 
     /** @param clock measures how long plugins take */
     public DryRunPlugins(Clock clock, Supplier<PluginSet> installed, Supplier<Map<String, NodeLoad>> loads) {
+        this(clock, installed, loads, _ -> Optional.empty());
+    }
+
+    private DryRunPlugins(Clock clock, Supplier<PluginSet> installed, Supplier<Map<String, NodeLoad>> loads,
+            ExecutorValidation executors) {
+        this.rules = new InstalledRules(this::current, listener -> () -> {}, executors);
         this.loads = loads;
         this.installed = installed;
         this.running = clock.running();

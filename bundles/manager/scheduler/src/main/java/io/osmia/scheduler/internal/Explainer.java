@@ -97,7 +97,7 @@ final class Explainer {
         return task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && !Rejections.isOver(task);
     }
 
-    private static NodeState state(Node node, List<Task> tasks) {
+    static NodeState state(Node node, List<Task> tasks) {
         Accounting accounting = new Accounting();
         accounting.put(node);
         tasks.forEach(accounting::place);

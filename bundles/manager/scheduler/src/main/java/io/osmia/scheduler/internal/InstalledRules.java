@@ -8,6 +8,9 @@ import io.osmia.containment.Containment;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.PluginFault;
 import io.osmia.containment.WatchedAttempts;
+import io.osmia.model.ExecutorClaims;
+import io.osmia.model.ExecutorNeed;
+import io.osmia.roles.ExecutorValidation;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.PlacementRules.Match;
@@ -15,7 +18,10 @@ import io.osmia.scheduler.TaskObjections;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.settings.StrategyWeight;
+import io.osmia.store.By;
+import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -25,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -51,6 +58,7 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
     private final Containment blocked = new Containment();
     private final Supplier<ConstraintCompiler> plugins;
     private final Function<Runnable, AutoCloseable> listeners;
+    private final ExecutorValidation executors;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
     /** Cached facts of one version of a node. */
@@ -58,11 +66,13 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
 
     @Activate
     public InstalledRules(@Reference PlacementPlugins plugins) {
-        this(plugins::current, plugins::onChange);
+        this(plugins::current, plugins::onChange, plugins::executorRefusal);
     }
 
     /** @param listeners registers a listener for changes of the plugins */
-    InstalledRules(Supplier<ConstraintCompiler> plugins, Function<Runnable, AutoCloseable> listeners) {
+    InstalledRules(Supplier<ConstraintCompiler> plugins, Function<Runnable, AutoCloseable> listeners,
+            ExecutorValidation executors) {
+        this.executors = executors;
         this.plugins = plugins;
         this.listeners = listeners;
     }
@@ -118,6 +128,30 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
                     e);
         }
         return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> executorObjection(View view, ServiceSpec spec) {
+        return executors.refusal(spec)
+                .filter(refused -> view.find(Table.NODES, By.ALL).stream()
+                        .noneMatch(node -> hasOtherExecutor(node, spec, refused)))
+                .map(refused -> "executor " + refused.kind() + " refuses the service: "
+                        + ServiceFaults.shortened(refused.reason()));
+    }
+
+    /** Another kind or version of executor may be able to run the spec. */
+    private static boolean hasOtherExecutor(Node node, ServiceSpec spec, ExecutorValidation.Refused refused) {
+        EngineDescription engine = node.getDescription().getEngine();
+        return ExecutorNeed.of(spec.getTask()).choose(ExecutorClaims.of(engine))
+                .filter(chosen -> !chosen.kind().equals(refused.kind())
+                        || (chosen.available() && engine.getPluginsList().stream().noneMatch(
+                                plugin -> plugin.getName().equals(refused.kind() + "@" + refused.version()))))
+                .isPresent();
+    }
+
+    @Override
+    public Set<String> strategies() {
+        return plugins.get().plugins().strategies().keySet();
     }
 
     /** Repeats the attempt without each plugin that blocks. */

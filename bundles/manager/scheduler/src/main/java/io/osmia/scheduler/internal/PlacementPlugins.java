@@ -4,11 +4,14 @@ import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.roles.ExecutorValidation;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.PluginSet;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,11 +41,18 @@ public final class PlacementPlugins {
 
     private static final Logger LOG = LoggerFactory.getLogger(PlacementPlugins.class);
 
+    private static final long NO_BUNDLE = -1;
+
     private final Object lock = new Object();
     // guarded by lock
     private final Map<Long, Registration> registrations = new TreeMap<>();
+    private long withheld = NO_BUNDLE;
+    private List<Registration> keptFilters = List.of();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile ConstraintCompiler current = new ConstraintCompiler(PluginSet.EMPTY);
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    private volatile @Nullable ExecutorValidation executors;
 
     /**
      * One registered plugin.
@@ -50,7 +60,7 @@ public final class PlacementPlugins {
      * @param label name and version, for people
      * @param part adds the plugin to a new {@link PluginSet}
      */
-    private record Registration(String label, Consumer<PluginSet.Builder> part) {}
+    private record Registration(String label, long bundle, boolean isFilter, Consumer<PluginSet.Builder> part) {}
 
     @Activate
     public PlacementPlugins() {}
@@ -58,6 +68,35 @@ public final class PlacementPlugins {
     /** The installed plugins, with the constraints that were compiled with them. */
     ConstraintCompiler current() {
         return current;
+    }
+
+    /** The plugins of all other bundles. */
+    PluginSet.Builder without(long bundle) {
+        PluginSet.Builder builder = new PluginSet.Builder();
+        synchronized (lock) {
+            registrations.values().stream().filter(one -> one.bundle() != bundle)
+                    .forEach(one -> one.part().accept(builder));
+        }
+        return builder;
+    }
+
+    /** Leaves out the plugins of one bundle until {@link #release}, so their tasks wait. Its present filters stay: no task would wait for them. */
+    void withhold(long bundle) {
+        synchronized (lock) {
+            withheld = bundle;
+            keptFilters =
+                    registrations.values().stream().filter(one -> one.bundle() == bundle && one.isFilter()).toList();
+            rebuild();
+        }
+        listeners.forEach(Runnable::run);
+    }
+
+    void release() {
+        withhold(NO_BUNDLE);
+    }
+
+    Optional<ExecutorValidation.Refused> executorRefusal(ServiceSpec spec) {
+        return Optional.ofNullable(executors).flatMap(here -> here.refusal(spec));
     }
 
     /** Calls the listener after each change, on a thread of the framework. */
@@ -71,7 +110,7 @@ public final class PlacementPlugins {
         @Nullable InstalledPlugin<SchedulingStrategy> installed =
                 installed(strategy, reference, SchedulingStrategy::name);
         if (installed != null) {
-            add("strategy", installed, builder -> builder.strategy(installed));
+            add("strategy", reference, installed, builder -> builder.strategy(installed));
         }
     }
 
@@ -85,7 +124,7 @@ public final class PlacementPlugins {
         @Nullable InstalledPlugin<ConstraintEvaluator> installed =
                 keys == null ? null : installed(evaluator, reference, any -> bundleName(reference));
         if (keys != null && installed != null) {
-            add("constraints", installed, builder -> keys.forEach(key -> builder.evaluator(key, installed)));
+            add("constraints", reference, installed, builder -> keys.forEach(key -> builder.evaluator(key, installed)));
         }
     }
 
@@ -97,7 +136,7 @@ public final class PlacementPlugins {
     void addFilter(NodeFilter filter, ServiceReference<NodeFilter> reference) {
         @Nullable InstalledPlugin<NodeFilter> installed = installed(filter, reference, NodeFilter::name);
         if (installed != null) {
-            add("filter", installed, builder -> builder.filter(installed));
+            add("filter", reference, installed, builder -> builder.filter(installed));
         }
     }
 
@@ -105,9 +144,11 @@ public final class PlacementPlugins {
         remove("filter", reference);
     }
 
-    private void add(String kind, InstalledPlugin<?> plugin, Consumer<PluginSet.Builder> part) {
+    private void add(String kind, ServiceReference<?> reference, InstalledPlugin<?> plugin,
+            Consumer<PluginSet.Builder> part) {
         synchronized (lock) {
-            registrations.put(plugin.serviceId(), new Registration(plugin.label(), part));
+            registrations.put(plugin.serviceId(), new Registration(plugin.label(),
+                    (Long) reference.getProperty(Constants.SERVICE_BUNDLEID), kind.equals("filter"), part));
             rebuild();
         }
         LOG.info("{} {} is registered", kind, plugin.label());
@@ -129,8 +170,8 @@ public final class PlacementPlugins {
 
     /** Calls no plugin, so it may hold the lock: names and keys were read at registration. */
     private void rebuild() {
-        PluginSet.Builder builder = new PluginSet.Builder();
-        registrations.values().forEach(registration -> registration.part().accept(builder));
+        PluginSet.Builder builder = without(withheld);
+        keptFilters.forEach(filter -> filter.part().accept(builder));
         current = new ConstraintCompiler(builder.build(), current.blocked());
     }
 

@@ -1,5 +1,6 @@
 package io.osmia.listener.services;
 
+import io.osmia.wire.osmia.ChangePluginSettingsRequest;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -53,6 +54,7 @@ public final class FeatureGate {
             Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "CreateContainer", "Login",
                     "Rebalance", "SetPluginSettings", "SetIssuer", "CreateResource", "UpdateResource", "MoveVolumes",
                     "CreateSecret", "AddAlert", "BackUpVolumes", "RestoreVolumes", "RestartSlot", "StopSlot",
+                    "ChangePluginSettings",
                     "SetTeam", "IssueClientCertificate", "Run", "SubmitDeployment", "DeployStack", "RollBackStack");
 
     private FeatureGate() {}
@@ -81,7 +83,7 @@ public final class FeatureGate {
         return switch (request) {
             case SetTeamRequest team -> Stream.of(Feature.TEAMS);
             case IssueClientCertificateRequest issue when issue.getTeamsCount() > 0 -> Stream.of(Feature.TEAMS);
-            case PluginValues settings -> Stream.of(Feature.PLUGIN_SETTINGS);
+            case PluginValues _,ChangePluginSettingsRequest _ -> Stream.of(Feature.PLUGIN_SETTINGS);
             case CreateResourceRequest create when create.getKind().equals(Feature.GIT_KIND) -> Stream.of(Feature.GIT);
             case CreateResourceRequest create when PrivateResources.is(create.getAnnotations()) ->
                 Stream.of(Feature.PRIVATE_RESOURCE);

@@ -69,11 +69,7 @@ public final class ClusterSettings implements PluginConfiguration, Configuration
 
     @Override
     public List<PluginSetting> declared(String plugin) {
-        return feed.declaredBy(plugin).stream()
-                .map(one -> PluginSetting.newBuilder().setKey(one.key()).setType(one.type())
-                        .setDescription(one.description()).setDefaultValue(one.fallback()).build())
-                .distinct()
-                .toList();
+        return feed.effective(plugin);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.osmia.node.internal;
 
+import io.osmia.roles.PluginConfiguration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Dictionary;
@@ -45,6 +46,12 @@ record ComponentConfiguration(Dictionary<String, Object> properties, List<String
         ComponentConfiguration values =
                 new ComponentConfiguration(new Hashtable<>(), new ArrayList<>(), new ArrayList<>());
         settings.values().forEach(setting -> values.add(setting, known, !known.containsKey(SWITCH)));
+        // The component's own advice would name a flag or a file, over which the cluster's value takes precedence.
+        if (settings.get(SWITCH) instanceof Setting off && off.source().equals(PluginConfiguration.CLUSTER)
+                && Boolean.FALSE.equals(values.properties.get(SWITCH)) && known.containsKey(FAULT)) {
+            values.properties.put(FAULT,
+                    "the cluster has enabled=false; '" + off.file() + " enabled=' takes that back");
+        }
         if (!values.faults.isEmpty() && known.containsKey(SWITCH)) {
             values.properties.put(SWITCH, false);
             if (known.containsKey(FAULT)) {

@@ -1,16 +1,20 @@
 package io.osmia.node.internal;
 
 import io.osmia.raft.StateException;
+import io.osmia.roles.PluginConfiguration;
 import io.osmia.roles.loops.Defects;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.node.NodeSetting;
+import io.osmia.wire.osmia.PluginSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -135,13 +139,38 @@ public final class ConfigurationFeed
     @Override
     public void removedBundle(
             Bundle bundle, @Nullable BundleEvent event, Map<String, SortedMap<String, DeclaredSetting>> described) {
-        // Keeps the declarations; a new version of the bundle replaces them.
+        // The declarations stay, unless another version does: this one may have been refused, or only tried.
+        if (bundle.getState() == Bundle.UNINSTALLED) {
+            bundles.getTracked().keySet().stream()
+                    .filter(other -> Objects.equals(other.getSymbolicName(), bundle.getSymbolicName())
+                            && other.getState() == Bundle.ACTIVE)
+                    .forEach(other -> addingBundle(other, null));
+        }
     }
 
     /** The declarations of all components of a plugin. */
     synchronized List<DeclaredSetting> declaredBy(String plugin) {
         return pidsOfPlugins.getOrDefault(plugin, Set.of()).stream().flatMap(pid -> declared(pid).values().stream())
                 .toList();
+    }
+
+    /** The settings of a plugin, with the values that its components get. */
+    synchronized List<PluginSetting> effective(String plugin) {
+        List<PluginSetting> all = new ArrayList<>();
+        for (String pid : pidsOfPlugins.getOrDefault(plugin, Set.of())) {
+            for (DeclaredSetting one : declared(pid).values()) {
+                PluginSetting.Builder setting = PluginSetting.newBuilder().setKey(one.key()).setType(one.type())
+                        .setDescription(one.description())
+                        .setDefaultValue(one.fallback()).setEffectiveValue(one.fallback()).setSource("default");
+                Setting written = values.getOrDefault(pid, Collections.emptySortedMap()).get(one.key());
+                if (written != null && !SettingText.word(written.text()).isEmpty()) {
+                    setting.setSource(written.source()).setEffectiveValue(
+                            one.type().equals("Password") ? PluginConfiguration.HIDDEN : written.text());
+                }
+                all.add(setting.build());
+            }
+        }
+        return all;
     }
 
     private Map<String, DeclaredSetting> declared(String pid) {
@@ -159,7 +188,8 @@ public final class ConfigurationFeed
             texts.forEach((key, text) -> {
                 if (declared(pid).containsKey(key)) {
                     values.computeIfAbsent(pid, p -> ConfFiles.keys()).put(key,
-                            new Setting(Path.of("osmia plugin set " + plugin), 1, key, text));
+                            new Setting(Path.of("osmia plugin set " + plugin), 1, key, text,
+                                    PluginConfiguration.CLUSTER));
                 }
             });
         }
@@ -220,7 +250,7 @@ public final class ConfigurationFeed
             @Nullable String value = settings.given(flag);
             if (value != null) {
                 values.computeIfAbsent(target[0], p -> ConfFiles.keys())
-                        .put(target[1], new Setting(settings.stateDir(), 0, target[1], value));
+                        .put(target[1], new Setting(settings.stateDir(), 0, target[1], value, "flag " + flag.flag()));
             }
         });
         ofCluster.forEach(this::addOfCluster);

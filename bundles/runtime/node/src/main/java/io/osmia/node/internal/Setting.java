@@ -1,5 +1,6 @@
 package io.osmia.node.internal;
 
+import io.osmia.roles.PluginConfiguration;
 import java.nio.file.Path;
 
 /**
@@ -8,8 +9,12 @@ import java.nio.file.Path;
  * @param line line number in the file, from 1
  * @param key key as written
  * @param text value, without surrounding white space
+ * @param source where it comes from, for users
  */
-record Setting(Path file, int line, String key, String text) {
+record Setting(Path file, int line, String key, String text, String source) {
+    Setting(Path file, int line, String key, String text) {
+        this(file, line, key, text, PluginConfiguration.FILE + file);
+    }
 
     /** An error message with the position of the setting and the violated requirement. */
     String wrong(String rule) {

@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.plugins.internal.follower.ClusterJars;
 import io.osmia.plugins.internal.framework.BundleInstaller;
 import io.osmia.plugins.internal.framework.PluginNames;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.install.ChangeRefused;
 import io.osmia.plugins.internal.install.FolderChanges;
 import io.osmia.plugins.internal.install.FolderChanges.Change;
@@ -216,32 +217,34 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
         @Override
         public void onCompleted() {
             if (!refused) {
-                perform(response, install.getDryRun(),
-                        () -> changes.install(file(), install.getUpdate(), install.getDryRun()));
+                perform(response, TrialReport.of(install.getDryRun(), install.getUpdate() && !install.getForce()),
+                        report -> changes.install(file(), install.getUpdate(), report));
             }
         }
     }
 
     @Override
     public void rollbackPlugin(RollbackPluginRequest request, StreamObserver<PluginChange> response) {
-        perform(response, request.getDryRun(), () -> changes.rollback(request.getName(), request.getDryRun()));
+        perform(response, TrialReport.of(request.getDryRun(), false),
+                report -> changes.rollback(request.getName(), report));
     }
 
     @Override
     public void removePlugin(RemovePluginRequest request, StreamObserver<PluginChange> response) {
-        perform(response, request.getDryRun(),
-                () -> changes.remove(request.getName(), request.getDryRun(), request.getForce()));
+        perform(response, TrialReport.of(request.getDryRun(), false),
+                report -> changes.remove(request.getName(), report, request.getForce()));
     }
 
     @FunctionalInterface
     private interface Action {
-        Change make() throws ChangeRefused, IOException;
+        Change make(TrialReport report) throws ChangeRefused, IOException;
     }
 
-    private void perform(StreamObserver<PluginChange> response, boolean dryRun, Action action) {
+    private void perform(StreamObserver<PluginChange> response, TrialReport report, Action action) {
+        boolean dryRun = report.isDryRun();
         Thread.ofPlatform().daemon().name("plugin-change").start(() -> {
             try {
-                Change made = action.make();
+                Change made = action.make(report);
                 response.onNext(PluginChange.newBuilder()
                         .setName(made.name())
                         .setKind(made.kind())
@@ -249,6 +252,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
                         .setVersion(made.version())
                         .setWorkloads(made.workloads())
                         .setDryRun(dryRun)
+                        .addAllImpacts(report.impacts())
                         .addAllClashes(plugins.clashes().stream()
                                 .filter(clash -> !dryRun && clash.jar().name().equals(made.name()))
                                 .map(PluginNames.Clash::text).toList())

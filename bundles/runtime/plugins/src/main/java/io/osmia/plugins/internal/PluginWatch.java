@@ -33,6 +33,7 @@ import io.osmia.roles.PluginConfiguration;
 import io.osmia.roles.PluginDemand;
 import io.osmia.roles.PluginFaults;
 import io.osmia.roles.PluginPolicy;
+import io.osmia.roles.PluginTrials;
 import io.osmia.roles.loops.Defects;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
@@ -126,6 +127,9 @@ public final class PluginWatch implements BindableService, PluginDemand {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
     private volatile @Nullable Store store;
 
+    @Reference(policy = ReferencePolicy.DYNAMIC)
+    private final List<PluginTrials> trials = new CopyOnWriteArrayList<>();
+
     @Activate
     public PluginWatch(
             BundleContext context,
@@ -149,7 +153,7 @@ public final class PluginWatch implements BindableService, PluginDemand {
                 new InstallGate(new SpiVersions(context)::version, this::worker,
                         jar -> policy.signed() ? trust.objection(jar) : Optional.empty(),
                         clash -> Optional.ofNullable(store).flatMap(here -> NameClashes.user(here.view(), clash))),
-                new BundleInstaller(context, TIME_LIMIT, this::worker, components),
+                new BundleInstaller(context, TIME_LIMIT, this::worker, components, () -> trials),
                 new JarOrigins(context.getDataFile("own-plugins").toPath()),
                 new RollbackCopies(own.resolve(KEPT)));
         FolderChanges changes = new FolderChanges(plugins, own, this::worker);

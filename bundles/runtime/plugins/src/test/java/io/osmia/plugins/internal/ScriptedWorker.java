@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** A worker that records its calls, with letters in place of bundle ids, and refuses calls as the test scripts it. */
 public final class ScriptedWorker implements ExecutorExchange {
@@ -49,9 +50,9 @@ public final class ScriptedWorker implements ExecutorExchange {
         events.add("begin " + kind + " " + former.stream().map(this::name).toList() + " -> " + name(newcomer));
         return new Exchange() {
             @Override
-            public Optional<String> takenOver(long bundle, Duration bound) {
+            public Optional<String> takenOver(long bundle, Duration bound, Supplier<Optional<String>> veto) {
                 events.add("take over " + name(bundle));
-                return Optional.ofNullable(refusals.poll());
+                return Optional.ofNullable(refusals.poll()).or(veto);
             }
 
             @Override

@@ -14,6 +14,7 @@ import io.osmia.agent.internal.session.MachineMemory;
 import io.osmia.agent.internal.session.NodeDescriber;
 import io.osmia.agent.internal.sockets.NodeSockets;
 import io.osmia.agent.internal.sockets.TaskSockets;
+import io.osmia.agent.internal.task.ExecutorQuestions;
 import io.osmia.agent.internal.task.HandOver;
 import io.osmia.agent.internal.volumes.NodeVolumes;
 import io.osmia.agent.internal.volumes.TaskVolumes;
@@ -25,9 +26,11 @@ import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.ExecutorExchange;
+import io.osmia.roles.ExecutorValidation;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.NodeInstance;
+import io.osmia.roles.PluginTrials;
 import io.osmia.roles.Registration;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.SessionNews;
@@ -45,6 +48,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.Version;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -64,6 +68,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
     private final Agent agent;
     private final ExecutorRegistry executors;
     private final HandOver handOver;
+    private final ServiceRegistration<?> questions;
     private final Registration credentialChanges;
     private final StorageDrivers drivers;
     private final NodeVolumes volumes;
@@ -123,6 +128,9 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         sockets.resume();
         volumes.start();
         credentialChanges = credentials.onChange(agent::credentialsChanged);
+        questions =
+                bundle.registerService(new String[] {ExecutorValidation.class.getName(), PluginTrials.class.getName()},
+                        new ExecutorQuestions(agent.worker()), null);
     }
 
     private void driversChanged() {
@@ -245,6 +253,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
 
     @Deactivate
     void stop() {
+        questions.unregister();
         credentialChanges.close();
         agent.close();
         executors.use(TaskSockets.NONE);

@@ -138,7 +138,7 @@ public final class DockerExecutor
     @Override
     public ExecutorDescription describe() {
         EngineWatch.State state = host.watch().state();
-        String off = "containers are off on this node; set enabled in io.osmia.executor.docker.cfg";
+        String off = "containers are off on this node; see 'enabled' in 'osmia plugin settings --node NODE docker'";
         return new ExecutorDescription(
                 KIND,
                 version,

@@ -54,7 +54,8 @@ public final class PodmanExecutor
     static final String KIND = "podman";
     private static final ContainerHandles HANDLES = new ContainerHandles(KIND, ContainerRequest::isName);
 
-    private static final String OFF = "Podman is off on this node (enabled in io.osmia.executor.podman.cfg)";
+    private static final String OFF =
+            "Podman is off on this node; see 'enabled' in 'osmia plugin settings --node NODE podman'";
 
     private static final Duration FIRST_WORD = Duration.ofMillis(900);
     private static final Duration STARTS_BOUND = Duration.ofMillis(300);

@@ -59,11 +59,18 @@ record HostUsers(String own, boolean root, Set<String> allowed) {
         }
     }
 
+    /** Refuses a user that the settings do not allow, without looking it up. */
+    void check(String user) throws ExecutorException {
+        if (!user.isEmpty() && !user.equals(own)) {
+            allowed(user);
+        }
+    }
+
     private String allowed(String user) throws ExecutorException {
         String name = user.contains(":") ? user.substring(0, user.indexOf(':')) : user;
         if (!allowed.contains("*") && !allowed.contains(name)) {
-            throw ProcessSpec.refused("user '" + name + "' is not allowed on this node; add it to 'users' in"
-                    + " conf/io.osmia.executor.process.cfg");
+            throw ProcessSpec.refused("user '" + name + "' is not allowed on this node; add it to the setting 'users'"
+                    + " of plugin process");
         }
         if (!root) {
             throw ProcessSpec.refused("user '" + name + "' needs a node that runs as root");

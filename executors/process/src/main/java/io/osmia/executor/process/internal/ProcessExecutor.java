@@ -13,6 +13,7 @@ import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskOutput;
 import io.osmia.api.executor.TaskSignals;
 import io.osmia.api.executor.TaskStatistics;
+import io.osmia.api.executor.TaskValidator;
 import io.osmia.executor.process.internal.TaskFiles.Run;
 import io.osmia.executor.shared.MountedFiles;
 import io.osmia.executor.shared.Pause;
@@ -45,7 +46,8 @@ import org.slf4j.LoggerFactory;
 /** Runs tasks of image {@code osmia/host} and generic tasks of kind {@code process} as plain processes of this machine. */
 @Component(service = Executor.class, immediate = true, configurationPid = "io.osmia.executor.process", configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = ProcessExecutor.Config.class)
-public final class ProcessExecutor implements Executor, TaskOutput, TaskStatistics, TaskExec, TaskSignals, FileRenewal {
+public final class ProcessExecutor
+        implements Executor, TaskOutput, TaskStatistics, TaskExec, TaskSignals, FileRenewal, TaskValidator {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessExecutor.class);
 
@@ -213,11 +215,22 @@ public final class ProcessExecutor implements Executor, TaskOutput, TaskStatisti
     @Override
     public TaskHandle handle(ExecutorTask task, String specDigest) throws ExecutorException {
         ProcessSpec spec = ProcessSpec.of(task);
+        host.users().check(spec.user());
         if (host.isolates()) {
             Bundle.check(task, spec);
         }
         host.cgroups().check(task.resources().limits(), task.workload().pidsLimit());
         return handle(task.id(), specDigest);
+    }
+
+    /** Accepts a spec without a command: programs create such services, and add the command later. */
+    @Override
+    public void validate(ExecutorTask task) {
+        try {
+            ProcessSpec.checkOptions(task.workload());
+        } catch (ExecutorException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     private static TaskHandle handle(String taskId, String specDigest) {

@@ -2,6 +2,7 @@ package io.osmia.executor.process.internal;
 
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.Workload;
 import io.osmia.api.executor.Workload.Ulimit;
 import io.osmia.executor.shared.SignalNumbers;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +72,14 @@ record ProcessSpec(
         for (String word : argv) {
             passable(word, "command");
         }
+        checkOptions(workload);
+        return new ProcessSpec(
+                List.copyOf(argv), environment(task), workload.dir(), workload.user(), stopSignal(workload),
+                workload.ulimits());
+    }
+
+    /** Checks the parts that are the same for all tasks of a service, on all nodes. */
+    static void checkOptions(Workload workload) throws ExecutorException {
         if (!workload.dir().isEmpty() && !workload.dir().startsWith("/")) {
             throw refused("directory '" + workload.dir() + "' is not absolute");
         }
@@ -78,17 +87,20 @@ record ProcessSpec(
         if (!workload.user().isEmpty() && !USER.matcher(workload.user()).matches()) {
             throw refused("user '" + workload.user() + "' is not a user or user:group");
         }
+        stopSignal(workload);
+        check(workload.ulimits());
+    }
+
+    private static int stopSignal(Workload workload) throws ExecutorException {
         String signal = workload.stopSignal();
         OptionalInt number = signal.isEmpty() ? OptionalInt.of(SignalNumbers.TERM) : SignalNumbers.of(signal);
         if (number.isEmpty()) {
             throw refused("stop signal '" + signal + "' is unknown; use a name such as SIGINT or a number up to 64");
         }
-        return new ProcessSpec(
-                List.copyOf(argv), environment(task), workload.dir(), workload.user(), number.getAsInt(),
-                checked(workload.ulimits()));
+        return number.getAsInt();
     }
 
-    private static List<Ulimit> checked(List<Ulimit> ulimits) throws ExecutorException {
+    private static void check(List<Ulimit> ulimits) throws ExecutorException {
         for (Ulimit ulimit : ulimits) {
             if (!ULIMITS.contains(ulimit.name())) {
                 throw refused("resource limit '" + ulimit.name() + "' is unknown; there are "
@@ -98,7 +110,6 @@ record ProcessSpec(
                 throw refused("resource limit '" + ulimit.name() + "': its soft limit is above its hard limit");
             }
         }
-        return ulimits;
     }
 
     private static Map<String, String> environment(ExecutorTask task) throws ExecutorException {

@@ -48,4 +48,10 @@ class IsolatedTckTest extends ExecutorTck {
     protected int many() {
         return Integer.getInteger("osmia.tck.many", 20);
     }
+
+    @Override
+    protected List<Workload> invalidWorkloads() {
+        Workload valid = workload(List.of("true"));
+        return List.of(valid.toBuilder().dir("relative").build(), valid.toBuilder().stopSignal("SIGNOTHING").build());
+    }
 }

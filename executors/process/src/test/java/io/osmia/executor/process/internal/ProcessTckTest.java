@@ -54,4 +54,10 @@ class ProcessTckTest extends ExecutorTck {
     protected int many() {
         return Integer.getInteger("osmia.tck.many", 100);
     }
+
+    @Override
+    protected List<Workload> invalidWorkloads() {
+        Workload valid = workload(List.of("true"));
+        return List.of(valid.toBuilder().dir("relative").build(), valid.toBuilder().stopSignal("SIGNOTHING").build());
+    }
 }

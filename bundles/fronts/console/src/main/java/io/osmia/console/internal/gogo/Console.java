@@ -51,7 +51,7 @@ final class Console implements AutoCloseable {
     private final ClientRole role;
     private final ManagedChannel manager;
     private final EmbeddedShell shell;
-private final ScriptFiles files;
+    private final ScriptFiles files;
     private final RoleProcessor processor;
     private final CommandSessionImpl session;
     private final PrintStream out;
@@ -59,7 +59,7 @@ private final ScriptFiles files;
     private final Map<Process, PipeStage.Table> tables = Collections.synchronizedMap(new WeakHashMap<>());
     private final @Nullable ScreenOutput screen;
     private final AtomicLong inputSinceLine = new AtomicLong();
-private final AtomicLong commandsRun = new AtomicLong();
+    private final AtomicLong commandsRun = new AtomicLong();
     private volatile Interruption interruption = new Interruption();
     private volatile int code;
     /** The code for a bare {@code exit}: that of the previous statement, until a command of this one has ended. */
@@ -69,12 +69,14 @@ private final AtomicLong commandsRun = new AtomicLong();
      * @param manager the channel of the shell, which {@link #close} shuts down
      * @param in standard input of the first command of each pipe
      */
-    Console(GogoCommands commands, ClientRole role, ManagedChannel manager, EmbeddedShell shell, ScriptFiles files, InputStream in,
+    Console(GogoCommands commands, ClientRole role, ManagedChannel manager, EmbeddedShell shell, ScriptFiles files,
+            InputStream in,
             OutputStream out, OutputStream err) {
         this.commands = new SessionCommands(commands, shell);
         this.role = role;
         this.manager = manager;
-        this.shell = shell; this.files = files;
+        this.shell = shell;
+        this.files = files;
         this.processor = new RoleProcessor(this);
         this.screen = out instanceof ScreenOutput shown ? shown : null;
         this.out = new PrintStream(out, true, StandardCharsets.UTF_8);
@@ -96,13 +98,18 @@ private final AtomicLong commandsRun = new AtomicLong();
         return commands;
     }
 
-    ScriptFiles files() { return files; }
+    ScriptFiles files() {
+        return files;
+    }
 
-/** Runs the start-up file, which needs the whole language. Returns whether it has succeeded, or there is none. */
-boolean startUp() { return role != ClientRole.OPERATOR || !files.hasProfile()
-|| (execute("gogo:source " + ScriptFiles.PROFILE + "; null") == Ending.FINISHED && code == ExitCode.DONE); }
+    /** Runs the start-up file, which needs the whole language. Returns whether it has succeeded, or there is none. */
+    boolean startUp() {
+        return role != ClientRole.OPERATOR || !files.hasProfile()
+                || (execute("gogo:source " + ScriptFiles.PROFILE + "; null") == Ending.FINISHED
+                        && code == ExitCode.DONE);
+    }
 
-/** Runs a text of one or more lines; none of them if one has a syntax error. {@link #lastCode} has the exit code. */
+    /** Runs a text of one or more lines; none of them if one has a syntax error. {@link #lastCode} has the exit code. */
     Ending execute(String text) {
         return execute(text, 1);
     }
@@ -162,8 +169,10 @@ boolean startUp() { return role != ClientRole.OPERATOR || !files.hasProfile()
         return Ending.ABORTED;
     }
 
-    String unknown(String command) { return "there is no command '" + command + "'"
-+ Nearest.withHint(EmbeddedShell.suggestion(command, commandNames()), "'help' lists them"); }
+    String unknown(String command) {
+        return "there is no command '" + command + "'"
+                + Nearest.withHint(EmbeddedShell.suggestion(command, commandNames()), "'help' lists them");
+    }
 
     /** Prints a line break if a command has left the cursor in the middle of a line. */
     void endLine() {
@@ -204,15 +213,22 @@ boolean startUp() { return role != ClientRole.OPERATOR || !files.hasProfile()
     }
 
     /** Runs a command of any bundle. One that has no exit code of its own succeeds by returning. */
-@Nullable Object call(GogoCommands.Command command, List<Object> words) throws Exception {
-commandsRun.incrementAndGet();
-@Nullable Object result = command.body().execute(session, words);
-if (command.isOnlyInGogo() && !LanguageCommands.WITH_EXIT_CODE.contains(command.name()) && currentStage().isLast()) { succeeded(); }
-return result; }
+    @Nullable
+    Object call(GogoCommands.Command command, List<Object> words) throws Exception {
+        commandsRun.incrementAndGet();
+        @Nullable Object result = command.body().execute(session, words);
+        if (command.isOnlyInGogo() && !LanguageCommands.WITH_EXIT_CODE.contains(command.name())
+                && currentStage().isLast()) {
+            succeeded();
+        }
+        return result;
+    }
 
-long commandsRun() { return commandsRun.get(); }
+    long commandsRun() {
+        return commandsRun.get();
+    }
 
-void exitWith(OptionalInt given) {
+    void exitWith(OptionalInt given) {
         code = given.orElse(codeForExit);
     }
 

@@ -26,7 +26,7 @@ public final class Consoles {
     private final AuditTrail audit;
     private final String nodeName;
     private final Histories histories;
-private final Path scripts;
+    private final Path scripts;
 
     /**
      * @param socket the node's control socket, for messages that name it
@@ -41,7 +41,8 @@ private final Path scripts;
         this.channels = channels;
         this.audit = audit;
         this.nodeName = nodeName;
-        this.histories = histories; this.scripts = scripts;
+        this.histories = histories;
+        this.scripts = scripts;
     }
 
     Console open(ConsoleUser user, InputStream in, OutputStream out, OutputStream err) {
@@ -60,8 +61,10 @@ private final Path scripts;
             throws IOException {
         // A command that read from the script would take an arbitrary part of it away.
         try (Console console = open(user, line.isEmpty() ? InputStream.nullInputStream() : in, out, err)) {
-            if (!console.startUp()) { return console.lastCode(); }
-if (line.isEmpty()) {
+            if (!console.startUp()) {
+                return console.lastCode();
+            }
+            if (line.isEmpty()) {
                 return Script.run(console, in);
             }
             console.execute(line);

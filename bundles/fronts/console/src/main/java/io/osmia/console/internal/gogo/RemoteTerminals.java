@@ -73,7 +73,7 @@ public final class RemoteTerminals {
                         + (console.role() == ClientRole.OPERATOR ? "" : " (" + console.role().word() + ")")
                         + "> ";
         console.startUp(); // a person sees its errors, and may go on
-while (true) {
+        while (true) {
             try {
                 String line = reader.readLine(prompt).strip();
                 if (LEAVE.contains(line) || console.execute(line) == Console.Ending.EXITED) {

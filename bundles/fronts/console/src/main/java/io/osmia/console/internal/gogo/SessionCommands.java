@@ -23,6 +23,7 @@ record SessionCommands(GogoCommands registered, EmbeddedShell shell) implements 
 
     /** The commands that are known without a call of the manager. */
     private GogoCommands own() {
-        return () -> Stream.concat(registered.all().stream(), Stream.of(ExitCommand.COMMAND, PastedCommand.COMMAND)).toList();
+        return () -> Stream.concat(registered.all().stream(), Stream.of(ExitCommand.COMMAND, PastedCommand.COMMAND))
+                .toList();
     }
 }

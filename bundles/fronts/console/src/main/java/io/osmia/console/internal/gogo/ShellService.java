@@ -43,10 +43,11 @@ public final class ShellService implements ShellsGrpc.AsyncService {
             @Reference PluginConfiguration configuration, @Reference ServiceComponentRuntime components) {
         GogoCommands commands = new RegisteredCommands(bundles, configuration, new FrameworkNames(bundles, components));
         this.consoles = new Consoles(commands, settings.path(LISTEN_CONTROL_API), endpoints::openAs,
-                endpoints.audit(), settings.hostname(), new Histories(settings.stateDir().resolve("shell")), settings.stateDir().resolve("conf"));
+                endpoints.audit(), settings.hostname(), new Histories(settings.stateDir().resolve("shell")),
+                settings.stateDir().resolve("conf"));
         // Every role may type the first word; the shell checks the role of the whole command.
         EmbeddedShell.commands().forEach((name, available) -> register(bundles, name, available ? "viewer" : ""));
-        
+
         registerForOperators(bundles, BundleCommands.SCOPE, BundleCommands.NAMES,
                 new BundleCommands(bundles, configuration));
     }

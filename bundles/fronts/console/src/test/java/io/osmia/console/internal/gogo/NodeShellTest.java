@@ -310,25 +310,30 @@ class NodeShellTest {
                 .contains("there is no program cat", "osmia version");
     }
 
-@Test
-void aPastedLineRunsWithTheRightsOfTheSession() throws IOException {
-assertThat(consoles.run(VIEWER, "osmia service ls | count && osmia --version").out()).startsWith("2\nosmia ");
-assertThat(consoles.run(VIEWER, "osmia service rm web").err()).contains("is for the role operator");
-assertThat(consoles.run(VIEWER, "osmia source file").err()).contains("there is no command");
-assertThat(consoles.run(OPERATOR, "osmia quickstart").err()).contains("cannot run");
-assertThat(consoles.run(OPERATOR, "osmia --context other service rm web").code()).isEqualTo(2);
-assertThat(manager.services).hasSize(2); }
+    @Test
+    void aPastedLineRunsWithTheRightsOfTheSession() throws IOException {
+        assertThat(consoles.run(VIEWER, "osmia service ls | count && osmia --version").out()).startsWith("2\nosmia ");
+        assertThat(consoles.run(VIEWER, "osmia service rm web").err()).contains("is for the role operator");
+        assertThat(consoles.run(VIEWER, "osmia source file").err()).contains("there is no command");
+        assertThat(consoles.run(OPERATOR, "osmia quickstart").err()).contains("cannot run");
+        assertThat(consoles.run(OPERATOR, "osmia --context other service rm web").code()).isEqualTo(2);
+        assertThat(manager.services).hasSize(2);
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"tail 1", "tail -1", "tail -n 1", "tail -n +4", "grep -E '^id[[:digit:]]+ +(web|www)'"})
-void filtersTakeTheFlagsOfUnix(String filter) throws IOException {
-assertThat(consoles.run(VIEWER, "service ls | sort name | " + filter).out()).startsWith("id1").hasLineCount(1); }
+    @ParameterizedTest
+    @ValueSource(strings = {"tail 1", "tail -1", "tail -n 1", "tail -n +4", "grep -E '^id[[:digit:]]+ +(web|www)'"})
+    void filtersTakeTheFlagsOfUnix(String filter) throws IOException {
+        assertThat(consoles.run(VIEWER, "service ls | sort name | " + filter).out()).startsWith("id1").hasLineCount(1);
+    }
 
-@Test
-void columnsAreCompletedWithoutAChange() {
-assertThat(consoles.complete(VIEWER, "osmia service ls | where na".split(" "))).containsExactly("name=");
-assertThat(consoles.complete(VIEWER, "each (service ls | where name=x | get id re".split(" "))).containsExactly("replicas");
-assertThat(consoles.complete(VIEWER, "service ls | get id name | sort ".split(" ", -1))).containsExactly("id", "name");
-assertThat(consoles.complete(OPERATOR, "service rm web | get n".split(" "))).isEmpty();
-assertThat(manager.services).hasSize(2); }
+    @Test
+    void columnsAreCompletedWithoutAChange() {
+        assertThat(consoles.complete(VIEWER, "osmia service ls | where na".split(" "))).containsExactly("name=");
+        assertThat(consoles.complete(VIEWER, "each (service ls | where name=x | get id re".split(" ")))
+                .containsExactly("replicas");
+        assertThat(consoles.complete(VIEWER, "service ls | get id name | sort ".split(" ", -1))).containsExactly("id",
+                "name");
+        assertThat(consoles.complete(OPERATOR, "service rm web | get n".split(" "))).isEmpty();
+        assertThat(manager.services).hasSize(2);
+    }
 }

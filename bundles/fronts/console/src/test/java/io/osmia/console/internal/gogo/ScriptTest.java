@@ -3,7 +3,6 @@ package io.osmia.console.internal.gogo;
 import static io.osmia.wire.ClientRole.OPERATOR;
 import static io.osmia.wire.ClientRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.console.internal.gogo.TestConsoles.Result;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,8 +76,9 @@ class ScriptTest {
     @ParameterizedTest
     @ValueSource(strings = {"}", "if { version } {", "echo 'a", "echo (a", "if { version ) } {", "try { version | }",
         "&& version", "| count", "version && ;", "version >", "if { version }", "if {version} {version}",
-        "each [a]", "each $unset { version }", "echo \"${a\"", "each { version }", "sleep", "sleep soon", "source", "source nothing",
-"exit now", "exit 256"})
+        "each [a]", "each $unset { version }", "echo \"${a\"", "each { version }", "sleep", "sleep soon", "source",
+        "source nothing",
+        "exit now", "exit 256"})
     void nothingRunsAfterASyntaxError(String wrong) throws IOException {
         Result result = script("echo 'a\nb'\n\n" + wrong + "\nservice rm db\n");
         assertThat(manager.services).hasSize(2);
@@ -172,40 +172,47 @@ class ScriptTest {
         assertThat(manager.services).hasSize(2);
     }
 
-@Test
-void aLoopRemovesAllServicesButOne() throws IOException {
-assertThat(script("service ls | get name | each { if { not { echo $it | grep db } } { try { service rm $it } } }").err()).isEmpty();
-assertThat(script("service ls | get name").out()).isEqualTo("db\n");
-assertThat(script("service ls | grep nothing | each { echo wrong }")).isEqualTo(new Result(0, "", "")); }
+    @Test
+    void aLoopRemovesAllServicesButOne() throws IOException {
+        assertThat(
+                script("service ls | get name | each { if { not { echo $it | grep db } } { try { service rm $it } } }")
+                        .err())
+                .isEmpty();
+        assertThat(script("service ls | get name").out()).isEqualTo("db\n");
+        assertThat(script("service ls | grep nothing | each { echo wrong }")).isEqualTo(new Result(0, "", ""));
+    }
 
-@Test
-void sleepTakesSecondsOrAUnit() throws IOException {
-long begun = System.nanoTime();
-assertThat(script("sleep 0.1 && sleep 100ms")).isEqualTo(new Result(0, "", ""));
-assertThat(System.nanoTime() - begun).isGreaterThan(200_000_000); }
+    @Test
+    void sleepTakesSecondsOrAUnit() throws IOException {
+        long begun = System.nanoTime();
+        assertThat(script("sleep 0.1 && sleep 100ms")).isEqualTo(new Result(0, "", ""));
+        assertThat(System.nanoTime() - begun).isGreaterThan(200_000_000);
+    }
 
-@Test
-void aSourcedFileGetsArgumentsAndSharesTheSession() throws IOException {
-Files.writeString(folder.resolve("lib"), "# a comment\r\nseen = $2\r\ntry { service inspect $1 }\r\n");
-assertThat(script("source lib nobody 1.10 || echo $seen").out()).isEqualTo("1.10\n");
-assertThat(consoles.run(VIEWER, "source lib").err()).contains("for the role operator");
+    @Test
+    void aSourcedFileGetsArgumentsAndSharesTheSession() throws IOException {
+        Files.writeString(folder.resolve("lib"), "# a comment\r\nseen = $2\r\ntry { service inspect $1 }\r\n");
+        assertThat(script("source lib nobody 1.10 || echo $seen").out()).isEqualTo("1.10\n");
+        assertThat(consoles.run(VIEWER, "source lib").err()).contains("for the role operator");
 
-Files.writeString(folder.resolve("lib"), "service rm db\n}\n");
-assertThat(script("source lib\nservice rm web").err()).contains("lib, line 2: unexpected token");
-Files.writeString(folder.resolve("lib"), "source lib");
-assertThat(script("source lib").err()).contains("does it source itself?");
-assertThat(manager.services).hasSize(2); }
+        Files.writeString(folder.resolve("lib"), "service rm db\n}\n");
+        assertThat(script("source lib\nservice rm web").err()).contains("lib, line 2: unexpected token");
+        Files.writeString(folder.resolve("lib"), "source lib");
+        assertThat(script("source lib").err()).contains("does it source itself?");
+        assertThat(manager.services).hasSize(2);
+    }
 
-@Test
-void theStartUpFileRunsForOperatorsAndItsFailureStopsOnlyScripts() throws IOException {
-Path profile = Files.writeString(folder.resolve("gosh_profile"), "names = { service ls | count }\n");
-assertThat(script("names")).isEqualTo(new Result(0, "2\n", ""));
-Files.writeString(profile, "# nothing yet\n");
-assertThat(script("echo a")).isEqualTo(new Result(0, "a\n", ""));
+    @Test
+    void theStartUpFileRunsForOperatorsAndItsFailureStopsOnlyScripts() throws IOException {
+        Path profile = Files.writeString(folder.resolve("gosh_profile"), "names = { service ls | count }\n");
+        assertThat(script("names")).isEqualTo(new Result(0, "2\n", ""));
+        Files.writeString(profile, "# nothing yet\n");
+        assertThat(script("echo a")).isEqualTo(new Result(0, "a\n", ""));
 
-Files.writeString(profile, "names = {\n");
-assertThat(script("service rm db").code()).isEqualTo(2);
-assertThat(manager.services).hasSize(2);
-assertThat(consoles.typed(OPERATOR, "version", "exit")).contains("gosh_profile", "osmia version");
-assertThat(consoles.run(VIEWER, "version").err()).isEmpty(); }
+        Files.writeString(profile, "names = {\n");
+        assertThat(script("service rm db").code()).isEqualTo(2);
+        assertThat(manager.services).hasSize(2);
+        assertThat(consoles.typed(OPERATOR, "version", "exit")).contains("gosh_profile", "osmia version");
+        assertThat(consoles.run(VIEWER, "version").err()).isEmpty();
+    }
 }

@@ -1,7 +1,6 @@
 package io.osmia.console.internal.gogo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -53,9 +52,12 @@ final class TestConsoles {
         return this;
     }
 
-    TestConsoles with(String name, Function body) { others.add(new GogoCommands.Command("test", name, body, ClientRole.OPERATOR)); return this; }
+    TestConsoles with(String name, Function body) {
+        others.add(new GogoCommands.Command("test", name, body, ClientRole.OPERATOR));
+        return this;
+    }
 
-private Consoles consoles() {
+    private Consoles consoles() {
         return new Consoles(this::commands, socket, user -> channel(),
                 record -> {}, "node-1", new Histories(socket.resolveSibling("shell")), socket.getParent());
     }

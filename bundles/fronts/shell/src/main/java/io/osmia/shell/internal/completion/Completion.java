@@ -56,7 +56,9 @@ public final class Completion {
     }
 
     private List<String> follow(CommandLine line, List<String> positionals) {
-if (line.getCommandSpec().qualifiedName().endsWith("plugin set") && !positionals.isEmpty()) { return names.settingsOf(positionals.getFirst()); }
+        if (line.getCommandSpec().qualifiedName().endsWith("plugin set") && !positionals.isEmpty()) {
+            return names.settingsOf(positionals.getFirst());
+        }
         List<String> found = new ArrayList<>();
         line.getSubcommands().forEach((name, inner) -> {
             ClientRole role = tree.role(inner.getCommandSpec());

@@ -54,13 +54,17 @@ final class ObjectNames {
     }
 
     /** The keys of a plugin, each as {@code KEY=}. */
-List<String> settingsOf(String plugin) { try {
-return names(PluginSettingsGrpc.newBlockingStub(manager).withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
-.listPluginSettings(ListPluginSettingsRequest.newBuilder().setName(plugin).build())
-.getSettingsList().stream().map(setting -> setting.getKey() + "="));
-} catch (StatusRuntimeException e) { return List.of(); } }
+    List<String> settingsOf(String plugin) {
+        try {
+            return names(PluginSettingsGrpc.newBlockingStub(manager).withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
+                    .listPluginSettings(ListPluginSettingsRequest.newBuilder().setName(plugin).build())
+                    .getSettingsList().stream().map(setting -> setting.getKey() + "="));
+        } catch (StatusRuntimeException e) {
+            return List.of();
+        }
+    }
 
-private static List<String> names(Stream<String> names) {
+    private static List<String> names(Stream<String> names) {
         return names.filter(name -> !name.isEmpty()).sorted().distinct().toList();
     }
 

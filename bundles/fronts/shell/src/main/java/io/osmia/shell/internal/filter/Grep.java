@@ -24,8 +24,9 @@ final class Grep extends PipeFilter {
     @Option(names = {"-v", "--invert-match"}, description = "Print the lines that do not match.")
     private boolean invert;
 
-@Option(names = {"-E", "--extended-regexp"}, description = "Also read classes such as [[:digit:]]. Groups, | and + always work.")
-private boolean extended;
+    @Option(names = {"-E",
+        "--extended-regexp"}, description = "Also read classes such as [[:digit:]]. Groups, | and + always work.")
+    private boolean extended;
 
     Grep(NodeConnection session) {
         super(session);
@@ -48,15 +49,20 @@ private boolean extended;
 
     private Pattern wanted() {
         try {
-            return Pattern.compile(extended ? withJavaClasses() : pattern, ignoreCase ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
+            return Pattern.compile(extended ? withJavaClasses() : pattern,
+                    ignoreCase ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
         } catch (PatternSyntaxException e) {
             throw Failure.usage("'" + pattern + "' is no regular expression: " + e.getDescription());
         }
     }
 
-/** Java would take {@code [:digit:]} for a set of these letters. */
-private String withJavaClasses() { String translated = pattern;
-for (String name : List.of("Alnum", "Alpha", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print", "Punct", "Space", "Upper", "XDigit")) {
-translated = translated.replace("[:" + name.toLowerCase(Locale.ROOT) + ":]", "\\p{" + name + "}"); }
-return translated; }
+    /** Java would take {@code [:digit:]} for a set of these letters. */
+    private String withJavaClasses() {
+        String translated = pattern;
+        for (String name : List.of("Alnum", "Alpha", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print", "Punct",
+                "Space", "Upper", "XDigit")) {
+            translated = translated.replace("[:" + name.toLowerCase(Locale.ROOT) + ":]", "\\p{" + name + "}");
+        }
+        return translated;
+    }
 }

@@ -13,7 +13,7 @@ public final class PipeFilters {
             Entry.command("count", Count::new).callingNothing(),
             Entry.command("grep", Grep::new).callingNothing(),
             Entry.command("head", Head::new).callingNothing(),
-Entry.command("tail", Tail::new).callingNothing());
+            Entry.command("tail", Tail::new).callingNothing());
 
     private PipeFilters() {}
 }

@@ -8,21 +8,16 @@ import io.osmia.wire.osmia.RemovePluginRequest;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "remove", description = {
-    "Remove a plugin from the node. A shipped plugin of the same name becomes active again."
+    "Remove a plugin from the node. A shipped plugin of the same name becomes active again.",
+    "An executor with workloads needs --force: they keep running until another executor takes them over."
 })
 final class PluginRemove extends SessionCommand {
 
     @Parameters(paramLabel = "PLUGIN", description = "Name of the plugin or of its bundle.")
     private String plugin = "";
-
-    @Option(names = {"-f", "--force"}, description = {
-        "Also an executor with workloads: they keep running until another executor takes them over."
-    })
-    private boolean force;
 
     @Mixin
     private final RolloutOptions rollout = new RolloutOptions();
@@ -35,15 +30,18 @@ final class PluginRemove extends SessionCommand {
     protected void run() {
         RemovePluginRequest request = RemovePluginRequest.newBuilder()
                 .setName(plugin)
-                .setDryRun(rollout.dryRun)
-                .setForce(force)
+                .setDryRun(rollout.trial.dryRun)
+                .setForce(rollout.trial.force)
                 .build();
+        RemovePluginRequest dry = request.toBuilder().setDryRun(true).build();
         if (rollout.isRollout()) {
             List<NodePluginList> nodes = NodePluginList.of(session, rollout.nodes.nodes(session));
+            rollout.trial.confirm(session, nodes, new Removal(dry, ""));
             new RolloutRun(session, rollout, new Removal(request, NodePluginList.symbolicName(nodes, plugin)))
                     .over(nodes);
         } else {
-            ChangeText.print(session.out(), session.pluginChanges().removePlugin(request));
+            rollout.trial.confirm(session, List.of(() -> session.pluginChanges().removePlugin(dry).getImpactsList()));
+            rollout.trial.print(session, session.pluginChanges().removePlugin(request));
         }
     }
 

@@ -36,13 +36,15 @@ final class PluginRollback extends SessionCommand {
     protected void run() {
         RollbackPluginRequest request = RollbackPluginRequest.newBuilder()
                 .setName(plugin)
-                .setDryRun(rollout.dryRun)
+                .setDryRun(rollout.trial.dryRun)
                 .build();
+        RollbackPluginRequest dry = request.toBuilder().setDryRun(true).build();
         if (rollout.isRollout()) {
             List<NodePluginList> nodes = NodePluginList.of(session, rollout.nodes.nodes(session));
             if (version.isEmpty()) {
                 requireSameVersion(nodes);
             }
+            rollout.trial.confirm(session, nodes, new RollbackChange(dry, version, ""));
             new RolloutRun(session, rollout,
                     new RollbackChange(request, version, NodePluginList.symbolicName(nodes, plugin)))
                     .over(nodes);
@@ -51,7 +53,8 @@ final class PluginRollback extends SessionCommand {
         if (!version.isEmpty()) {
             throw Failure.usage("--version goes with --node or --all");
         }
-        ChangeText.print(session.out(), session.pluginChanges().rollbackPlugin(request));
+        rollout.trial.confirm(session, List.of(() -> session.pluginChanges().rollbackPlugin(dry).getImpactsList()));
+        rollout.trial.print(session, session.pluginChanges().rollbackPlugin(request));
     }
 
     /** After a rollout that stopped halfway, a rollback would take the unchanged nodes one version too far back. */

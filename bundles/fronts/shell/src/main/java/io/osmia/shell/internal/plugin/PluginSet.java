@@ -1,5 +1,10 @@
 package io.osmia.shell.internal.plugin;
 
+import io.osmia.wire.osmia.ChangePluginSettingsRequest;
+import io.osmia.wire.osmia.PluginImpact;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.model.PluginImpacts;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -9,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "set", description = "Change settings of a plugin, node by node; undo it if one fails.")
@@ -23,13 +29,17 @@ final class PluginSet extends SessionCommand {
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY=VALUE", description = "The value secret:NAME stands for the data of a secret. KEY= returns to the default.")
     private List<String> settings = new ArrayList<>();
 
+    @Mixin
+    private final TrialOptions trial = new TrialOptions();
+
     PluginSet(NodeConnection session) {
         super(session);
     }
 
     @Override
     protected void run() {
-        PluginValues.Builder change = PluginValues.newBuilder().setName(plugin);
+        ChangePluginSettingsRequest.Builder change =
+                ChangePluginSettingsRequest.newBuilder().setName(plugin).setDryRun(trial.dryRun).setForce(trial.force);
         for (String setting : settings) {
             String[] pair = setting.split("=", 2);
             if (pair.length < 2) {
@@ -37,7 +47,32 @@ final class PluginSet extends SessionCommand {
             }
             change.putValues(pair[0], pair[1]);
         }
-        PluginSettingsGrpc.newBlockingStub(session.client().channel()).withDeadlineAfter(ALL_NODES)
-                .setPluginSettings(change.build());
+        boolean switchesOff = PluginImpacts.switchesOff(change.getValuesMap());
+        if (switchesOff) {
+            trial.confirm(session, List.of(() -> send(change.clone().setDryRun(true).build())));
+        }
+        List<PluginImpact> impacts = send(change.build());
+        trial.print(session, impacts);
+        if (trial.dryRun && impacts.isEmpty()) {
+            session.out().println("no running task would be harmed");
+        }
+        if (!switchesOff) {
+            trial.failIfRefused();
+        }
+    }
+
+    private List<PluginImpact> send(ChangePluginSettingsRequest change) {
+        var leader = PluginSettingsGrpc.newBlockingStub(session.client().channel()).withDeadlineAfter(ALL_NODES);
+        try {
+            return leader.changePluginSettings(change).getImpactsList();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED || change.getDryRun()) {
+                throw e;
+            }
+            // An older manager has only this call.
+            leader.setPluginSettings(
+                    PluginValues.newBuilder().setName(plugin).putAllValues(change.getValuesMap()).build());
+            return List.of();
+        }
     }
 }

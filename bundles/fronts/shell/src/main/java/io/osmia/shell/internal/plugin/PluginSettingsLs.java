@@ -11,13 +11,17 @@ import io.osmia.wire.osmia.PluginSettingsGrpc;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "settings", description = "List the settings of a plugin, with the values of the cluster.")
+@Command(name = "settings", description = "List the settings of a plugin, with the values in effect.")
 final class PluginSettingsLs extends SessionCommand {
 
     @Parameters(paramLabel = "PLUGIN", description = "Name of the plugin.")
     private String plugin = "";
+
+    @Option(names = "--node", paramLabel = "NODE", description = "Show the values in effect on this node. Default: the leader.")
+    private String node = "";
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
@@ -28,12 +32,15 @@ final class PluginSettingsLs extends SessionCommand {
 
     @Override
     protected void run() {
+        String nodeId = node.isEmpty() ? "" : session.node(node).getId();
         List<PluginSetting> settings = PluginSettingsGrpc.newBlockingStub(session.client().channel())
                 .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
-                .listPluginSettings(ListPluginSettingsRequest.newBuilder().setName(plugin).build()).getSettingsList();
+                .listPluginSettings(ListPluginSettingsRequest.newBuilder().setName(plugin).setNodeId(nodeId).build())
+                .getSettingsList();
         if (!output.printedJson(session.out(), settings)) {
-            TextTable table = new TextTable("Key", "Value", "Default", "Type", "Description");
+            TextTable table = new TextTable("Key", "Value", "Default", "Type", "In Effect", "Source", "Description");
             settings.forEach(one -> table.row(one.getKey(), one.getValue(), one.getDefaultValue(), one.getType(),
+                    one.getEffectiveValue(), one.getSource(),
                     one.getDescription()));
             table.print(session.out());
         }

@@ -36,9 +36,17 @@ abstract class PluginUpload extends SessionCommand {
 
     @Override
     protected final void run() {
+        send();
+        if (update) {
+            rollout.trial.failIfRefused();
+        }
+    }
+
+    private void send() {
         Path checked = Upload.checked(jar);
         PluginInstall install =
-                PluginInstall.newBuilder().setUpdate(update).setDryRun(rollout.dryRun).build();
+                PluginInstall.newBuilder().setUpdate(update).setForce(rollout.trial.force)
+                        .setDryRun(rollout.trial.dryRun).build();
         if (rollout.isRollout()) {
             new RolloutRun(session, rollout, new Installation(install, checked, digest(checked)))
                     .over(NodePluginList.of(session, rollout.nodes.nodes(session)));
@@ -48,7 +56,7 @@ abstract class PluginUpload extends SessionCommand {
         session.pluginUploads().installPlugin(call);
         call.send(InstallPluginRequest.newBuilder().setInstall(install).build());
         call.send(checked, chunk -> InstallPluginRequest.newBuilder().setChunk(chunk).build());
-        ChangeText.print(session.out(), Upload.join(call.end()));
+        rollout.trial.print(session, Upload.join(call.end()));
     }
 
     private static String digest(Path jar) {

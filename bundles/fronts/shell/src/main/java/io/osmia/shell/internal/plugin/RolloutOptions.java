@@ -23,8 +23,8 @@ final class RolloutOptions {
     @Option(names = "--on-failure", paramLabel = "stop|continue", description = "Whether to go on with the other nodes when one refuses or is away. Default: stop; with --dry-run continue.")
     private @Nullable OnFailure onFailure;
 
-    @Option(names = "--dry-run", description = "Only check the change, and show what it would do.")
-    boolean dryRun;
+    @Mixin
+    final TrialOptions trial = new TrialOptions();
 
     /** Whether flags select nodes; otherwise only the connected node is changed. */
     boolean isRollout() {
@@ -43,6 +43,6 @@ final class RolloutOptions {
     }
 
     boolean stops() {
-        return onFailure == null ? !dryRun : onFailure == OnFailure.STOP;
+        return onFailure == null ? !trial.dryRun : onFailure == OnFailure.STOP;
     }
 }

@@ -90,7 +90,7 @@ final class RolloutRun {
 
     /** Whether the change also applies to nodes that are unreachable or join later. */
     private boolean isForWholeCluster() {
-        return options.nodes.isAll() && !options.dryRun;
+        return options.nodes.isAll() && !options.trial.dryRun;
     }
 
     /** Records the change on the leader, for nodes that join later. */
@@ -155,6 +155,7 @@ final class RolloutRun {
         done.add(node.name());
         wayBack = change.wayBack(made);
         say(node, ChangeText.text(made));
+        options.trial.print(session, made.getImpactsList());
     }
 
     synchronized void failed(NodePluginList node, String why) {
@@ -209,7 +210,7 @@ final class RolloutRun {
             parts.add(
                     "stopped there, not touched: " + sorted(left.values().stream().map(NodePluginList::name).toList()));
         }
-        if (!done.isEmpty() && !options.dryRun) {
+        if (!done.isEmpty() && !options.trial.dryRun) {
             parts.add("done: " + sorted(done) + "; '" + wayBack + "' takes it back");
         }
         return String.join("; ", parts);

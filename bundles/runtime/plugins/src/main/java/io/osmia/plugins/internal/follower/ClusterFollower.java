@@ -6,6 +6,7 @@ import io.osmia.plugins.internal.follower.NextStep.Install;
 import io.osmia.plugins.internal.follower.NextStep.Leave;
 import io.osmia.plugins.internal.follower.NextStep.Reach;
 import io.osmia.plugins.internal.follower.NextStep.Remove;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.install.ChangeRefused;
 import io.osmia.plugins.internal.install.FolderChanges;
 import io.osmia.plugins.internal.install.PluginInstaller;
@@ -192,12 +193,13 @@ public final class ClusterFollower {
             switch (next(wanted)) {
                 case Install() -> {
                     if (!jar.toString().isEmpty()) {
-                        changes.install(jar, plugins.active(wanted.getSymbolicName()).isPresent(), false);
+                        changes.install(jar, plugins.active(wanted.getSymbolicName()).isPresent(),
+                                TrialReport.untried());
                     }
                 }
                 case Reach() -> reached(wanted);
                 case Remove() -> {
-                    changes.remove(wanted.getSymbolicName(), false, false);
+                    changes.remove(wanted.getSymbolicName(), TrialReport.untried(), false);
                     jars.forget(wanted.getSymbolicName());
                 }
                 case Forget() -> jars.forget(wanted.getSymbolicName());

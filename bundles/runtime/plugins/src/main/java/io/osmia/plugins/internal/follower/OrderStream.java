@@ -4,9 +4,11 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.osmia.InstallPluginRequest;
+import io.osmia.wire.osmia.ListPluginSettingsResponse;
 import io.osmia.wire.osmia.ListPluginsResponse;
 import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.PluginChange;
@@ -146,6 +148,7 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
                         said.getRemove(), this.<PluginChange>answer(PluginReport.Builder::setChange));
                 case READ -> plugins.readPlugin(
                         said.getRead(), this.<ReadPluginResponse>answer(PluginReport.Builder::setPiece));
+                case SETTINGS -> listSettings(said.getSettings().getName());
                 case TRIAL -> trial(said.getTrial(), answer(PluginReport.Builder::setChange));
                 default -> this.<PluginChange>answer(PluginReport.Builder::setChange)
                         .onError(Status.UNIMPLEMENTED
@@ -155,9 +158,16 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
         }
 
         private void trial(PluginValues values, StreamObserver<PluginChange> answer) {
-            var _ = settings.trial(values).thenAccept(refusal -> refusal.ifPresentOrElse(
+            TrialReport report = new TrialReport(said.getTrialPolicy());
+            var _ = settings.trial(values, report).thenAccept(refusal -> refusal.ifPresentOrElse(
                     why -> answer.onError(Status.FAILED_PRECONDITION.withDescription(why).asException()),
-                    () -> answer.onNext(PluginChange.newBuilder().setName(values.getName()).build())));
+                    () -> answer.onNext(PluginChange.newBuilder().setName(values.getName())
+                            .addAllImpacts(report.impacts()).build())));
+        }
+
+        private void listSettings(String plugin) {
+            var _ = settings.effective(plugin).thenAccept(all -> report(PluginReport.newBuilder().setId(id)
+                    .setSettings(ListPluginSettingsResponse.newBuilder().addAllSettings(all)).build()));
         }
 
         void drop() {

@@ -6,6 +6,7 @@ import io.osmia.plugins.internal.jar.NotAPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.plugins.internal.jar.PluginKind;
 import io.osmia.roles.ExecutorExchange;
+import io.osmia.roles.PluginTrials;
 import io.osmia.roles.loops.RunningTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -18,8 +19,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -49,6 +52,7 @@ public final class BundleInstaller {
     private final TimeLimit timeLimit;
     private final PluginNames names;
     private final ComponentFailures components;
+    private final Supplier<List<PluginTrials>> trials;
     private final Supplier<Optional<ExecutorExchange>> worker;
 
     /**
@@ -62,7 +66,8 @@ public final class BundleInstaller {
      * @param worker the worker of this node, while it has one
      */
     public BundleInstaller(BundleContext context, Duration bound, Supplier<Optional<ExecutorExchange>> worker,
-            ComponentFailures components) {
+            ComponentFailures components, Supplier<List<PluginTrials>> trials) {
+        this.trials = trials;
         this.context = context;
         this.components = components;
         this.worker = worker;
@@ -118,22 +123,40 @@ public final class BundleInstaller {
     }
 
     /**
-     * Makes the jar's bundle the only active one of its name.
+     * Makes the jar's bundle the only active one of its name. A dry run goes as far as it can take back.
      *
      * @param isNew whether it has to pass the checks of the test kit first
-     * @param replaces whether a former version can stay. Without one, a jar may lack classes: it may never use them
+     * @param replaced the former version, which can stay. Without one, a jar may lack classes: it may never use them
      * @param objection is asked after these checks, while the bundle runs unseen by others
      * @return why it was refused; the former bundle then is as it was
      */
-    public Optional<Failure> install(PluginJar jar, boolean isNew, boolean replaces,
-            Supplier<Optional<String>> objection) {
+    public Optional<Failure> install(PluginJar jar, boolean isNew, @Nullable PluginJar replaced,
+            Supplier<Optional<String>> objection, TrialReport report) {
+        List<PluginKind> kinds = Stream.concat(Stream.of(jar), Stream.ofNullable(replaced))
+                .flatMap(one -> one.kinds().stream()).toList();
+        try (ChangeTrial trial =
+                new ChangeTrial(trials.get(), kinds, replaced == null ? NO_BUNDLE : bundle(replaced), report)) {
+            return install(jar, isNew, replaced != null, objection, trial).filter(ChangeTrial::isReal);
+        }
+    }
+
+    /** Adds the impacts of removing the jar to the report. */
+    public void tryRemoval(PluginJar jar, TrialReport report) {
+        try (ChangeTrial trial = new ChangeTrial(trials.get(), jar.kinds(), bundle(jar), report)) {
+            trial.afterStart(NO_BUNDLE);
+            trial.beforeUse(NO_BUNDLE);
+        }
+    }
+
+    private Optional<Failure> install(PluginJar jar, boolean isNew, boolean replaces,
+            Supplier<Optional<String>> objection, ChangeTrial trial) {
         List<Bundle> former = sameName(jar);
         @Nullable Bundle present = context.getBundle(jar.location());
         if (present != null && stuck.contains(present)) {
             return Optional.of(busy()); // a bundle that starts after its time limit is stopped again
         }
         if (present != null && present.getState() == Bundle.ACTIVE) {
-            remove(former);
+            remove(trial.isDryRun() ? List.of() : former);
             return Optional.empty();
         }
         Bundle candidate;
@@ -153,7 +176,9 @@ public final class BundleInstaller {
                         ? MissingClasses.objection(jar.file(), candidate).flatMap(BundleInstaller::definite)
                         : Optional.empty())
                 .or(() -> isNew && jar.hasChecks() ? check(candidate, objection) : Optional.empty())
-                .or(() -> exchange(jar, former, candidate));
+                .or(() -> trial.needsStart() ? unseen(candidate, _ -> trial.afterStart(candidate.getBundleId()))
+                        : Optional.empty())
+                .or(() -> exchange(jar, former, candidate, trial));
         if (refusal.isPresent()) {
             uninstall(candidate);
             return refusal;
@@ -169,24 +194,37 @@ public final class BundleInstaller {
      * @param undo delivers the former ones
      * @return why they were taken back
      */
-    public Optional<Failure> reconfigure(PluginJar jar, Runnable apply, Runnable undo) {
+    public Optional<Failure> reconfigure(PluginJar jar, Runnable apply, Runnable undo, TrialReport report) {
         Bundle bundle = context.getBundle(jar.location());
         if (bundle == null || !isActive(bundle)) {
             return Optional.of(busy());
         }
+        try (ChangeTrial trial = new ChangeTrial(trials.get(), jar.kinds(), bundle.getBundleId(), report)) {
+            trial.withhold();
+            return reconfigure(jar, bundle, apply, undo, trial).filter(ChangeTrial::isReal);
+        }
+    }
+
+    private Optional<Failure> reconfigure(PluginJar jar, Bundle bundle, Runnable apply, Runnable undo,
+            ChangeTrial trial) {
+        long id = bundle.getBundleId();
         // Tasks wait for an executor or a strategy that is away. Requests would pass a policy, so other kinds are never stopped.
         boolean checked = !jar.shipped() && jar.hasChecks() && jar.kinds().equals(List.of(PluginKind.STRATEGY));
         if (checked || jar.kinds().contains(PluginKind.EXECUTOR)) {
             return stopFirst(jar, List.of(bundle), bundle, () -> {
                 apply.run();
                 Optional<Failure> flaw = checked ? check(bundle, Optional::empty) : Optional.empty();
-                return flaw.or(() -> starting(bundle)).or(() -> created(bundle));
-            }, undo);
+                return flaw.or(() -> starting(bundle)).or(() -> created(bundle)).or(() -> trial.afterStart(id));
+            }, undo, trial);
+        }
+        if (trial.isDryRun() && !jar.kinds().stream().allMatch(PluginKind::placesTasks)) {
+            return Optional.empty(); // the plugin would act on the values
         }
         // A plugin may need several settings before it starts, and get them one at a time.
         boolean served = created(bundle).isEmpty();
         apply.run();
-        Optional<Failure> refusal = created(bundle).filter(_ -> served);
+        Optional<Failure> refusal =
+                created(bundle).filter(_ -> served).or(() -> trial.afterStart(id)).or(() -> trial.beforeUse(id));
         if (refusal.isPresent()) {
             undo.run();
             created(bundle)
@@ -235,17 +273,26 @@ public final class BundleInstaller {
      * data.
      */
     private Optional<Failure> check(Bundle candidate, Supplier<Optional<String>> objection) {
+        return unseen(candidate, checks -> created(candidate)
+                .or(() -> named("it fails the checks of osmia-tck: ", checks.failure(timeLimit)))
+                .or(() -> objection.get().flatMap(BundleInstaller::definite)));
+    }
+
+    /** Runs a test between a start and a stop of the bundle, whose plugins other bundles do not see meanwhile. */
+    private Optional<Failure> unseen(Bundle candidate, Function<InstallChecks, Optional<Failure>> test) {
         try (InstallChecks checks = new InstallChecks(context, candidate)) {
-            Optional<Failure> failure = named("it does not start: ", startOnce(candidate))
-                    .or(() -> created(candidate))
-                    .or(() -> named("it fails the checks of osmia-tck: ", checks.failure(timeLimit)))
-                    .or(() -> objection.get().flatMap(BundleInstaller::definite));
+            Optional<Failure> failure = named("it does not start: ", startOnce(candidate)).or(() -> test.apply(checks));
             Optional<Failure> running = named("it does not stop: ", perform("stop", candidate, candidate::stop));
             return failure.or(() -> running);
         }
     }
 
-    private Optional<Failure> exchange(PluginJar jar, List<Bundle> former, Bundle candidate) {
+    private Optional<Failure> exchange(PluginJar jar, List<Bundle> former, Bundle candidate, ChangeTrial trial) {
+        boolean handsOver = jar.kinds().contains(PluginKind.EXECUTOR) && (!trial.isDryRun() || trial.needsHandOver());
+        Optional<Failure> refusal = handsOver ? Optional.empty() : trial.beforeUse(NO_BUNDLE);
+        if (refusal.isPresent()) {
+            return refusal;
+        }
         if (jar.isLoadedOnDemand()) {
             return named("it does not start: ", startOnce(candidate)); // the next start of the node is without it
         }
@@ -254,7 +301,7 @@ public final class BundleInstaller {
         boolean served = !jar.shipped() && running.stream().anyMatch(bundle -> created(bundle).isEmpty());
         Supplier<Optional<Failure>> start =
                 () -> starting(candidate).or(() -> served ? created(candidate) : Optional.empty());
-        return jar.kinds().contains(PluginKind.EXECUTOR) ? stopFirst(jar, running, candidate, start, () -> {})
+        return handsOver ? stopFirst(jar, running, candidate, start, () -> {}, trial)
                 : start.get();
     }
 
@@ -265,14 +312,16 @@ public final class BundleInstaller {
      * @param undo runs before they return
      */
     private Optional<Failure> stopFirst(PluginJar jar, List<Bundle> running, Bundle candidate,
-            Supplier<Optional<Failure>> start, Runnable undo) {
+            Supplier<Optional<Failure>> start, Runnable undo, ChangeTrial trial) {
         Set<Long> leaving = running.stream().map(Bundle::getBundleId).collect(Collectors.toSet());
         Optional<ExecutorExchange.Exchange> handOver =
                 worker.get().filter(_ -> jar.kinds().contains(PluginKind.EXECUTOR))
                         .map(here -> here.begin(jar.declared().executor(), leaving, candidate.getBundleId()));
         try {
             running.forEach(this::stop);
-            Optional<Failure> refusal = start.get().or(() -> handOver.flatMap(open -> takenOver(open, candidate)));
+            Optional<Failure> refusal =
+                    start.get().or(() -> handOver.isPresent() ? takenOver(handOver.get(), candidate, trial)
+                            : trial.beforeUse(candidate.getBundleId()));
             if (refusal.isPresent()) {
                 stop(candidate);
                 undo.run();
@@ -289,10 +338,19 @@ public final class BundleInstaller {
     }
 
     /** Waits for the hand-over. A quick failure is final; a failure that took over half of the time limit is retried. */
-    private static Optional<Failure> takenOver(ExecutorExchange.Exchange exchange, Bundle candidate) {
+    private static Optional<Failure> takenOver(ExecutorExchange.Exchange exchange, Bundle candidate,
+            ChangeTrial trial) {
         long begun = RunningTime.nanos();
-        return exchange.takenOver(candidate.getBundleId(), TAKE_OVER)
-                .map(why -> new Failure(why, (RunningTime.nanos() - begun) * 2 > TAKE_OVER.toNanos()));
+        AtomicBoolean tried = new AtomicBoolean();
+        Optional<String> refusal = exchange.takenOver(candidate.getBundleId(), TAKE_OVER, () -> {
+            tried.set(true);
+            return trial.beforeUse(candidate.getBundleId()).map(Failure::failure);
+        });
+        if (tried.get()) {
+            return refusal.flatMap(BundleInstaller::definite);
+        }
+        return refusal.map(why -> new Failure(why, (RunningTime.nanos() - begun) * 2 > TAKE_OVER.toNanos()))
+                .or(() -> trial.beforeUse(NO_BUNDLE)); // no executor has arrived, and none is needed
     }
 
     private Optional<Failure> starting(Bundle candidate) {

@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.slf4j.Logger;
@@ -91,19 +93,23 @@ public final class PluginNames {
     }
 
     private List<Name> offered(PluginJar jar) {
-        List<Name> names = new ArrayList<>();
-        Stream.ofNullable(context.getBundle(jar.location()))
-                .flatMap(bundle -> Stream.ofNullable(bundle.getRegisteredServices()))
-                .flatMap(Arrays::stream).forEach(reference -> {
-                    List<String> types = List.of((String[]) reference.getProperty(Constants.OBJECTCLASS));
-                    for (PluginKind kind : jar.kinds()) {
-                        if (kind != PluginKind.EXECUTOR && types.contains(kind.serviceType().getName())) {
-                            try {
-                                kind.names(context.getService(reference))
-                                        .forEach(name -> names.add(new Name(kind, name)));
-                            } finally {
-                                context.ungetService(reference);
-                            }
+        return jar.kinds().stream().filter(kind -> kind != PluginKind.EXECUTOR)
+                .flatMap(kind -> offered(context, context.getBundle(jar.location()), kind).stream()
+                        .map(name -> new Name(kind, name)))
+                .toList();
+    }
+
+    /** The names of a bundle's plugins of one kind. Calls them without a time limit. */
+    static List<String> offered(BundleContext context, @Nullable Bundle bundle, PluginKind kind) {
+        List<String> names = new ArrayList<>();
+        Stream.ofNullable(bundle == null ? null : bundle.getRegisteredServices()).flatMap(Arrays::stream)
+                .forEach(reference -> {
+                    if (List.of((String[]) reference.getProperty(Constants.OBJECTCLASS))
+                            .contains(kind.serviceType().getName())) {
+                        try {
+                            names.addAll(kind.names(context.getService(reference)));
+                        } finally {
+                            context.ungetService(reference);
                         }
                     }
                 });

@@ -1,5 +1,6 @@
 package io.osmia.plugins.internal.install;
 
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.NotAPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
@@ -64,14 +65,14 @@ public final class FolderChanges {
      * Installs an uploaded jar and deletes the upload. With {@code update} a plugin of its name must be installed,
      * otherwise none may be.
      */
-    public Change install(Path incoming, boolean update, boolean dryRun) throws ChangeRefused, IOException {
+    public Change install(Path incoming, boolean update, TrialReport report) throws ChangeRefused, IOException {
         try {
             PluginJar read = JarReader.read(incoming, false);
             plugins.lock();
             try {
                 Optional<PluginJar> former = plugins.active(read.symbolicName());
                 checkPresence(read, former, update);
-                return replace(read, former, incoming, dryRun);
+                return replace(read, former, incoming, report);
             } finally {
                 plugins.unlock();
             }
@@ -93,19 +94,20 @@ public final class FolderChanges {
         }
     }
 
-    private Change replace(PluginJar jar, Optional<PluginJar> former, Path incoming, boolean dryRun)
+    private Change replace(PluginJar jar, Optional<PluginJar> former, Path incoming, TrialReport report)
             throws ChangeRefused, IOException {
-        Optional<String> objection = plugins.objection(jar);
+        Optional<String> objection = objection(jar, report);
         if (objection.isPresent()) {
             throw refused(jar, objection.get());
         }
-        if (!dryRun) {
+        if (!report.isDryRun()) {
             Path target = former.filter(active -> !active.shipped()).map(PluginJar::file)
                     .orElseGet(() -> own.resolve(jar.symbolicName() + ".jar"));
             byte @Nullable [] before = content(target);
             DurableFiles.sync(incoming);
             DurableFiles.moveInto(incoming, target);
-            Optional<String> obstacle = plugins.look().getOrDefault(target, STOPPING).obstacle();
+            Optional<String> obstacle =
+                    plugins.look(jar.symbolicName(), report).getOrDefault(target, STOPPING).obstacle();
             if (obstacle.isPresent()) {
                 restore(target, before);
                 plugins.look();
@@ -113,6 +115,10 @@ public final class FolderChanges {
             }
         }
         return change(jar, former.filter(active -> !active.sameAs(jar)), jar.version().toString());
+    }
+
+    private Optional<String> objection(PluginJar jar, TrialReport report) {
+        return plugins.objection(jar).or(() -> report.isDryRun() ? plugins.dryRun(jar, report) : Optional.empty());
     }
 
     private static ChangeRefused refused(PluginJar jar, String why) {
@@ -132,7 +138,7 @@ public final class FolderChanges {
     }
 
     /** Restores the previous version of the plugin. */
-    public Change rollback(String name, boolean dryRun) throws ChangeRefused, IOException {
+    public Change rollback(String name, TrialReport report) throws ChangeRefused, IOException {
         plugins.lock();
         try {
             String symbolicName = plugins.symbolicName(name).orElseThrow(() -> ChangeRefused.unknown(name));
@@ -142,13 +148,13 @@ public final class FolderChanges {
                 Path incoming = incoming();
                 try {
                     Files.copy(former.get().file(), incoming, StandardCopyOption.REPLACE_EXISTING);
-                    return replace(JarReader.read(incoming, false), active, incoming, dryRun);
+                    return replace(JarReader.read(incoming, false), active, incoming, report);
                 } finally {
                     Files.deleteIfExists(incoming);
                 }
             }
             if (active.filter(jar -> !jar.shipped()).isPresent() && plugins.shipped(symbolicName).isPresent()) {
-                return drop(active.get(), dryRun);
+                return drop(active.get(), report);
             }
             throw ChangeRefused.because("there is no former version of plugin " + name + " on this node to go back to");
         } catch (NotAPlugin e) {
@@ -159,12 +165,12 @@ public final class FolderChanges {
     }
 
     /** Removes the node's own jar, also a refused one. A shipped jar of the same name becomes active again. */
-    public Change remove(String name, boolean dryRun, boolean force) throws ChangeRefused, IOException {
+    public Change remove(String name, TrialReport report, boolean force) throws ChangeRefused, IOException {
         plugins.lock();
         try {
             Optional<PluginJar> known = plugins.symbolicName(name).flatMap(plugins::active);
             if (known.isEmpty()) {
-                return removeRefused(name, dryRun);
+                return removeRefused(name, report);
             }
             PluginJar active = known.get();
             if (active.shipped()) {
@@ -179,46 +185,50 @@ public final class FolderChanges {
                         .because("plugin " + name + " manages " + workloads + " workloads of this node; end them,"
                                 + " or use --force: they run on, and wait for an executor that finds them");
             }
-            return drop(active, dryRun);
+            return drop(active, report);
         } finally {
             plugins.unlock();
         }
     }
 
-    private Change removeRefused(String name, boolean dryRun) throws ChangeRefused, IOException {
+    private Change removeRefused(String name, TrialReport report) throws ChangeRefused, IOException {
         PluginStatus refused = plugins.table().stream()
                 .filter(line -> line.state() == PluginStatus.State.REFUSED)
                 .filter(line -> line.name().equals(name) && line.file().startsWith(own))
                 .findFirst()
                 .orElseThrow(() -> ChangeRefused.unknown(name));
-        if (!dryRun) {
+        if (!report.isDryRun()) {
             DurableFiles.delete(refused.file());
             plugins.look();
         }
         return new Change(name, refused.kind(), refused.version(), "", 0);
     }
 
-    private Change drop(PluginJar active, boolean dryRun) throws ChangeRefused, IOException {
+    private Change drop(PluginJar active, TrialReport report) throws ChangeRefused, IOException {
         Optional<PluginJar> behind = plugins.shipped(active.symbolicName());
         if (behind.isPresent()) {
-            Optional<String> objection = plugins.objection(behind.get());
+            Optional<String> objection = objection(behind.get(), report);
             if (objection.isPresent()) {
                 throw ChangeRefused
                         .because("version " + behind.get().version() + ", which would come back, does not fit: "
                                 + objection.get());
             }
         }
-        if (!dryRun) {
-            takeAway(active, behind);
+        if (behind.isEmpty()) {
+            plugins.tryRemoval(active, report);
+        }
+        if (!report.isDryRun()) {
+            takeAway(active, behind, report);
         }
         Optional<PluginJar> former = Optional.of(active).filter(jar -> !jar.sameAs(behind.orElse(null)));
         return change(active, former, behind.map(jar -> jar.version().toString()).orElse(""));
     }
 
-    private void takeAway(PluginJar active, Optional<PluginJar> behind) throws ChangeRefused, IOException {
+    private void takeAway(PluginJar active, Optional<PluginJar> behind, TrialReport report)
+            throws ChangeRefused, IOException {
         byte @Nullable [] before = content(active.file());
         DurableFiles.delete(active.file());
-        Map<Path, InstallOutcome> verdicts = lookAnew(behind);
+        Map<Path, InstallOutcome> verdicts = lookAnew(active, behind, report);
         boolean stays = plugins.active(active.symbolicName())
                 .filter(now -> now.file().equals(active.file())).isPresent();
         if (stays) {
@@ -229,16 +239,17 @@ public final class FolderChanges {
                     .orElse("another jar of its name, which would come in its place, is refused");
             if (before != null) {
                 DurableFiles.write(active.file(), before);
-                lookAnew(behind);
+                lookAnew(active, behind, TrialReport.untried());
             }
             throw ChangeRefused.because(why);
         }
     }
 
-    /** Scans the folders, and retries this jar even if it was refused before. */
-    private Map<Path, InstallOutcome> lookAnew(Optional<PluginJar> jar) throws IOException {
-        jar.map(PluginJar::file).ifPresent(plugins::forget);
-        return plugins.look();
+    /** Scans the folders, and retries the shipped jar even if it was refused before. */
+    private Map<Path, InstallOutcome> lookAnew(PluginJar active, Optional<PluginJar> behind, TrialReport report)
+            throws IOException {
+        behind.map(PluginJar::file).ifPresent(plugins::forget);
+        return plugins.look(active.symbolicName(), report);
     }
 
     private Change change(PluginJar jar, Optional<PluginJar> former, String version) {

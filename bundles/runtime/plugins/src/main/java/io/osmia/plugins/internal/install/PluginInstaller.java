@@ -3,11 +3,13 @@ package io.osmia.plugins.internal.install;
 import io.osmia.plugins.internal.framework.BundleInstaller;
 import io.osmia.plugins.internal.framework.PluginNames;
 import io.osmia.plugins.internal.framework.TimeLimit.Failure;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.install.InstallOutcome.Installed;
 import io.osmia.plugins.internal.install.InstallOutcome.PassedOver;
 import io.osmia.plugins.internal.install.InstallOutcome.Refused;
 import io.osmia.plugins.internal.install.InstallOutcome.Unchanged;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.wire.osmia.PluginImpact.Policy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +48,9 @@ public final class PluginInstaller {
     private final InstallRetries retries;
     private final ReentrantLock changing = new ReentrantLock();
     private boolean remembered;
+
+    /** The report of the command for which the folders are just being scanned, by the bundle name of its plugin. */
+    private Map<String, TrialReport> commanded = Map.of();
 
     /** The jar that is active, by symbolic name. */
     private final SortedMap<String, PluginJar> active = new TreeMap<>();
@@ -145,11 +150,12 @@ public final class PluginInstaller {
      *
      * @return why the settings were taken back
      */
-    public Optional<String> reconfigure(String name, Runnable apply, Runnable undo) {
+    public Optional<String> reconfigure(String name, Runnable apply, Runnable undo, TrialReport report) {
         lock();
         try {
             load(jar -> jar.name().equals(name));
-            return symbolicName(name).flatMap(this::active).flatMap(jar -> installer.reconfigure(jar, apply, undo))
+            return symbolicName(name).flatMap(this::active)
+                    .flatMap(jar -> installer.reconfigure(jar, apply, undo, report))
                     .map(Failure::failure);
         } finally {
             unlock();
@@ -177,6 +183,34 @@ public final class PluginInstaller {
         } finally {
             unlock();
         }
+    }
+
+    /** Scans the folders after a command has changed a jar of this bundle name. */
+    Map<Path, InstallOutcome> look(String symbolicName, TrialReport report) throws IOException {
+        commanded = Map.of(symbolicName, report);
+        try {
+            return look();
+        } finally {
+            commanded = Map.of();
+        }
+    }
+
+    /** Why the jar would be refused in place of the active one. */
+    Optional<String> dryRun(PluginJar jar, TrialReport report) {
+        PluginJar former = active.get(jar.symbolicName());
+        return jar.sameAs(former) ? Optional.empty()
+                : installer.install(jar, isNew(jar), former, () -> takesUsedName(jar, former), report)
+                        .map(Failure::failure);
+    }
+
+    void tryRemoval(PluginJar jar, TrialReport report) {
+        installer.tryRemoval(jar, report);
+    }
+
+    /** Of the jars that are copied into the folder, an update can be refused. Nobody would read a warning about the others. */
+    private TrialReport reportFor(PluginJar jar, boolean replaces) {
+        return commanded.getOrDefault(jar.symbolicName(),
+                new TrialReport(replaces && isNew(jar) ? Policy.REFUSE : Policy.IGNORE));
     }
 
     private Map<Path, InstallOutcome> lookNow() throws IOException {
@@ -263,7 +297,8 @@ public final class PluginInstaller {
         demanded.add(jar.symbolicName());
         Optional<Failure> refusal = gate.objection(jar)
                 .map(why -> new Failure(why, false))
-                .or(() -> installer.install(jar, isNew(jar), former != null, () -> takesUsedName(jar, former)));
+                .or(() -> installer.install(jar, isNew(jar), former, () -> takesUsedName(jar, former),
+                        reportFor(jar, former != null)));
         if (refusal.isEmpty()) {
             activated(jar, former);
             return new Installed();

@@ -96,6 +96,11 @@ public enum PluginKind {
         };
     }
 
+    /** Whether only the scheduler calls plugins of this kind. */
+    public boolean placesTasks() {
+        return spiPackage().equals(STRATEGY.spiPackage());
+    }
+
     /** Whether a new plugin has to pass checks before other bundles see its services. */
     public boolean hasChecks() {
         return checks != null;

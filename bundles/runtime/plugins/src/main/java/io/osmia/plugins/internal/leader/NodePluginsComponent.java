@@ -2,7 +2,8 @@ package io.osmia.plugins.internal.leader;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import io.osmia.plugins.internal.settings.NodeTrials;
+import io.osmia.plugins.internal.framework.TrialReport;
+import io.osmia.plugins.internal.settings.RemoteSettings;
 import io.osmia.plugins.internal.settings.StoredSettings;
 import io.osmia.roles.DesiredPlugins;
 import io.osmia.roles.Ids;
@@ -11,8 +12,10 @@ import io.osmia.roles.PluginPolicy;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
 import io.osmia.wire.osmia.PluginRules;
+import io.osmia.wire.osmia.PluginSetting;
 import io.osmia.wire.osmia.PluginValues;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -20,8 +23,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** Serves {@code osmia.v1.NodePlugins}, on the leader. */
-@Component(service = {BindableService.class, NodeTrials.class})
-public final class NodePluginsComponent implements BindableService, NodeTrials {
+@Component(service = {BindableService.class, RemoteSettings.class})
+public final class NodePluginsComponent implements BindableService, RemoteSettings {
 
     /** Interval at which changed plugin rules are sent to the nodes. */
     private static final Duration LATE = Duration.ofSeconds(1);
@@ -49,8 +52,13 @@ public final class NodePluginsComponent implements BindableService, NodeTrials {
     }
 
     @Override
-    public Optional<String> refusal(String nodeId, PluginValues values) {
-        return service.refusal(nodeId, values);
+    public Optional<String> refusal(String nodeId, PluginValues values, TrialReport trial) {
+        return service.refusal(nodeId, values, trial);
+    }
+
+    @Override
+    public List<PluginSetting> effective(String nodeId, String plugin) {
+        return service.effective(nodeId, plugin);
     }
 
     @Deactivate

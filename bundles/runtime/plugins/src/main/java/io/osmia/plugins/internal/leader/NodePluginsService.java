@@ -4,12 +4,15 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.plugins.internal.settings.NodeTrials;
+import io.osmia.plugins.internal.framework.TrialReport;
+import io.osmia.plugins.internal.settings.RemoteSettings;
 import io.osmia.transport.NodeCallRegistry;
+import io.osmia.wire.osmia.ListPluginSettingsRequest;
 import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
 import io.osmia.wire.osmia.PluginRules;
+import io.osmia.wire.osmia.PluginSetting;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.osmia.ReadPluginRequest;
 import io.osmia.wire.osmia.ReadPluginResponse;
@@ -18,13 +21,14 @@ import io.osmia.wire.osmia.RollOutRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Forwards orders to the connected nodes. Of a jar it holds only the chunk that is being forwarded. */
-final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase implements NodeTrials, AutoCloseable {
+final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase implements RemoteSettings, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodePluginsService.class);
 
@@ -99,7 +103,7 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
     }
 
     @Override
-    public Optional<String> refusal(String nodeId, PluginValues values) {
+    public Optional<String> refusal(String nodeId, PluginValues values, TrialReport trial) {
         ConnectedNode node;
         try {
             node = find(nodeId);
@@ -108,13 +112,36 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
         }
         try {
             PluginReport report =
-                    LeaderOrder.give(node, PluginOrder.newBuilder().setTrial(values).build(), Path.of(""), TRIAL);
+                    LeaderOrder.give(node,
+                            PluginOrder.newBuilder().setTrial(values).setTrialPolicy(trial.policy()).build(),
+                            Path.of(""), TRIAL);
+            trial.add(report.getChange().getImpactsList());
             return report.hasRefusal() ? Optional.of(report.getRefusal().getReason()) : Optional.empty();
         } catch (StatusException | IOException e) {
             return Optional.of(String.valueOf(Status.fromThrowable(e).getDescription()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.of("the leader was interrupted");
+        }
+    }
+
+    @Override
+    public List<PluginSetting> effective(String nodeId, String plugin) {
+        PluginOrder order =
+                PluginOrder.newBuilder().setSettings(ListPluginSettingsRequest.newBuilder().setName(plugin)).build();
+        try {
+            PluginReport report = LeaderOrder.give(find(nodeId), order, Path.of(""), Duration.ofSeconds(10));
+            if (report.hasRefusal()) {
+                throw Status.FAILED_PRECONDITION
+                        .withDescription("node " + nodeId + ": " + report.getRefusal().getReason())
+                        .asRuntimeException();
+            }
+            return report.getSettings().getSettingsList();
+        } catch (StatusException | IOException e) {
+            throw Status.fromThrowable(e).asRuntimeException();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ConnectedNodes.leadershipLost().asRuntimeException();
         }
     }
 

@@ -1,8 +1,10 @@
 package io.osmia.plugins.internal.settings;
 
 import io.osmia.plugins.internal.follower.SettingsOrders;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.install.PluginInstaller;
 import io.osmia.roles.PluginConfiguration;
+import io.osmia.wire.osmia.PluginSetting;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.swarmkit.Secret;
 import java.util.HashMap;
@@ -53,15 +55,23 @@ public final class LocalSettings implements SettingsOrders {
     }
 
     @Override
-    public CompletableFuture<Optional<String>> trial(PluginValues values) {
+    public CompletableFuture<Optional<String>> trial(PluginValues values, TrialReport report) {
         tried = true;
-        return CompletableFuture.supplyAsync(() -> refusal(values), thread).exceptionally(failure -> {
+        return CompletableFuture.supplyAsync(() -> refusal(values, report), thread).exceptionally(failure -> {
             end(values.getName());
             return Optional.of(configuration.withoutSecrets(String.valueOf(failure.getCause())));
         });
     }
 
-    private Optional<String> refusal(PluginValues values) {
+    @Override
+    public CompletableFuture<List<PluginSetting>> effective(String plugin) {
+        return CompletableFuture.supplyAsync(() -> {
+            plugins.load(jar -> jar.name().equals(plugin));
+            return configuration.declared(plugin);
+        }, thread);
+    }
+
+    private Optional<String> refusal(PluginValues values, TrialReport report) {
         // A manager that is behind the leader would refuse good values for the lack of a new secret.
         boolean behind = !informed || values.getValuesMap().values().stream()
                 .anyMatch(
@@ -70,7 +80,7 @@ public final class LocalSettings implements SettingsOrders {
             return Optional.empty();
         }
         Optional<String> refusal = behind ? Optional.empty()
-                : plugins.reconfigure(values.getName(), () -> begin(values), () -> end(values.getName()));
+                : plugins.reconfigure(values.getName(), () -> begin(values), () -> end(values.getName()), report);
         if (!isInUse(values)) {
             end(values.getName()); // an earlier trial is over, even if this one did not begin
         }

@@ -1,5 +1,6 @@
 package io.osmia.plugins.internal.settings;
 
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.wire.osmia.PluginValues;
 import java.util.Optional;
 
@@ -8,5 +9,5 @@ import java.util.Optional;
 public interface NodeTrials {
 
     /** Waits for the node's answer. Empty if the plugin serves there with these values, or if the node is not connected. */
-    Optional<String> refusal(String nodeId, PluginValues values);
+    Optional<String> refusal(String nodeId, PluginValues values, TrialReport report);
 }

@@ -1,11 +1,15 @@
 package io.osmia.plugins.internal.settings;
 
+import io.osmia.wire.osmia.ChangePluginSettingsResponse;
+import io.osmia.wire.osmia.ChangePluginSettingsRequest;
 import static io.osmia.roles.PluginConfiguration.SECRET;
 import static io.osmia.store.RecordKind.PLUGIN_SETTINGS;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.model.PluginImpacts;
 import io.osmia.plugins.internal.PluginWatch;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.plugins.internal.jar.PluginKind;
 import io.osmia.roles.Leadership;
@@ -15,11 +19,13 @@ import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.ListPluginSettingsRequest;
 import io.osmia.wire.osmia.ListPluginSettingsResponse;
 import io.osmia.wire.osmia.PluginSetting;
 import io.osmia.wire.osmia.PluginSettingsGrpc;
 import io.osmia.wire.osmia.PluginValues;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,7 +47,7 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
     private final PluginConfiguration configuration;
     private final StoredSettings stored;
     private final String leaderId;
-    private final NodeTrials others;
+    private final RemoteSettings others;
     /** By plugin: its changes take turns. */
     private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
@@ -49,7 +55,7 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
     public PluginSettingsService(@Reference Leadership leadership, @Reference Store store,
             @Reference PluginWatch plugins,
             @Reference PluginConfiguration configuration, @Reference StoredSettings stored,
-            @Reference ManagerRole role, @Reference NodeTrials others) {
+            @Reference ManagerRole role, @Reference RemoteSettings others) {
         this.leadership = leadership;
         this.store = store;
         this.plugins = plugins;
@@ -63,17 +69,29 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
     public void listPluginSettings(ListPluginSettingsRequest request,
             StreamObserver<ListPluginSettingsResponse> answer) {
         answer.onNext(
-                ListPluginSettingsResponse.newBuilder().addAllSettings(settings(request.getName()).values()).build());
+                ListPluginSettingsResponse.newBuilder().addAllSettings(settings(request.getName(), request.getNodeId())
+                        .values().stream().map(PluginSettingsService::shown).toList()).build());
         answer.onCompleted();
     }
 
+    private static PluginSetting shown(PluginSetting setting) {
+        if (setting.getSource().equals(PluginConfiguration.CLUSTER)) {
+            return setting.toBuilder().setEffectiveValue(setting.getValue()).build(); // it has the name of a secret, and not its id
+        }
+        return Caller.isViewer() && setting.getSource().startsWith(PluginConfiguration.FILE)
+                ? setting.toBuilder().setEffectiveValue(PluginConfiguration.HIDDEN).build()
+                : setting;
+    }
+
     /** The declared settings by key, and the stored values, which outlast the plugin. */
-    private Map<String, PluginSetting> settings(String plugin) {
+    private Map<String, PluginSetting> settings(String plugin, String nodeId) {
         plugins.load(jar -> jar.name().equals(plugin));
         Map<String, String> values = PLUGIN_SETTINGS.get(store.view(), plugin).getValuesMap();
         Map<String, PluginSetting> settings = new TreeMap<>();
         if (jars(plugin).findAny().isPresent()) {
-            configuration.declared(plugin).forEach(setting -> settings.put(setting.getKey(), setting));
+            List<PluginSetting> declared =
+                    nodeId.isEmpty() ? configuration.declared(plugin) : others.effective(nodeId, plugin);
+            declared.forEach(setting -> settings.put(setting.getKey(), setting));
         } else if (values.isEmpty()) {
             throw Status.NOT_FOUND
                     .withDescription("the leader has no plugin " + plugin + "; 'osmia plugin ls' lists them")
@@ -91,24 +109,41 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
 
     @Override
     public void setPluginSettings(PluginValues request, StreamObserver<PluginValues> answer) {
+        answer.onNext(set(request, TrialReport.of(false, !PluginImpacts.switchesOff(request.getValuesMap()))));
+        answer.onCompleted();
+    }
+
+    @Override
+    public void changePluginSettings(ChangePluginSettingsRequest request,
+            StreamObserver<ChangePluginSettingsResponse> answer) {
+        TrialReport report = TrialReport.of(request.getDryRun(),
+                !request.getForce() && !PluginImpacts.switchesOff(request.getValuesMap()));
+        PluginValues all =
+                set(PluginValues.newBuilder().setName(request.getName()).putAllValues(request.getValuesMap()).build(),
+                        report);
+        answer.onNext(
+                ChangePluginSettingsResponse.newBuilder().setSettings(all).addAllImpacts(report.impacts()).build());
+        answer.onCompleted();
+    }
+
+    private PluginValues set(PluginValues request, TrialReport report) {
         String plugin = request.getName();
-        Map<String, PluginSetting> known = settings(plugin);
+        Map<String, PluginSetting> known = settings(plugin, "");
         request.getValuesMap().forEach((key, value) -> objection(plugin, key, value, known).ifPresent(why -> {
             throw Status.INVALID_ARGUMENT.withDescription("setting " + key + " of plugin " + plugin + " " + why)
                     .asRuntimeException();
         }));
         synchronized (locks.computeIfAbsent(plugin, _ -> new Object())) {
-            answer.onNext(change(request));
+            return change(request, report);
         }
-        answer.onCompleted();
     }
 
-    private PluginValues change(PluginValues request) {
+    private PluginValues change(PluginValues request, TrialReport report) {
         String plugin = request.getName();
         stored.apply();
         PluginValues former = PLUGIN_SETTINGS.get(store.view(), plugin).toBuilder().setName(plugin).build();
         PluginValues next = merge(former, request);
-        new SettingsRollout(this::refusal, former, next).run(
+        new SettingsRollout(this::refusal, former, next, report).run(
                 SettingsRollout.nodes(store.view().find(Table.NODES, By.ALL), leaderId, isExecutor(plugin)),
                 () -> store.update(leadership.term(), tx -> put(tx, next)));
         stored.apply();
@@ -116,8 +151,9 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
     }
 
     /** The leader needs no connection to itself, so at least one node tries each change. */
-    private Optional<String> refusal(String nodeId, PluginValues values) {
-        return nodeId.equals(leaderId) ? plugins.trials().trial(values).join() : others.refusal(nodeId, values);
+    private Optional<String> refusal(String nodeId, PluginValues values, TrialReport trial) {
+        return nodeId.equals(leaderId) ? plugins.trials().trial(values, trial).join()
+                : others.refusal(nodeId, values, trial);
     }
 
     private boolean isExecutor(String plugin) {

@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.settings;
 
 import io.grpc.Status;
 import io.osmia.model.FeatureLevel;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
@@ -17,10 +18,13 @@ import java.util.Optional;
  *
  * @param former the stored values
  */
-record SettingsRollout(NodeTrials trials, PluginValues former, PluginValues next) {
+record SettingsRollout(NodeTrials trials, PluginValues former, PluginValues next, TrialReport report) {
 
     /** Older nodes know no trials, and get the values when they are stored. */
     private static final int LEVEL = 6;
+
+    /** Older nodes would keep the values of a dry run. */
+    private static final int DRY_RUN_LEVEL = 7;
 
     /**
      * The nodes that use a plugin, in the order of their trials. The leader comes last, because its plugins act on the whole cluster.
@@ -52,18 +56,23 @@ record SettingsRollout(NodeTrials trials, PluginValues former, PluginValues next
         List<Node> asked = new ArrayList<>();
         try {
             for (Node node : nodes) {
+                if (report.isDryRun() && FeatureLevel.isBelow(node, DRY_RUN_LEVEL)) {
+                    continue;
+                }
                 asked.add(node);
-                Optional<String> refusal = trials.refusal(node.getId(), next);
+                Optional<String> refusal = trials.refusal(node.getId(), next, report);
                 if (refusal.isPresent()) {
                     throw Status.FAILED_PRECONDITION.withDescription("plugin " + next.getName()
                             + " fails with these settings on node " + name(node) + ": " + refusal.get()
                             + "; all nodes keep the former settings").asRuntimeException();
                 }
             }
-            store.run();
+            if (!report.isDryRun()) {
+                store.run();
+            }
         } catch (RuntimeException e) {
             // The answers do not matter: a node that refuses a trial has the stored values too.
-            asked.forEach(node -> trials.refusal(node.getId(), former));
+            asked.forEach(node -> trials.refusal(node.getId(), former, TrialReport.untried()));
             throw e;
         }
     }

@@ -106,7 +106,7 @@ class InstallChecksTest extends PluginsInFelix {
         write(dir.resolve("former.jar"), jar("1.0.0", "[1.2,2)", "changes"));
         new RollbackCopies(own.resolve(".kept")).activated(JarReader.read(dir.resolve("former.jar"), false));
         install("1.1.0", "[1.2,2)", "good");
-        new FolderChanges(plugins, own, Optional::empty).rollback("spread", false);
+        new FolderChanges(plugins, own, Optional::empty).rollback("spread", TrialReport.of(false, false));
         assertThat(running()).containsExactly("1.0.0");
     }
 

@@ -8,6 +8,7 @@ import io.osmia.plugins.internal.PluginService;
 import io.osmia.plugins.internal.ScriptedWorker;
 import io.osmia.plugins.internal.follower.ClusterFollower;
 import io.osmia.plugins.internal.follower.ClusterJars;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.install.FolderChanges.Change;
 import io.osmia.plugins.internal.install.PluginStatus.State;
 import io.osmia.plugins.internal.jar.JarReader;
@@ -52,7 +53,7 @@ class FolderChangesTest extends PluginsInFelix {
     }
 
     private Change install(byte[] jar, boolean update, boolean dryRun) throws ChangeRefused, IOException {
-        return changes.install(Files.write(changes.incoming(), jar), update, dryRun);
+        return changes.install(Files.write(changes.incoming(), jar), update, TrialReport.of(dryRun, update));
     }
 
     private List<String> active() {
@@ -84,18 +85,18 @@ class FolderChangesTest extends PluginsInFelix {
         assertThat(active()).containsExactly("1.0.1");
         assertThat(plugins.table().getFirst().former()).isEqualTo("1.0.0");
 
-        assertThat(changes.rollback("spread", false))
+        assertThat(changes.rollback("spread", TrialReport.of(false, false)))
                 .isEqualTo(new Change("spread", "strategy", "1.0.1", "1.0.0", 0));
         assertThat(active()).containsExactly("1.0.0");
-        changes.rollback("test.spread", false);
+        changes.rollback("test.spread", TrialReport.of(false, false));
         assertThat(active()).containsExactly("1.0.1");
 
-        assertThat(changes.remove("spread", false, false))
+        assertThat(changes.remove("spread", TrialReport.of(false, false), false))
                 .isEqualTo(new Change("spread", "strategy", "1.0.1", "", 0));
         assertThat(active()).isEmpty();
         assertThat(files()).isEmpty();
-        refused("plugin spread not found", () -> changes.remove("spread", false, false));
-        changes.rollback("test.spread", false);
+        refused("plugin spread not found", () -> changes.remove("spread", TrialReport.of(false, false), false));
+        changes.rollback("test.spread", TrialReport.of(false, false));
         assertThat(active()).containsExactly("1.0.1");
     }
 
@@ -103,14 +104,14 @@ class FolderChangesTest extends PluginsInFelix {
     void theShippedOneIsUpdatedAndComesBackAndCannotBeRemoved() throws Exception {
         Files.write(shipped.resolve("spread.jar"), jar("2.0.0"));
         plugins.look();
-        refused("came with the distribution", () -> changes.remove("spread", false, false));
-        refused("no former version", () -> changes.rollback("spread", false));
+        refused("came with the distribution", () -> changes.remove("spread", TrialReport.of(false, false), false));
+        refused("no former version", () -> changes.rollback("spread", TrialReport.of(false, false)));
         install(jar("1.5.0"), true, false);
         assertThat(active()).containsExactly("1.5.0");
-        assertThat(changes.rollback("spread", false).version()).isEqualTo("2.0.0");
+        assertThat(changes.rollback("spread", TrialReport.of(false, false)).version()).isEqualTo("2.0.0");
         assertThat(active()).containsExactly("2.0.0");
-        assertThat(changes.rollback("spread", false).version()).isEqualTo("1.5.0");
-        assertThat(changes.remove("spread", false, false).version()).isEqualTo("2.0.0");
+        assertThat(changes.rollback("spread", TrialReport.of(false, false)).version()).isEqualTo("1.5.0");
+        assertThat(changes.remove("spread", TrialReport.of(false, false), false).version()).isEqualTo("2.0.0");
         assertThat(active()).containsExactly("2.0.0");
     }
 
@@ -120,7 +121,7 @@ class FolderChangesTest extends PluginsInFelix {
         plugins.look();
         for (String version : List.of("1.1.0", "1.1.0", "1.2.0")) {
             install(jar(version), true, false);
-            assertThat(changes.rollback("spread", false))
+            assertThat(changes.rollback("spread", TrialReport.of(false, false)))
                     .isEqualTo(new Change("spread", "strategy", version, "1.0.0", 0));
         }
     }
@@ -132,11 +133,11 @@ class FolderChangesTest extends PluginsInFelix {
         assertThat(install(rebuilt, true, false).formerVersion()).isEqualTo("1.0.0");
         assertThat(install(rebuilt, true, true).formerVersion()).isEmpty();
         assertThat(install(rebuilt, true, false).formerVersion()).isEmpty();
-        assertThat(changes.rollback("spread", false).formerVersion()).isEqualTo("1.0.0");
+        assertThat(changes.rollback("spread", TrialReport.of(false, false)).formerVersion()).isEqualTo("1.0.0");
         install(rebuilt, true, false);
         Files.write(shipped.resolve("spread.jar"), rebuilt);
         plugins.look();
-        assertThat(changes.remove("spread", false, false))
+        assertThat(changes.remove("spread", TrialReport.of(false, false), false))
                 .isEqualTo(new Change("spread", "strategy", "", "1.0.0", 0));
     }
 
@@ -147,8 +148,8 @@ class FolderChangesTest extends PluginsInFelix {
         install(jar("1.0.0"), false, false);
         install(jar("1.0.1"), true, false);
         assertThat(install(jar("1.0.2"), true, true).formerVersion()).isEqualTo("1.0.1");
-        assertThat(changes.rollback("spread", true).version()).isEqualTo("1.0.0");
-        assertThat(changes.remove("spread", true, false).formerVersion()).isEqualTo("1.0.1");
+        assertThat(changes.rollback("spread", TrialReport.of(true, false)).version()).isEqualTo("1.0.0");
+        assertThat(changes.remove("spread", TrialReport.of(true, false), false).formerVersion()).isEqualTo("1.0.1");
         refused("use 'osmia plugin install'", () -> install(
                 TestJars.jar("1.0.0", Map.of(Constants.BUNDLE_SYMBOLICNAME, "test.other")), true, true));
         assertThat(active()).containsExactly("1.0.1");
@@ -182,26 +183,27 @@ class FolderChangesTest extends PluginsInFelix {
         Files.write(own.resolve("future.jar"), TestJars.jar("3.0.0", Map.of(PluginHeaders.SPI, "[2.0,3)")));
         plugins.look();
         assertThat(plugins.table()).extracting(PluginStatus::name).containsExactlyInAnyOrder("half.jar", "spread");
-        changes.remove("half.jar", true, false);
+        changes.remove("half.jar", TrialReport.of(true, false), false);
         assertThat(files()).hasSize(2);
-        changes.remove("half.jar", false, false);
-        assertThat(changes.remove("spread", false, false).formerVersion()).isEqualTo("3.0.0");
+        changes.remove("half.jar", TrialReport.of(false, false), false);
+        assertThat(changes.remove("spread", TrialReport.of(false, false), false).formerVersion()).isEqualTo("3.0.0");
         assertThat(files()).isEmpty();
         assertThat(plugins.table()).isEmpty();
-        refused("half.jar", () -> changes.remove("half.jar", false, false));
+        refused("half.jar", () -> changes.remove("half.jar", TrialReport.of(false, false), false));
     }
 
     @Test
     void anExecutorWithWorkloadsIsRemovedOnlyByForce() throws Exception {
         install(TestJars.jar("1.0.0", EXECUTOR), false, false);
         worker.workloads = 3;
-        refused("manages 3 workloads of this node", () -> changes.remove("spread", false, false));
+        refused("manages 3 workloads of this node",
+                () -> changes.remove("spread", TrialReport.of(false, false), false));
         assertThat(install(TestJars.jar("1.0.1", EXECUTOR), true, false).workloads()).isEqualTo(3);
         worker.refusals.add("it does not find the workload of task x");
         refused("it does not find the workload of task x",
                 () -> install(TestJars.jar("1.0.2", EXECUTOR), true, false));
         assertThat(active()).containsExactly("1.0.1");
-        assertThat(changes.remove("spread", false, true).version()).isEmpty();
+        assertThat(changes.remove("spread", TrialReport.of(false, false), true).version()).isEmpty();
     }
 
     @Test
@@ -210,14 +212,15 @@ class FolderChangesTest extends PluginsInFelix {
         plugins.look();
         install(TestJars.jar("1.0.1", EXECUTOR), true, false);
         for (ThrowingCallable back : List.<ThrowingCallable>of(
-                () -> changes.remove("spread", false, false), () -> changes.rollback("spread", false))) {
+                () -> changes.remove("spread", TrialReport.of(false, false), false),
+                () -> changes.rollback("spread", TrialReport.of(false, false)))) {
             worker.refusals.add("the engine does not answer");
             refused("version 1.0.0, which would come back, is refused: the engine does not answer", back);
             assertThat(active()).containsExactly("1.0.1");
             assertThat(files()).containsExactly("test.spread.jar");
             assertThat(plugins.table()).extracting(PluginStatus::state).containsExactly(State.ACTIVE, State.OVERLAID);
         }
-        assertThat(changes.remove("spread", false, false).version()).isEqualTo("1.0.0");
+        assertThat(changes.remove("spread", TrialReport.of(false, false), false).version()).isEqualTo("1.0.0");
         assertThat(active()).containsExactly("1.0.0");
         assertThat(files()).isEmpty();
     }
@@ -233,9 +236,9 @@ class FolderChangesTest extends PluginsInFelix {
         assertThat(active()).containsExactly("1.0.1");
 
         worker.refusals.add("the engine does not answer");
-        refused("the engine does not answer", () -> changes.remove("spread", false, false));
+        refused("the engine does not answer", () -> changes.remove("spread", TrialReport.of(false, false), false));
         assertThat(active()).containsExactly("1.0.1");
-        assertThat(changes.remove("spread", false, false).version()).isEqualTo("1.0.0");
+        assertThat(changes.remove("spread", TrialReport.of(false, false), false).version()).isEqualTo("1.0.0");
         assertThat(active()).containsExactly("1.0.0");
     }
 
@@ -298,7 +301,7 @@ class FolderChangesTest extends PluginsInFelix {
         assertThat(active()).containsExactly("1.5.0");
         assertThat(follower.differences()).extracting(Plugin::getMessage)
                 .containsExactly("this node has a jar of its own; 'osmia plugin update --all' replaces it");
-        changes.remove("spread", false, false);
+        changes.remove("spread", TrialReport.of(false, false), false);
         follower.follow();
         assertThat(active()).isEmpty();
     }

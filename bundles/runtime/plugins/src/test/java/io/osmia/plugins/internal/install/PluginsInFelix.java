@@ -4,10 +4,12 @@ import io.osmia.plugins.internal.ScriptedWorker;
 import io.osmia.plugins.internal.framework.BundleInstaller;
 import io.osmia.plugins.internal.framework.ComponentFailures;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.roles.PluginTrials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +45,7 @@ public abstract class PluginsInFelix {
     public PluginInstaller plugins;
     @Nullable
     public ScriptedWorker worker;
+    public final List<PluginTrials> trials = new ArrayList<>();
     public Duration ending = AMPLE;
     public final AtomicLong nanos = new AtomicLong();
 
@@ -80,7 +83,7 @@ public abstract class PluginsInFelix {
                 new InstallGate(kind -> Optional.of(Version.valueOf("1.2.0")), () -> Optional.ofNullable(worker),
                         jar -> Optional.empty(), _ -> Optional.empty()),
                 new BundleInstaller(framework(), bound, () -> Optional.ofNullable(worker),
-                        new ComponentFailures(framework(), text -> text)),
+                        new ComponentFailures(framework(), text -> text), () -> trials),
                 new JarOrigins(dir.resolve("own-plugins")),
                 new RollbackCopies(own.resolve(".kept")),
                 new InstallRetries(nanos::get));

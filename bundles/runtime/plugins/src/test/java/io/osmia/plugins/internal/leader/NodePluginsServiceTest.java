@@ -52,7 +52,7 @@ class NodePluginsServiceTest {
     void start() throws Exception {
         leader = new InProcessLeader(leading);
         orders.up(leader.as("worker"));
-        orders.serve(receivers, _ -> new CompletableFuture<>(), rules -> receivers.rules.add(rules.getSigned()));
+        orders.serve(receivers, (_, _) -> new CompletableFuture<>(), rules -> receivers.rules.add(rules.getSigned()));
         assertThat(receivers.rules.poll(10, TimeUnit.SECONDS)).as("it has called").isFalse();
     }
 

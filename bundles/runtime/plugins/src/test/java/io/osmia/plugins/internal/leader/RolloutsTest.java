@@ -68,7 +68,7 @@ class RolloutsTest {
         for (String name : List.of("a", "b", "c")) {
             CompletableFuture<Boolean> connected = new CompletableFuture<>();
             PluginOrders orders = new PluginOrders();
-            orders.serve(new Receivers(name), _ -> new CompletableFuture<>(), rules -> connected.complete(true));
+            orders.serve(new Receivers(name), (_, _) -> new CompletableFuture<>(), rules -> connected.complete(true));
             orders.up(leader.as(name));
             nodes.add(orders);
             connected.get(10, TimeUnit.SECONDS);

@@ -1,6 +1,7 @@
 package io.osmia.plugins.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.install.PluginsInFelix;
 import io.osmia.plugins.internal.jar.TestJars;
 import io.osmia.roles.PluginConfiguration;
@@ -27,7 +28,7 @@ class LocalSettingsTest extends PluginsInFelix implements PluginConfiguration {
         plugins.look();
         settings = new LocalSettings(plugins, this);
         store("old");
-        assertThat(settings.trial(values("spread", "new")).join()).isEmpty();
+        assertThat(settings.trial(values("spread", "new"), TrialReport.untried()).join()).isEmpty();
     }
 
     @Test
@@ -41,13 +42,13 @@ class LocalSettingsTest extends PluginsInFelix implements PluginConfiguration {
     @Test
     void aTrialEndsWithTheConnectionToTheLeader() {
         settings.endTrials();
-        settings.trial(values("absent", "any")).join(); // waits for the call before it
+        settings.trial(values("absent", "any"), TrialReport.untried()).join(); // waits for the call before it
         assertThat(delivered).containsExactly("old", "new", "old");
     }
 
     @Test
     void aManagerThatLacksASecretYetDoesNotTryIt() {
-        assertThat(settings.trial(values("spread", "secret:new")).join()).isEmpty();
+        assertThat(settings.trial(values("spread", "secret:new"), TrialReport.untried()).join()).isEmpty();
         assertThat(delivered).containsExactly("old", "new", "old");
     }
 

@@ -3,6 +3,7 @@ package io.osmia.plugins.internal.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.model.FeatureLevel;
+import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
@@ -18,6 +19,7 @@ class SettingsRolloutTest {
             List.of(node("a", NodeRole.MANAGER, 6), node("b", NodeRole.WORKER, 6), node("c", NodeRole.MANAGER, 6));
 
     private final List<String> events = new ArrayList<>();
+    private TrialReport report = TrialReport.of(false, true);
 
     private static Node node(String id, NodeRole role, int level) {
         Node.Builder node = Node.newBuilder().setId(id).setRole(role);
@@ -28,10 +30,10 @@ class SettingsRolloutTest {
 
     private SettingsRollout refusedBy(String refusing) {
         PluginValues.Builder values = PluginValues.newBuilder().setName("acme");
-        return new SettingsRollout((node, tried) -> {
+        return new SettingsRollout((node, tried, _) -> {
             events.add(node + " " + tried.getValuesOrThrow("key"));
             return Optional.of("no").filter(_ -> node.equals(refusing));
-        }, values.putValues("key", "old").build(), values.putValues("key", "new").build());
+        }, values.putValues("key", "old").build(), values.putValues("key", "new").build(), report);
     }
 
     @Test
@@ -58,5 +60,14 @@ class SettingsRolloutTest {
             throw new IllegalStateException("no majority");
         })).hasMessage("no majority");
         assertThat(events).containsExactly("a new", "b new", "c new", "a old", "b old", "c old");
+    }
+
+    @Test
+    void aDryRunStoresNothingAndLeavesOutNodesThatWouldKeepItsValues() {
+        report = TrialReport.of(true, true);
+        refusedBy("none").run(List.of(node("older", NodeRole.WORKER, 6), node("a", NodeRole.MANAGER, 7)),
+                () -> events.add("stored"));
+
+        assertThat(events).containsExactly("a new");
     }
 }

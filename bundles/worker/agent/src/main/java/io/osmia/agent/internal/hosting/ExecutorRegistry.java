@@ -6,6 +6,7 @@ import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.api.executor.TaskValidator;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.ImageReference;
@@ -288,6 +289,12 @@ public final class ExecutorRegistry {
         return offers;
     }
 
+    /** The executors that check submitted specs, available or not. */
+    public List<Offer> validators() {
+        return executors.stream().filter(one -> one.executor() instanceof TaskValidator)
+                .flatMap(one -> one.describe().map(description -> new Offer(one, description)).stream()).toList();
+    }
+
     /** The available executors that implement this optional interface. */
     public <T> List<T> able(Class<T> feature) {
         return executors.stream()
@@ -429,7 +436,7 @@ public final class ExecutorRegistry {
         return List.copyOf(claims.values());
     }
 
-    private ExecutorClaims claims(ExecutorDescription executor) {
+    public ExecutorClaims claims(ExecutorDescription executor) {
         Set<String> images = executor.images().stream()
                 .map(image -> ImageReference.parse(image).map(ImageReference::repository).orElse(image))
                 .collect(Collectors.toCollection(HashSet::new));

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -134,7 +135,7 @@ public final class HandOver implements ExecutorExchange {
         }
 
         @Override
-        public Optional<String> takenOver(long bundle, Duration bound) {
+        public Optional<String> takenOver(long bundle, Duration bound, Supplier<Optional<String>> veto) {
             long deadline = RunningTime.nanos() + bound.plus(PER_WORKLOAD.multipliedBy(workloads(kind))).toNanos();
             try {
                 while (true) {
@@ -145,7 +146,7 @@ public final class HandOver implements ExecutorExchange {
                                 ? Optional.of("it offers no executor; the node's log may say why")
                                 : Optional.empty();
                     }
-                    Optional<String> refusal = refusal(newcomer.get(), deadline);
+                    Optional<String> refusal = refusal(newcomer.get(), deadline).or(veto);
                     if (refusal.isEmpty() && executors.admit(newcomer.get())) {
                         open = false;
                         LOG.info("executor {}: {} workloads handed over to it in {} ms", newcomer.get(),
