@@ -85,7 +85,7 @@ abstract class MachineCases {
             assertThat(Perl.reachable(hosts.node(hosts.client()), published)).isEmpty();
             hosts.sh(host, "iptables -D DOCKER-USER 1");
         }
-        hosts.sh(1, "nft delete table ip osm_node; iptables -D FORWARD -o osm0 -m comment --comment osmia -j ACCEPT");
+        hosts.sh(1, "nft delete table ip osm_node; iptables -D FORWARD -o osm0 -j ACCEPT");
         await("the port is open again", () -> !hosts.ask(hosts.client(), "10.0.5.1:8012").isEmpty());
     }
 
@@ -123,6 +123,43 @@ abstract class MachineCases {
             assertThat(hosts.sh(2, "nft list table ip left")).contains("packets 0 ");
         } finally {
             hosts.sh(2, "nft delete table ip left");
+        }
+    }
+
+    /** The neighbour answers as EC2's metadata service does, whose hop limit of 2 admits the containers on Docker's bridge. */
+    @Test
+    void aTaskIsOneHopBehindItsMachine() throws Exception {
+        Task task = cluster.task("near", 3, Perl.GREETER, "--publish", "8017:80");
+        String neighbour = hosts.address(hosts.client()) + ":53";
+        String limit = "echo %d >/proc/sys/net/ipv4/ip_default_ttl";
+        try {
+            hosts.sh(hosts.client(), limit.formatted(2));
+            assertThat(Perl.reachable(inside(task), neighbour)).containsExactly(neighbour);
+
+            hosts.sh(hosts.client(), limit.formatted(1));
+            assertThat(Perl.reachable(hosts.node(3), neighbour)).containsExactly(neighbour);
+            assertThat(Perl.reachable(inside(task), neighbour)).isEmpty();
+        } finally {
+            hosts.sh(hosts.client(), limit.formatted(64));
+        }
+    }
+
+    /** Oracle Cloud's images have such a rule. */
+    @Test
+    void aMachineThatRejectsLinkLocalOutputReachesItsPublishedPorts() throws Exception {
+        String rejection = "OUTPUT -d 169.254.0.0/16 -p tcp -j REJECT --reject-with tcp-reset";
+        List<Integer> backends = List.of(1, 2);
+        for (int host : backends) {
+            hosts.sh(host, "iptables -A " + rejection);
+        }
+        cluster.task("local", 3, Perl.GREETER, "--publish", "8018:80");
+
+        for (int host : backends) {
+            await("the machine reaches the port", () -> !hosts.ask(host, "127.0.0.1:8018").isEmpty());
+            assertThat(hosts.ask(host, hosts.address(host) + ":8018")).isNotEmpty();
+            assertThat(hosts.sh(host, "iptables -S OUTPUT").lines())
+                    .endsWith("-A OUTPUT -d 169.254.111.115/32 -j ACCEPT", "-A " + rejection);
+            hosts.sh(host, "iptables -D " + rejection);
         }
     }
 }

@@ -16,15 +16,18 @@ import java.util.stream.Stream;
 /**
  * Two rules in the FORWARD chain of iptables that accept the gateway's packets. Docker and ufw give that chain the policy DROP, which
  * no rule of another table can overrule. The two stand last, so DOCKER-USER and the operator's own rules decide first.
+ * Each backend that gets them also gets the {@link LinkLocalExemption}.
  */
 public final class ForwardChains {
 
     /** Lists the tables that the legacy backend has loaded. */
     static final Path LEGACY_TABLES = MachineFacts.NET.resolve("ip_tables_names");
 
-    private static final String COMMENT = "-m comment --comment osmia";
+    /** Marks the rules of releases up to 1.1.0. It needs the kernel module xt_comment, which RHEL 10 often lacks. */
+    private static final String FORMER_COMMENT = "-m comment --comment osmia";
+
     private static final List<String> RULES = Stream.of("-i", "-o")
-            .map(side -> "-A FORWARD " + side + " " + Gateway.MACHINE_LINK + " " + COMMENT + " -j ACCEPT")
+            .map(side -> "-A FORWARD " + side + " " + Gateway.MACHINE_LINK + " -j ACCEPT")
             .toList();
 
     /** Matches the jumps to the operator's rules. ufw appends its own when it is enabled, which may be after the node's start. */
@@ -89,9 +92,9 @@ public final class ForwardChains {
             List<String> effective = rules.subList(0, end);
             intact &= inPlace(effective);
             if (!chain.isEmpty() && !inPlace(effective)) {
-                if (rules.stream().skip(end).anyMatch(rule -> rule.contains(COMMENT))) {
+                if (rules.stream().skip(end).anyMatch(ForwardChains::isOwn)) {
                     delete(program, rules);
-                    effective = effective.stream().filter(rule -> !rule.contains(COMMENT)).toList();
+                    effective = effective.stream().filter(rule -> !isOwn(rule)).toList();
                 }
                 int position = effective.size();
                 for (String rule : RULES) {
@@ -100,6 +103,7 @@ public final class ForwardChains {
                 // Only now, so that traffic never stops. Of equal rules, iptables deletes the first.
                 delete(program, effective);
             }
+            intact &= new LinkLocalExemption(machine, program).repair();
         }
         return intact;
     }
@@ -110,8 +114,8 @@ public final class ForwardChains {
      * @param rules those before any catch-all refusal
      */
     private static boolean inPlace(List<String> rules) {
-        return rules.stream().filter(rule -> rule.contains(COMMENT)).toList().equals(RULES)
-                && rules.stream().dropWhile(rule -> !rule.contains(COMMENT)).noneMatch(OPERATOR.asMatchPredicate());
+        return rules.stream().filter(ForwardChains::isOwn).toList().equals(RULES)
+                && rules.stream().dropWhile(rule -> !isOwn(rule)).noneMatch(OPERATOR.asMatchPredicate());
     }
 
     /**
@@ -122,6 +126,10 @@ public final class ForwardChains {
         return machine.shows(program, "--wait", "10", "-S", "FORWARD");
     }
 
+    private static boolean isOwn(String rule) {
+        return RULES.contains(rule) || rule.contains(FORMER_COMMENT);
+    }
+
     private static List<String> rules(String chain) {
         return chain.lines().filter(line -> line.startsWith("-A ")).toList();
     }
@@ -129,7 +137,7 @@ public final class ForwardChains {
     /** Deletes the node's rules by content, since a concurrent change by Docker would shift their numbers. */
     private void delete(String program, List<String> rules) throws IOException, InterruptedException {
         for (String rule : rules) {
-            if (rule.contains(COMMENT)) {
+            if (isOwn(rule)) {
                 run(program, rule.replaceFirst("-A", "-D"));
             }
         }
@@ -142,6 +150,7 @@ public final class ForwardChains {
     void remove() throws IOException, InterruptedException {
         for (String program : programs()) {
             delete(program, rules(chain(program)));
+            new LinkLocalExemption(machine, program).remove();
         }
     }
 }

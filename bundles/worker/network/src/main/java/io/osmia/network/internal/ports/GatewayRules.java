@@ -29,6 +29,8 @@ public final class GatewayRules {
      * network. Untracked packets are DNS queries for a spare name server. The relay for IPv6 connects from within the gateway, and
      * gets its orders and the segments of {@code TcpResets} on loopback. TCP's segment size is lowered to the network's MTU, since
      * a task on a node of an earlier version may announce a larger one.
+     * c_hops gives back the hop that the gateway takes from replies with a low TTL, so a task is as near as a container on Docker's
+     * bridge. EC2's metadata service admits containers by that distance; the machine still drops a reply with a TTL of 1.
      */
     private static final String FRAME = """
               map ports { type inet_proto . inet_service : verdict; }
@@ -40,7 +42,11 @@ public final class GatewayRules {
                 meta l4proto . th dport vmap @ports
               }
               chain c_pre { type nat hook prerouting priority -100; iifname "%1$s" ip daddr %2$s goto c_published; }
-              chain c_relayed { type nat hook output priority -100; ip daddr %4$s goto c_published; }
+              chain c_hops { type filter hook prerouting priority -150;
+              ip ttl 2 iifname "%1$s" ct direction reply ip ttl set 3
+              ip ttl 1 iifname "%1$s" ct direction reply ip ttl set 2
+            }
+            chain c_relayed { type nat hook output priority -100; ip daddr %4$s goto c_published; }
               chain c_post { type nat hook postrouting priority 100;
                 oifname "%1$s" snat to %2$s
                 ct status dnat ct mark != 1 masquerade

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ForwardChainsTest {
 
-    private static final String IN = "FORWARD -i osm0 -m comment --comment osmia -j ACCEPT";
+    private static final String IN = "FORWARD -i osm0 -j ACCEPT";
     private static final String OUT = IN.replace("-i", "-o");
     private static final String USER = "FORWARD -j DOCKER-USER";
 
@@ -29,7 +29,8 @@ class ForwardChainsTest {
             }
             if (command.contains("-S")) {
                 return "-P FORWARD DROP\n"
-                        + String.join("", Arrays.stream(rules).map(rule -> "-A " + rule + "\n").toList());
+                        + String.join("", Arrays.stream(rules).filter(rule -> rule.startsWith(command.getLast()))
+                                .map(rule -> "-A " + rule + "\n").toList());
             }
             changes.add(String.join(" ", command).replace(" --wait 10", ""));
             return "";
@@ -45,7 +46,7 @@ class ForwardChainsTest {
 
         @Override
         public String run(String input, List<String> command) {
-            listings += command.contains("-S") ? 1 : 0;
+            listings += command.getLast().equals("FORWARD") ? 1 : 0;
             return command.contains("--version") ? "nf_tables" : chain;
         }
 
@@ -95,7 +96,7 @@ class ForwardChainsTest {
 
     @Test
     void theRulesOfAnEarlierVersionAreReplaced() throws Exception {
-        String former = IN.replace("osm0", "osm+");
+        String former = IN.replace("osm0", "osm0 -m comment --comment osmia");
         assertThat(changes(former, USER)).containsExactly(inserted(IN, 3), inserted(OUT, 4), "iptables -D " + former);
     }
 
@@ -116,5 +117,26 @@ class ForwardChainsTest {
         Files.writeString(dir.resolve("tables"), "nat\nfilter\n");
         assertThat(changes()).extracting(change -> change.split(" ", 2)[0])
                 .containsExactly("iptables", "iptables", "iptables-legacy", "iptables-legacy");
+    }
+
+    /** RHEL 10 has the matches of iptables, such as xt_comment, in a package that is often absent. */
+    @Test
+    void theRulesNeedNoMatchModule() throws Exception {
+        assertThat(changes()).hasSize(2).noneMatch(change -> change.contains(" -m "));
+    }
+
+    @Test
+    void theGatewayIsExemptOnlyWhileARuleRestrictsLinkLocalOutput() throws Exception {
+        String operators = "OUTPUT -p tcp -m tcp --dport 25 -j DROP";
+        String cloud = "OUTPUT -d 169.254.0.0/16 -j InstanceServices";
+        String exemption = "OUTPUT -d 169.254.111.115/32 -j ACCEPT";
+        String insertion = "iptables -I OUTPUT 2 -d 169.254.111.115/32 -j ACCEPT";
+
+        assertThat(changes(IN, OUT, operators)).isEmpty();
+        assertThat(changes(IN, OUT, operators, cloud)).containsExactly(insertion);
+        assertThat(changes(IN, OUT, operators, exemption, cloud)).isEmpty();
+        assertThat(changes(IN, OUT, operators, cloud, exemption)).containsExactly("iptables -D " + exemption,
+                insertion);
+        assertThat(changes(IN, OUT, exemption)).containsExactly("iptables -D " + exemption);
     }
 }
