@@ -57,7 +57,26 @@ final class LogSettings {
         // Podman's default driver may be journald, which ignores the size.
         boolean toFile = DOCKER_FILES.contains(driver.name()) || (driver.name().isEmpty() && size > 0);
         Json.addUnlessEmpty(log, "driver", toFile ? FILE : driver.name());
+        if (log.has("driver")) {
+            dropUnusedTag(log, Json.text(log, "driver"));
+        }
         request.add("log_configuration", log);
+    }
+
+    /** Adapts a request that has a tag and leaves the driver to Podman. */
+    static void adaptToDefaultDriver(JsonObject request, PodmanInfo info)
+            throws UnavailableException, InterruptedException {
+        JsonObject log = Json.object(request, "log_configuration");
+        if (log.has("options") && !log.has("driver")) {
+            dropUnusedTag(log, Json.text(Json.object(info.get(), "host"), "logDriver"));
+        }
+    }
+
+    /** Only the journal stores a tag. With other drivers Podman 6 refuses the option, which earlier versions ignore. */
+    private static void dropUnusedTag(JsonObject log, String driver) {
+        if (!driver.equals("journald")) {
+            log.remove("options");
+        }
     }
 
     /** Bounds a log file unless the task or Podman's configuration does. Other drivers ignore the size. */

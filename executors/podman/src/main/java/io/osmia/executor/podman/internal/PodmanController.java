@@ -73,6 +73,7 @@ final class PodmanController implements TaskController {
         JsonObject request = ContainerRequest.of(now, specDigest, image.name(), health, host.network());
         HostGateway.resolveIn(request);
         LogSettings.bound(request);
+        LogSettings.adaptToDefaultDriver(request, host.api().info());
         Limits.adaptTo(Path.of("/sys/fs/cgroup/cgroup.controllers"), request);
         DockerDefaults.addTo(request, host.api().socket());
         host.files().write(now);

@@ -262,4 +262,13 @@ class ContainerRequestTest {
                 .isInstanceOfSatisfying(ExecutorException.class, e -> assertThat(e.temporary()).isFalse())
                 .hasMessageContaining(text);
     }
+
+    @Test
+    void aFileGetsNoTagSincePodman6RefusesIt() throws ExecutorException {
+        for (String driver : List.of("json-file", "local", "k8s-file", "journald")) {
+            JsonObject request = new JsonObject();
+            LogSettings.addTo(request, new Driver(driver, Map.of("tag", "web")));
+            assertThat(request.toString().contains("tag")).as(driver).isEqualTo(driver.equals("journald"));
+        }
+    }
 }

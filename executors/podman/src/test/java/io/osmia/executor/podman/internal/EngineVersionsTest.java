@@ -2,7 +2,9 @@ package io.osmia.executor.podman.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import com.google.gson.JsonObject;
 import io.osmia.api.ResourceAmounts;
+import io.osmia.api.executor.Driver;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Recovery;
@@ -15,9 +17,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,7 +157,8 @@ class EngineVersionsTest {
 
     @Test
     void swappinessIsRefusedWhereThereIsNone() throws Exception {
-        podman.answer("GET /info", "{\"host\":{\"cgroupVersion\":\"v2\"}}");
+        podman.answer("GET /info", "{\"host\":{\"cgroupVersion\":\"v2\"},\"plugins\":{\"log\":[\"none\"]}}");
+        Awaitility.await("the former answer is replaced").until(() -> !executor.describe().plugins().isEmpty());
         podman.answer("POST /containers/create", "{\"Id\":\"c1\"}");
         assertThatThrownBy(() -> limited(10).prepare()).hasMessageContaining("no memory swappiness");
         limited(-1).prepare();
@@ -177,5 +183,37 @@ class EngineVersionsTest {
         podman.answer("GET " + container + "/logs", "\u0003\0\0\0\0\0\0\u0004oops");
         assertThatThrownBy(() -> executor.read(handle(), OutputRequest.ALL.following(), line -> true))
                 .hasMessageContaining("oops");
+    }
+
+    @Test
+    @Tag("slow")
+    void aSlowDescriptionIsRequestedOnceAndItsLateAnswerCounts() throws Exception {
+        CompletableFuture<String> description = new CompletableFuture<>();
+        AtomicInteger requests = new AtomicInteger();
+        podman.answer("GET /info", 200, () -> {
+            requests.incrementAndGet();
+            return description.join();
+        });
+        Awaitility.await().until(() -> requests.get() == 1);
+        assertThatThrownBy(() -> limited(10).prepare()).isInstanceOf(UnavailableException.class);
+
+        description.complete("{\"host\":{\"cgroupVersion\":\"v2\"}}");
+
+        assertThatThrownBy(() -> limited(10).prepare()).hasMessageContaining("no memory swappiness");
+        assertThat(requests).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"journald, true", "k8s-file, false"})
+    void theDefaultLogDriverDecidesAboutATag(String driver, boolean kept) throws Exception {
+        podman.answer("GET /info", "{\"host\":{\"logDriver\":\"" + driver + "\"}}");
+        JsonObject request = new JsonObject();
+        LogSettings.addTo(request, new Driver("", Map.of("tag", "web")));
+
+        try (PodmanApi api = new PodmanApi(dir.resolve("s"))) {
+            LogSettings.adaptToDefaultDriver(request, api.info());
+        }
+
+        assertThat(request.toString().contains("tag")).isEqualTo(kept);
     }
 }

@@ -25,13 +25,16 @@ record EngineImages(Path socket) {
     private static final Duration READING = Duration.ofSeconds(10);
     private static final Duration REMOVING = Duration.ofMinutes(2);
 
+    /** Podman keeps working on a description that its client has given up, so a repetition would only add to its load. */
+    private static final Duration DESCRIBING = Duration.ofMinutes(5);
+
     static Optional<EngineImages> of(Executor executor) {
         return executor instanceof EngineSocket engine ? engine.engineSocket().map(EngineImages::new)
                 : Optional.empty();
     }
 
     Optional<EngineFolders> folders() throws IOException {
-        return EngineFolders.of(get("/info").orElseGet(JsonObject::new), EngineFolders.CONTAINERD_CONFIG);
+        return EngineFolders.of(get("/info", DESCRIBING).orElseGet(JsonObject::new), EngineFolders.CONTAINERD_CONFIG);
     }
 
     /** The image with all of its names, tags first. */
@@ -75,8 +78,12 @@ record EngineImages(Path socket) {
     }
 
     private Optional<JsonElement> get(String path) throws IOException {
+        return get(path, READING);
+    }
+
+    private Optional<JsonElement> get(String path, Duration timeLimit) throws IOException {
         try {
-            return call("GET " + path, READING).map(JsonParser::parseString);
+            return call("GET " + path, timeLimit).map(JsonParser::parseString);
         } catch (JsonParseException e) {
             throw new IOException("the engine does not answer with JSON", e);
         }

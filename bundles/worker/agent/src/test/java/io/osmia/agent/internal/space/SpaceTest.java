@@ -8,6 +8,11 @@ import io.osmia.wire.osmia.DiskSpace;
 import io.osmia.wire.osmia.GetRemovedOutputRequest;
 import io.osmia.wire.osmia.RemovedOutput;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -15,6 +20,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,5 +91,22 @@ class SpaceTest {
         meter.engineFolders(new EngineFolders(dir, dir));
         assertThat(meter.judge(List.of(), 0).toString()).doesNotContain("snap");
         assertThat(snap.objectionTo(Path.of("/home/anna/osmia"))).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void aSlowDescriptionOfTheEngineIsAwaited() throws Exception {
+        Path socket = dir.resolve("s");
+        try (ServerSocketChannel engine = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            engine.bind(UnixDomainSocketAddress.of(socket));
+            var folders = new FutureTask<>(new EngineImages(socket)::folders);
+            Thread.startVirtualThread(folders);
+            try (SocketChannel call = engine.accept()) {
+                assertThat(folders).failsWithin(Duration.ofSeconds(11)).withThrowableOfType(TimeoutException.class);
+                call.write(StandardCharsets.UTF_8
+                        .encode("HTTP/1.1 200 OK\r\nContent-Length: 22\r\n\r\n{\"DockerRootDir\":\"/d\"}"));
+                assertThat(folders.get(10, TimeUnit.SECONDS)).map(EngineFolders::data).contains(Path.of("/d"));
+            }
+        }
     }
 }
