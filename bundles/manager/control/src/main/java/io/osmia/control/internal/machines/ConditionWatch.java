@@ -126,7 +126,8 @@ final class ConditionWatch implements AutoCloseable {
             case MEMORY_LOW -> Problem.warning(MEMORY_LOW_CODE, "node", id, name, cause)
                     .next("See which tasks use the memory.", "osmia node top " + id);
             case PRESSURE -> Problem.warning(PRESSURE_CODE, "node", id, name, withTaskNames(cause, name))
-                    .next("Roll back, limit or move the services that load the machine.", "osmia node top " + id);
+                    .next("Roll back, limit or move the services or other programs that load the machine.",
+                            "osmia node top " + id);
             case CLOCK_OFF -> Problem.warning(CLOCK_OFF_CODE, "node", id, name, cause)
                     .next("Synchronize the clocks, on this machine and on the leader's.", "timedatectl set-ntp true");
         };

@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.pressure;
 
+import io.osmia.agent.internal.session.MachineMemory;
 import io.osmia.agent.internal.usage.UsageMeter.Sample;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -22,6 +23,7 @@ public final class PressureWatch {
     private static final int NAMED = 3;
 
     private final Supplier<KernelCounters> kernel;
+    private final TaskLoad.Capacity capacity;
     private final Tasks tasks;
 
     // Only the thread that calls look uses these.
@@ -29,15 +31,18 @@ public final class PressureWatch {
     private List<Shortage> lasting = List.of();
     private @Nullable KernelCounters counters;
     private Map<String, Sample> samples = Map.of();
+    private double periodSeconds;
     private List<String> heaviest = List.of();
 
     private volatile @Nullable String condition;
 
     public PressureWatch(Tasks tasks) {
-        this(() -> KernelCounters.read(Path.of("/")), tasks);
+        this(() -> KernelCounters.read(Path.of("/")),
+                new TaskLoad.Capacity(Runtime.getRuntime().availableProcessors(), MachineMemory.total()), tasks);
     }
 
-    PressureWatch(Supplier<KernelCounters> kernel, Tasks tasks) {
+    PressureWatch(Supplier<KernelCounters> kernel, TaskLoad.Capacity capacity, Tasks tasks) {
+        this.capacity = capacity;
         this.kernel = kernel;
         this.tasks = tasks;
     }
@@ -66,7 +71,12 @@ public final class PressureWatch {
         Shortage cause = lasting.getFirst();
         // With cgroup v1 an engine may count no bytes at all, but I/O also costs CPU time.
         boolean uncounted = cause == Shortage.IO && samples.values().stream().allMatch(task -> task.diskBytes() == 0);
-        rank(uncounted ? Shortage.CPU : cause, before);
+        if (TaskLoad.between(before, samples, periodSeconds).contributesTo(cause, capacity)) {
+            rank(uncounted ? Shortage.CPU : cause, before);
+        } else if (cause != Shortage.OOM_KILLS && !before.isEmpty() && !samples.isEmpty()) {
+            // The names stay after a kill, which leaves the culprit small, and in a period without figures.
+            heaviest = List.of();
+        }
         condition = cause.text() + (heaviest.isEmpty() ? "" : "; heaviest tasks: " + String.join(", ", heaviest));
     }
 
@@ -74,6 +84,7 @@ public final class PressureWatch {
         KernelCounters from = counters;
         KernelCounters to = kernel.get();
         counters = to;
+        periodSeconds = from == null ? 0 : (to.uptime() - from.uptime()) / 1e6;
         return from == null ? List.of()
                 : Stream.of(Shortage.values()).filter(shortage -> shortage.showsBetween(from, to)).toList();
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ class PressureWatchTest {
     private static final KernelCounters THRASHING = new KernelCounters(100, 0, 99, 40, 80, 0);
     private static final KernelCounters KILLING = new KernelCounters(100, 50, 30, 0, 0, 7);
 
+    /** Percent of a CPU, MiB, and bytes in a period of 100 microseconds. */
     private record Load(long cpu, long memory, long disk) {}
 
     private Map<String, Load> loads =
@@ -29,7 +31,7 @@ class PressureWatchTest {
     private final Map<String, Sample> samples = new HashMap<>();
     private KernelCounters total = CALM;
     private int readings;
-    private final PressureWatch watch = new PressureWatch(() -> total, () -> {
+    private final PressureWatch watch = new PressureWatch(() -> total, new TaskLoad.Capacity(2, 1L << 30), () -> {
         readings++;
         return Map.copyOf(samples);
     });
@@ -53,8 +55,8 @@ class PressureWatchTest {
 
     private void use(String id, Load load) {
         Sample last = samples.getOrDefault(id, new Sample(0, TaskUsage.getDefaultInstance(), 0));
-        TaskUsage usage = TaskUsage.newBuilder().setCpuNanos(last.usage().getCpuNanos() + load.cpu())
-                .setMemoryBytes(load.memory()).build();
+        TaskUsage usage = TaskUsage.newBuilder().setCpuNanos(last.usage().getCpuNanos() + load.cpu() * 1000)
+                .setMemoryBytes(load.memory() << 20).build();
         samples.put(id, new Sample(0, usage, last.diskBytes() + load.disk()));
     }
 
@@ -126,5 +128,20 @@ class PressureWatchTest {
                 waits.formatted(7));
 
         assertThat(KernelCounters.read(root)).isEqualTo(new KernelCounters(2_500_000, 0, 7, 0, 80, 4));
+    }
+
+    @Test
+    void loadFromOutsideNamesNoIdleTask() throws InterruptedException {
+        loads = Map.of("idle", new Load(1, 5, 1));
+        for (KernelCounters load : List.of(SPINNING, WRITING, THRASHING, KILLING)) {
+            assertThat(after(3, load)).isNotEmpty().doesNotContain("idle");
+        }
+    }
+
+    @Test
+    void aTaskThatCalmsDownIsNoLongerNamed() throws InterruptedException {
+        assertThat(after(3, SPINNING)).endsWith(": spin");
+        loads = Map.of();
+        assertThat(after(1, SPINNING)).isEqualTo("processes keep waiting for a CPU");
     }
 }
