@@ -6,6 +6,7 @@ import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Mount;
+import io.osmia.api.executor.Privileges;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.Registration;
@@ -65,8 +66,23 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
                             ? Mount.bind(source.toString(), mount.target(), mount.readOnly())
                             : mount)
                     .toList();
-            return mapped.with(mapped.workload().toBuilder().mounts(mounts).build());
+            return mapped.with(mapped.workload().toBuilder().mounts(mounts)
+                    .privileges(withSocketAccess(task, mapped.workload().privileges())).build());
         }).orElse(mapped);
+    }
+
+    /**
+     * SELinux lets no confined container connect to a process of the machine, whatever the label of the socket's file. So the container
+     * runs unconfined, unless its service has SELinux options of its own.
+     */
+    private Privileges withSocketAccess(Task task, Privileges given) {
+        boolean onEngine = executors.forTask(task).filter(offer -> offer.description().honours().contains("privileges"))
+                .flatMap(NodeSockets::socket).isPresent();
+        if (!onEngine || !given.seLinux().equals(Privileges.SeLinux.DEFAULT)) {
+            return given;
+        }
+        return new Privileges(given.credentialSpec(), new Privileges.SeLinux(true, "", "", "", ""), given.seccomp(),
+                given.appArmor(), given.noNewPrivileges(), given.host());
     }
 
     private Optional<Path> source(Task task) {
