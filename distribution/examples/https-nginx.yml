@@ -4,14 +4,14 @@
 services:
   # Its tasks wait for the certificate, so another service answers the CA.
   https:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     command: nginx -c /https
     ports: ["443:443"]
     configs: [https]
     secrets: [certificate]
     labels: {osmia.on-secret-renewal: SIGHUP}
   http:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     command: nginx -c /http
     ports: ["80:80"]
     configs: [http]

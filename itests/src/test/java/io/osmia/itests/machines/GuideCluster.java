@@ -22,11 +22,13 @@ final class GuideCluster {
     private static final Path GUIDE = Path.of("../distribution/docs/production.md");
     private static final Pattern BLOCK = Pattern.compile("(?m)^    # on (.*)\n((?:    .*\n)+)");
 
-    /** Takes the place of a registry. */
+    /** Takes the place of a registry. It has the tags of the last release too. */
     private static final String IMAGES = """
             docker import -c 'CMD ["nginx"]' -c 'STOPSIGNAL QUIT' /media/nginx.tar docker.io/library/nginx:alpine
             docker tag nginx:alpine docker.io/library/nginx:1.28-alpine
             docker import -c 'ENTRYPOINT ["/traefik"]' /media/traefik.tar docker.io/library/traefik:v3.7
+            docker tag nginx:alpine docker.io/library/nginx:1.30-alpine
+            docker tag traefik:v3.7 docker.io/library/traefik:v3.8
             docker import -c 'CMD ["sh", "-e", "/start"]' -c 'STOPSIGNAL INT' /media/postgres.tar docker.io/library/postgres
             """;
 

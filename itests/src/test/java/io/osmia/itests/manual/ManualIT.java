@@ -69,7 +69,7 @@ class ManualIT {
         Distribution.Result result = Distribution.osmia("stack", "config", "-c", file.toString());
 
         assertThat(result.err()).isEmpty();
-        assertThat(result.out()).contains("image: nginx:1.27-alpine");
+        assertThat(result.out()).contains("image: nginx:1.30-alpine");
     }
 
     @Test

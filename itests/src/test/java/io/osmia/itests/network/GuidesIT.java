@@ -55,7 +55,7 @@ class GuidesIT {
         Files.createDirectory(redis.resolve("data"));
         images.build("redis", redis, "redis-server", "--protected-mode",
                 "no", "--dir", "/data");
-        for (String tag : List.of("alpine", "1.27-alpine", "1.28-alpine")) {
+        for (String tag : List.of("alpine", "1.27-alpine", "1.28-alpine", "1.30-alpine")) {
             docker.post("/images/nginx/tag?repo=nginx&tag=" + tag, "");
         }
         docker.post("/images/redis/tag?repo=redis&tag=7-alpine", "");
@@ -117,7 +117,7 @@ class GuidesIT {
         // Traefik needs the dynamic loader, which comes with env.
         Path archive = BusyboxRoot.archive(new Images(docker, dir).with("traefik", traefik.toString(), "env"));
         cluster.hosts().sh(1,
-                "docker -H %s import -c 'ENTRYPOINT [\"%s\"]' %s traefik:v3.7".formatted(docker.host(), traefik,
+                "docker -H %s import -c 'ENTRYPOINT [\"%s\"]' %s traefik:v3.8".formatted(docker.host(), traefik,
                         archive));
 
         play("https.md");

@@ -1,7 +1,7 @@
 # The stack "routes". To change it:  osmia route stack >routes.yml;  osmia route enable --stack routes.yml
 services:
   proxy:
-    image: traefik:v3.7
+    image: traefik:v3.8
     command:
       - --entrypoints.web.address=:80
       - --entrypoints.web.http.redirections.entrypoint.to=:443
@@ -29,11 +29,11 @@ services:
     deploy:
       mode: global
       update_config: {order: start-first, failure_action: rollback}
-      labels: {osmia.docker-socket: viewer, osmia.route.proxy: "true", routes.revision: "1"}
+      labels: {osmia.docker-socket: viewer, osmia.route.proxy: "true", routes.revision: "2"}
 
   # Answers the CA's HTTP challenges, which Traefik cannot do for another client.
   challenge:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     command: nginx -c /challenge.conf
     configs: [{source: challenge, target: /challenge.conf}]
     secrets: [challenge]
