@@ -292,7 +292,7 @@
                   <mapper><type>perm</type><prefix>/usr/lib/systemd/system</prefix></mapper>
                 </data>
                 <data>
-                  <type>directory</type><src>${osmia.home}/share</src>
+                  <type>directory</type><src>${project.build.directory}/deb-share</src>
                   <mapper><type>perm</type><prefix>/usr/share</prefix></mapper>
                 </data>
                 <data>

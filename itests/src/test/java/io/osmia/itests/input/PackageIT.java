@@ -1,6 +1,7 @@
 package io.osmia.itests.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.HostProcesses;
 import io.osmia.itests.harness.Node;
@@ -9,6 +10,7 @@ import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.Wanted;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,7 @@ class PackageIT {
                 .contains("usr/share/doc/osmia/doc/README.md", "usr/share/doc/osmia/examples/README.md")
                 .contains("usr/lib/systemd/system/system.slice.d/10-osmia.conf", "etc/needrestart/conf.d/osmia.conf")
                 .contains("system/libpod-.scope.d/10-osmia.conf", "system/osmia-podman-stop.service")
+                .contains("doc/osmia/copyright", "doc/osmia/changelog.gz", "man1/osmia.1.gz")
                 .contains("usr/share/doc/osmia/NOTICE", "usr/share/doc/osmia/licenses/jline.txt");
     }
 
@@ -89,5 +92,16 @@ class PackageIT {
             assertThat(flags).hasContent("OSMIA_FLAGS= -l warn\nOSMIA_JOIN_TOKEN=\n");
             assertThat(HostProcesses.live(node.stateDir())).isEqualTo(tasks);
         }
+    }
+
+    @Test
+    @LongTest
+    void lintianFindsNoError() throws Exception {
+        Wanted.command("lintian", "lintian");
+
+        Distribution.Result result = Distribution.run(Map.of(),
+                List.of("lintian", "--allow-root", "--fail-on", "error", PACKAGE.toString()), Duration.ofMinutes(10));
+
+        assertThat(result.code()).as(result.out() + result.err()).isZero();
     }
 }
