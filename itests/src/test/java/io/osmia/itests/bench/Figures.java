@@ -63,6 +63,10 @@ final class Figures {
         return megabytes(process, "VmRSS:");
     }
 
+    static double peakMegabytes(Process process) throws IOException {
+        return megabytes(process.toHandle(), "VmHWM:");
+    }
+
     /** Resident memory without mapped files, such as the class cache. */
     static double privateMegabytes(Process process) throws IOException {
         return megabytes(process.toHandle(), "RssAnon:");
