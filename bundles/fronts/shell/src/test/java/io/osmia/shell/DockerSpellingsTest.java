@@ -8,6 +8,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.io.IOException;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -179,5 +180,15 @@ class DockerSpellingsTest {
                 .containsSubsequence("--name", "\nProgram:\n", "--image", "\nHealth check:\n", "--health-cmd",
                         "\nConnection:\n");
         assertThat(cli.run("plugin", "rm", "--help").out()).contains("Usage: osmia plugin remove");
+    }
+
+    @Test
+    void rolesAreAListAmongTheLabelsOfTheContainer() {
+        ServiceSpec spec = created("--role a=http://:1/?x=y --role b=tcp://:2 --container-label k=v i");
+
+        assertThat(
+                updated(spec, "update web --role-rm b --role-add c=tcp://:3 --container-label l=w").getSpec().getTask()
+                        .getContainer().getLabelsMap())
+                .isEqualTo(Map.of("osmia.role.a", "http://:1/?x=y", "osmia.role.c", "tcp://:3", "l", "w"));
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import io.osmia.model.Ownership;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -85,6 +86,8 @@ final class Settings {
             case "former-writers" -> ServiceSettings.FORMER_WRITERS.set(spec, value);
             case "writers" -> ServiceSettings.VOLUME_WRITERS.set(spec, value);
             case "volume-policy" -> label(spec, ServiceSettings.VOLUMES.key(), value);
+            case "role" ->
+                spec.getTaskBuilder().getContainerBuilder().putLabels(ProbeLabels.ROLE_PREFIX + value, "tcp://:80");
             case "label" -> spec.getAnnotationsBuilder().putLabels(value, "yes");
             case "docker-socket" -> {
                 spec.getAnnotationsBuilder().putLabels(ServiceSettings.DOCKER_SOCKET.key(), value);

@@ -1,13 +1,17 @@
 package io.osmia.overview.internal;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.roles.loops.Ticker;
+import io.osmia.settings.ProbeLabels;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.DataNodes;
 import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.swarmkit.Meta;
@@ -17,8 +21,10 @@ import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** The problems of a service whose tasks fail their readiness probe, or wait at the gate for planned stops (rule 3.19.6). */
+/** The problems of a service whose tasks fail their probes, or wait at the gate for planned stops (rule 3.19.6). */
 record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
 
     /** Problem: running tasks have failed their readiness probe for too long. */
@@ -26,6 +32,8 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
     /** Problem: an update or a drain has waited too long for enough ready replicas. */
     static final String STOP_BLOCKED = "stop-blocked";
 
+    /** Problem: no task has had one of its service's roles for a minute. */
+    private static final String ROLE_VACANT = "role-vacant";
     /** A service without any ready task is down, so that is reported before the usual time. */
     private static final Duration OUTAGE = Duration.ofMinutes(1);
 
@@ -52,6 +60,32 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
         return ServiceProblems.withTask(
                 problem.next("Read the output of the task, and check the probe.", "osmia service logs " + name()),
                 task);
+    }
+
+    Optional<Concern> vacantRole() {
+        Set<String> vacant = new TreeSet<>(ProbeLabels.roles(service.getSpec().getTask()).keySet());
+        if (vacant.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Task> ready = facts.view().find(Table.TASKS, By.service(service.getId())).stream()
+                .filter(task -> TaskFacts.isWanted(task) && TaskReadiness.passes(task) && !isLongLost(task)).toList();
+        ready.forEach(task -> ProbeResults.of(task.getStatus()).roles().forEach(vacant::remove));
+        // Without a ready task, another problem has the cause.
+        if (vacant.isEmpty() || ready.isEmpty()
+                || !Ticker.hasPassed(OUTAGE, facts.index().service(service.getId()).lastChange(service), facts.now())) {
+            return Optional.empty();
+        }
+        return ServiceProblems.withTask(Problem.warning(ROLE_VACANT, "service", service.getId(), name(),
+                "No ready task has the role " + String.join(" or ", vacant) + ", so connections to it are refused.")
+                .next("Read the output of the tasks, and check the role's probe.", "osmia service logs " + name()),
+                null);
+    }
+
+    /** An election needs some time after the loss of a node. */
+    private boolean isLongLost(Task task) {
+        return DataNodes.isDown(facts.view(), task.getNodeId())
+                && facts.view().get(Table.NODES, task.getNodeId()) instanceof Node node
+                && hasLasted(OUTAGE, node.getMeta());
     }
 
     Optional<Concern> blocked() {

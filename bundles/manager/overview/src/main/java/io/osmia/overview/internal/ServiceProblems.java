@@ -9,6 +9,7 @@ import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.ConvergenceRules;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
@@ -142,7 +143,8 @@ final class ServiceProblems {
         Optional<Concern> blocked = readiness.blocked();
         boolean explained = ofTasks.isPresent() || unready.isPresent() || blocked.isPresent();
         Optional<Concern> ofUpdate = ofUpdate().or(() -> explained ? Optional.empty() : stalled());
-        return Stream.of(ofUpdate, ofTasks, unready, blocked, overdue(), notStopping()).flatMap(Optional::stream)
+        return Stream.of(ofUpdate, ofTasks, unready, readiness.vacantRole(), blocked, overdue(), notStopping())
+                .flatMap(Optional::stream)
                 .toList();
     }
 
@@ -150,6 +152,7 @@ final class ServiceProblems {
     boolean isUnsettled() {
         return isUpdating() || census.isShort() || !tasks.starting.isEmpty() || !tasks.stopping.isEmpty()
                 || loops.latest() != null || Schedule.isPeriodic(service.getSpec())
+                || !ProbeLabels.roles(service.getSpec().getTask()).isEmpty()
                 || !tasks.unready.isEmpty() || (StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED)
                         && !facts.index().lost(service).isEmpty());
     }

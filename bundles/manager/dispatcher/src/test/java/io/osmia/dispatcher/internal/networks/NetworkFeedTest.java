@@ -10,11 +10,13 @@ import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.osmia.AwaitWithdrawalResponse;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.osmia.NetworkPeer;
+import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
@@ -24,6 +26,7 @@ import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -399,5 +402,30 @@ class NetworkFeedTest {
         });
         assertThat(known.facts.get("ingress/service/web").getService())
                 .isEqualTo(told.toBuilder().clearBoundPorts().build());
+    }
+
+    @Test
+    void aTaskOnADownNodeHasNoRole() {
+        Known known = follow("manager");
+        change(Table.TASKS, "t2", task -> task.toBuilder().setStatus(new ProbeResults(false, List.of("primary"))
+                .in(TaskStatus.newBuilder().setState(TaskState.RUNNING).build())).build());
+        assertThat(known.facts.get("back/task/t2").getEndpoint().getRolesList()).containsExactly("primary");
+
+        change(Table.NODES, "worker",
+                node -> node.toBuilder().setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.DOWN)).build());
+        assertThat(known.facts.get("back/task/t2").getEndpoint().getRolesList()).isEmpty();
+    }
+
+    @Test
+    void thePortOfARoleIsInNoFieldThatOlderNodesRead() {
+        change(Table.SERVICES, "web", service -> {
+            Service.Builder changed = service.toBuilder();
+            ServiceSettings.PORT_ROLES.set(changed.getSpecBuilder(), "8080=primary");
+            return changed.build();
+        });
+
+        NetworkService told = follow("worker").facts.get("ingress/service/web").getService();
+        assertThat(told.getPortsCount() + told.getBoundPortsCount()).isZero();
+        assertThat(told.getRoles(0).getPorts(0).getPublished()).isEqualTo(8080);
     }
 }

@@ -117,6 +117,10 @@ final class PortExchange {
     }
 
     private void fail(IOException cause) {
+        if (Thread.currentThread().isInterrupted()) {
+            end(new ProbeOutcome.Unknown()); // the node stops, which says nothing about the task
+            return;
+        }
         end(new ProbeOutcome.Failed(cause instanceof ConnectException ? "port " + port.number() + " refuses connections"
                 : Objects.requireNonNullElse(cause.getMessage(), cause.toString())));
     }

@@ -60,7 +60,7 @@ final class ProbeRecord {
             reasons.clear();
             change(new ProbeResults(true, results.roles()));
         } else if (outcome instanceof ProbeOutcome.Failed(String why) && reasons.size() < MOST_REASONS) {
-            String reason = "readiness probe failed: " + mask.apply(why);
+            String reason = "readiness probe failed: " + why;
             if (!reasons.contains(reason)) {
                 reasons.add(reason);
                 change(new ProbeResults(false, results.roles()));
@@ -83,7 +83,8 @@ final class ProbeRecord {
     }
 
     private synchronized TaskStatus asStatus() {
-        return results.in(TaskStatus.newBuilder().setErr(reasons.isEmpty() ? "" : reasons.getLast()).build());
+        return results
+                .in(TaskStatus.newBuilder().setErr(reasons.isEmpty() ? "" : mask.apply(reasons.getLast())).build());
     }
 
     private void save() {
