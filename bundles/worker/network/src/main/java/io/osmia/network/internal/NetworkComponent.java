@@ -60,6 +60,9 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
     /** Pause between attempts to ask the leader for a task's withdrawal. */
     private static final Duration PAUSE = Duration.ofMillis(200);
 
+    /** Pause between checks of a machine that lacks something for networks or their encryption. */
+    private static final Duration RECHECK = Duration.ofSeconds(30);
+
     /** Settings, file {@code conf/io.osmia.network.cfg}. */
     @ObjectClassDefinition(name = "Networks", description = "The networks of this node")
     @interface Config {
@@ -71,27 +74,75 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
     }
 
     private final Duration drainTimeout;
-    private final NetworkLock claim;
+    private final Machine machine = new LocalMachine();
+    private final Path stateDir;
+    private final int wireguardPort;
+    private final Tunnel tunnel;
     private final TaskConnector connector;
-    private final Map<String, String> encryption;
+    private final Thread recheck = Thread.ofVirtual().name("network-requirements").unstarted(this::recheck);
+
+    // Once the thread recheck runs, only it writes these three.
+    private volatile NetworkLock claim = NetworkLock.refused("they have not started");
+    private volatile Map<String, String> encryption = Map.of();
+    private boolean machineFits;
+
+    /** Guarded by {@code this}. */
+    private @Nullable Channel manager;
     /** Null while there is no connection to a manager. Writes are guarded by {@code this}. */
     private volatile @Nullable NetworkLeaderCalls leader;
 
     @Activate
     public NetworkComponent(@Reference WorkerRole role, @Reference NodeSettings settings, Config config)
             throws IOException, InterruptedException {
-        Machine machine = new LocalMachine();
-        Path folder = folder(settings.stateDir());
-        Tunnel tunnel = new Tunnel(machine, folder, role.nodeId(), config.wireguard_port());
+        stateDir = settings.stateDir();
+        wireguardPort = config.wireguard_port();
+        tunnel = new Tunnel(machine, folder(stateDir), role.nodeId(), wireguardPort);
         drainTimeout = Duration.ofSeconds(config.drain_timeout());
-        claim = claim(machine, settings.stateDir());
-        connector = new TaskConnector(role.nodeId(), folder, machine, tunnel, new PathReports(this::reportPaths));
-        if (objection().isEmpty()) {
-            Files.createDirectories(folder);
-            encryption = encryption(machine, tunnel, config.wireguard_port());
-            connector.start();
-        } else {
-            encryption = Map.of();
+        connector =
+                new TaskConnector(role.nodeId(), folder(stateDir), machine, tunnel, new PathReports(this::reportPaths));
+        startIfPossible();
+        recheck.start();
+    }
+
+    private void startIfPossible() throws IOException, InterruptedException {
+        Optional<Finding> lack = MachineRequirements.networks(machine, System.getProperty("user.name", ""));
+        machineFits = lack.isEmpty();
+        NetworkLock lock = machineFits ? claim(machine, stateDir) : NetworkLock.refused(lack.get().toString());
+        if (lock.objection().isEmpty()) {
+            try {
+                Files.createDirectories(folder(stateDir));
+                encryption = encryption(machine, tunnel, wireguardPort);
+                connector.start();
+            } catch (IOException | InterruptedException e) {
+                lock.close();
+                throw e;
+            }
+        }
+        synchronized (this) {
+            claim = lock;
+            if (manager != null) {
+                up(manager);
+            }
+        }
+    }
+
+    /** A program may be installed while the node runs, and a check may have failed only because the machine was busy with its boot. */
+    private void recheck() {
+        try {
+            while (!machineFits) {
+                Thread.sleep(RECHECK);
+                startIfPossible();
+            }
+            while (encryption.containsKey(NetworkLabels.KEY_OFF)) {
+                Thread.sleep(RECHECK);
+                if (MachineRequirements.encryption(machine).isEmpty()) {
+                    encryption = encryption(machine, tunnel, wireguardPort);
+                }
+            }
+        } catch (IOException e) {
+            claim = NetworkLock.refused("they cannot start: " + e + "; correct that and restart the node");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -100,10 +151,6 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
     }
 
     private static NetworkLock claim(Machine machine, Path stateDir) throws InterruptedException {
-        Optional<Finding> lack = MachineRequirements.networks(machine, System.getProperty("user.name", ""));
-        if (lack.isPresent()) {
-            return NetworkLock.refused(lack.get().toString());
-        }
         try {
             boolean inUse = !KernelNames.namespaces(KernelNames.NETWORK).isEmpty()
                     && machine.run("ip", "-oneline", "link", "show").lines()
@@ -130,6 +177,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
 
     @Override
     public synchronized void up(Channel manager) {
+        this.manager = manager;
         closeLeaderCalls();
         if (objection().isEmpty()) {
             leader = new NetworkLeaderCalls(manager, connector.loop()::learn);
@@ -138,6 +186,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
 
     @Override
     public synchronized void down(Channel manager) {
+        this.manager = null;
         closeLeaderCalls();
     }
 
@@ -258,9 +307,13 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
     }
 
     @Deactivate
-    synchronized void stop() throws IOException, InterruptedException {
-        closeLeaderCalls();
-        try (claim) {
+    void stop() throws IOException, InterruptedException {
+        recheck.interrupt();
+        recheck.join(RECHECK);
+        synchronized (this) {
+            closeLeaderCalls();
+        }
+        try (NetworkLock _ = claim) {
             connector.close();
         }
     }
