@@ -264,7 +264,7 @@
                   <mapper><type>perm</type><prefix>/usr/lib/osmia/bin</prefix><filemode>755</filemode></mapper>
                 </data>
                 <data>
-                  <type>file</type><src>${osmia.home}/lib/train</src>
+                  <type>directory</type><src>${osmia.home}/lib</src><includes>train,reset-cgroup</includes>
                   <mapper><type>perm</type><prefix>/usr/lib/osmia/lib</prefix><filemode>755</filemode></mapper>
                 </data>
                 <data>

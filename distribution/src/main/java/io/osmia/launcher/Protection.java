@@ -40,11 +40,6 @@ final class Protection {
         replace(oomScore, "0", OOM_SCORE);
         if (group.unit().isService() && pid.equals(environment.get("SYSTEMD_EXEC_PID"))) {
             raise(group.unit());
-            if (!group.isService()) {
-                // The subgroup has no settings until its parent passes the controllers on.
-                replace(group.unit().folder().resolve("cgroup.subtree_control"), "", "+cpu +memory");
-                raise(group);
-            }
         } else if (!group.isTop() && group.get("cgroup.procs").equals(pid)) {
             raise(group);
         }

@@ -28,6 +28,7 @@ class ProtectionTest {
             put(group + "io.weight", "default 100");
             put(group + "memory.min", "0");
         }
+        put(UNIT + "cgroup.subtree_control", "");
         put(UNIT + "node/cgroup.procs", "5\n7");
         return new Protection(root, 7);
     }
@@ -44,7 +45,9 @@ class ProtectionTest {
                 .contains("systemctl set-property own.service CPUWeight=1000");
 
         protection.take(Map.of("SYSTEMD_EXEC_PID", "7"));
-        assertThat(root.resolve(UNIT + "node/cpu.weight")).hasContent("1000");
+        assertThat(root.resolve(UNIT + "cpu.weight")).hasContent("1000");
+        assertThat(root.resolve(UNIT + "cgroup.subtree_control")).as("controllers that systemd 258 stumbles over")
+                .content().isBlank();
         assertThat(protection.findings()).extracting(Finding::remedy)
                 .containsExactly("systemctl set-property system.slice MemoryMin=256M",
                         "echo bfq >/sys/block/DISK/queue/scheduler");

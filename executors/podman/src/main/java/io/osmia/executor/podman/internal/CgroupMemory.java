@@ -1,42 +1,32 @@
 package io.osmia.executor.podman.internal;
 
+import io.osmia.executor.shared.GroupMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Reads a container's memory from cgroup v1, where Podman before 5.6 counts the file cache that the kernel can reclaim. */
+/**
+ * Reads a container's memory from its control group. Podman before 5.6 counts the file cache with cgroup v1, and leaves out shared
+ * memory with v2.
+ */
 final class CgroupMemory {
-
-    private static final String CONTROLLER = ":memory:";
-    private static final String CACHE = "total_inactive_file ";
 
     private CgroupMemory() {}
 
-    /** In bytes. Empty with cgroup v2, and if this process does not see the container's group. */
-    static Optional<Long> withoutCache(ContainerState container) {
+    /** In bytes. Empty if this process does not see the container's group. */
+    static OptionalLong withoutCache(ContainerState container) {
+        // Version 2 names no controller, and has the last line. The process may be in a group below that of its container.
+        Pattern line = Pattern.compile("(?m)^\\d+:(memory|):(.*?" + Pattern.quote(container.id()) + "[^/\\n]*)");
         try {
-            for (String line : Files.readAllLines(Path.of("/proc", Long.toString(container.pid()), "cgroup"))) {
-                int id = line.indexOf(container.id());
-                if (line.contains(CONTROLLER) && id >= 0) {
-                    // The process may be in a group below that of its container.
-                    int end = (line + "/").indexOf('/', id);
-                    return read(Path.of("/sys/fs/cgroup/memory",
-                            line.substring(line.indexOf(CONTROLLER) + CONTROLLER.length(), end)));
-                }
-            }
+            Matcher group = line.matcher(Files.readString(Path.of("/proc", Long.toString(container.pid()), "cgroup")));
+            return group.find()
+                    ? GroupMemory.withoutCache(Path.of("/sys/fs/cgroup", group.group(1), group.group(2)))
+                    : OptionalLong.empty();
         } catch (IOException e) {
-            // Podman's own number has to do.
+            return OptionalLong.empty();
         }
-        return Optional.empty();
-    }
-
-    private static Optional<Long> read(Path group) throws IOException {
-        long usage = Long.parseLong(Files.readString(group.resolve("memory.usage_in_bytes")).strip());
-        return Files.readAllLines(group.resolve("memory.stat")).stream()
-                .filter(line -> line.startsWith(CACHE))
-                .map(line -> usage - Long.parseLong(line.substring(CACHE.length())))
-                .filter(rest -> rest > 0)
-                .findFirst();
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.executor.process.internal;
 
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.executor.shared.GroupMemory;
 import io.osmia.executor.shared.Pause;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -14,24 +15,31 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Control groups of tasks. They enforce limits and provide an exact list of a task's processes. Uses cgroup version 2
  * where its controllers are available, otherwise version 1; has no effect where this user may not create groups.
  *
- * <p>If the node is a systemd service, it creates the groups below that of its unit. That requires systemd 254 or
- * later, which puts the node itself into a separate subgroup: in version 2, a group that has subgroups with limits must
- * not contain processes. Otherwise the groups are created at the root of the hierarchy, which nobody else does.
- * They are there too if the unit protects the node: below it, tasks would have the unit's weight against the engine.
+ * <p>If the node is a systemd service, the groups are in its {@link TaskScope}: below the unit, tasks would have the unit's weight
+ * against the engine. They are below the unit if that has a limit or no raised weight, or if the node is not root. That requires
+ * systemd 254, which puts the node itself into a subgroup: in version 2, a group that has subgroups with limits must not contain
+ * processes. Without both, the groups are at the root of the hierarchy.
  *
  * <p>A task has the group {@code osmia/TASK_ID} in every hierarchy with one of its limits, and in a single one if it
  * has no limits, because creating and entering a group is among the most expensive parts of a start.
  */
 final class Cgroups {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Cgroups.class);
 
     private static final long PERIOD_MICROS = 100_000;
     private static final int ROUNDS = 500;
@@ -46,26 +54,30 @@ final class Cgroups {
     private static final Pattern OOM_KILLS = Pattern.compile("oom_kill ([0-9]+)");
 
     private final Path machine;
-    /** The parent of all groups: the root of the hierarchies, or the group of the unit. */
+    /** The parent of new groups: the group of the unit, or the root of the hierarchies, which an open scope replaces. */
     private final Path root;
 
-    /** The other one of those two places, if the node has a unit. */
-    private final Path formerRoot;
+    /** The group of the unit if the node is in a subgroup of it; otherwise the root of the hierarchies. */
+    private final Path ofUnit;
+
+    private final @Nullable TaskScope scope;
     private final boolean unified;
     /** The folders for task groups: one for each controller in version 1, a single one in version 2. */
     private final List<String> usable;
 
-    private Cgroups(Path machine, Path root, Path formerRoot, boolean unified, List<String> usable) {
+    private Cgroups(Path machine, Path root, Path ofUnit, @Nullable TaskScope scope, boolean unified,
+            List<String> usable) {
         this.machine = machine;
         this.root = root;
-        this.formerRoot = formerRoot;
+        this.ofUnit = ofUnit;
+        this.scope = scope;
         this.unified = unified;
         this.usable = usable;
     }
 
     /** Determines what this machine and user allow, and creates the parent groups. */
     static Cgroups detect(Path machine) {
-        return detect(machine, ServiceUnit.own());
+        return detect(machine, ServiceUnit.own(), null);
     }
 
     /**
@@ -73,8 +85,9 @@ final class Cgroups {
      *
      * @param machine where the hierarchies are mounted
      * @param unit the systemd service that this node runs as
+     * @param units null where the node cannot create a scope
      */
-    static Cgroups detect(Path machine, Optional<ServiceUnit> unit) {
+    static Cgroups detect(Path machine, Optional<ServiceUnit> unit, @Nullable TransientUnits units) {
         List<String> usable = new ArrayList<>();
         boolean unified = Files.exists(machine.resolve("cgroup.controllers"));
         Path ofUnit = unit.filter(ServiceUnit::inside)
@@ -94,10 +107,15 @@ final class Cgroups {
                 }
             }
         }
-        return new Cgroups(machine, root, outside ? ofUnit : machine, unified, List.copyOf(usable));
+        if (!root.equals(machine)) {
+            NodeProtection.keepWithin(ofUnit, machine);
+        }
+        TaskScope scope = units != null && usable.contains("") ? new TaskScope(machine, units) : null;
+        return new Cgroups(machine, root, ofUnit, scope, unified, List.copyOf(usable));
     }
 
-    private static boolean makeUnified(Path root) {
+    /** Lets the groups of tasks below this one have limits. Returns whether that is possible. */
+    static boolean makeUnified(Path root) {
         try {
             String controllers = Files.readString(root.resolve("cgroup.controllers"));
             for (String controller : List.of("memory", "cpu", "pids")) {
@@ -169,12 +187,29 @@ final class Cgroups {
     List<Path> create(String taskId, ResourceAmounts limits, long pids) throws IOException {
         List<Path> procs = new ArrayList<>();
         for (String controller : needed(limits, pids)) {
-            Path group = group(controller, taskId);
+            Path group = existing(controller, taskId).orElseGet(() -> below(rootOfNewGroups(), controller, taskId));
             if (!Files.isDirectory(group)) {
                 Files.createDirectories(group);
             }
             procs.add(group.resolve("cgroup.procs"));
         }
+        limit(taskId, limits, pids);
+        return procs;
+    }
+
+    /** A task below the unit loses its limits when the unit withdraws the controllers at a stop, as systemd 258 requires. */
+    void restoreLimits(String taskId, ResourceAmounts limits, long pids) {
+        if (!ofUnit.equals(machine) && Files.isDirectory(below(ofUnit, "", taskId)) && makeUnified(ofUnit)) {
+            NodeProtection.keepWithin(ofUnit, machine);
+            try {
+                limit(taskId, limits, pids);
+            } catch (IOException e) {
+                LOG.warn("task {}: cannot set its limits again: {}", taskId, e.toString());
+            }
+        }
+    }
+
+    private void limit(String taskId, ResourceAmounts limits, long pids) throws IOException {
         if (limits.memoryBytes() > 0) {
             write(taskId, "memory", unified ? "memory.max" : "memory.limit_in_bytes", limits.memoryBytes() + "");
             if (unified) {
@@ -193,7 +228,6 @@ final class Cgroups {
         if (pids > 0) {
             write(taskId, "pids", "pids.max", pids + "");
         }
-        return procs;
     }
 
     private List<String> needed(ResourceAmounts limits, long pids) {
@@ -262,6 +296,11 @@ final class Cgroups {
         return inner;
     }
 
+    /** The task's memory in bytes; empty if none of its groups counts that. */
+    OptionalLong memory(String taskId) {
+        return GroupMemory.withoutCache(group(unified ? "" : "memory", taskId));
+    }
+
     /** The task's memory limit, in bytes; 0 when it has none. */
     long memoryLimit(String taskId) {
         Path group = group(unified ? "" : "memory", taskId);
@@ -325,24 +364,44 @@ final class Cgroups {
     }
 
     /** The existing groups of the task. */
-    private List<Path> groups(String taskId) {
-        return usable.stream().map(controller -> group(controller, taskId)).filter(Files::isDirectory).toList();
+    List<Path> groups(String taskId) {
+        return usable.stream().flatMap(controller -> existing(controller, taskId).stream()).toList();
     }
 
-    /**
-     * The folder of a task's group. A task keeps its group when the node gets a unit, or the unit changes.
-     */
     private Path group(String controller, String taskId) {
-        Path group = root.resolve(controller).resolve("osmia").resolve(taskId);
-        if (root.equals(formerRoot) || Files.exists(group)) {
-            return group;
-        }
-        Path former = formerRoot.resolve(controller).resolve("osmia").resolve(taskId);
-        return Files.exists(former) ? former : group;
+        return existing(controller, taskId).orElse(below(root, controller, taskId));
+    }
+
+    /** A task keeps its group when the node is upgraded or gets a unit, or when the unit changes. */
+    private Optional<Path> existing(String controller, String taskId) {
+        return Stream.of(scope == null ? root : scope.group(), machine, ofUnit).distinct()
+                .map(parent -> below(parent, controller, taskId))
+                .filter(Files::isDirectory)
+                .findFirst();
+    }
+
+    private static Path below(Path parent, String controller, String taskId) {
+        return parent.resolve(controller).resolve("osmia").resolve(taskId);
+    }
+
+    private Path rootOfNewGroups() {
+        return scope != null && root.equals(machine) && scope.open() ? scope.group() : root;
+    }
+
+    /** The command to put before a supervisor, which moves it out of the node's unit; empty without a scope. */
+    List<String> supervisorPrefix() {
+        return scope != null && scope.open() ? scope.supervisorPrefix() : List.of();
     }
 
     /** The name of a task's group for runc, relative to the root of the hierarchy. */
     String path(String taskId) {
-        return "/" + machine.relativize(root.resolve("osmia").resolve(taskId));
+        return "/" + machine.relativize(below(rootOfNewGroups(), "", taskId));
+    }
+
+    /** Leaves all groups and their processes as they are. */
+    void close() {
+        if (scope != null) {
+            scope.close();
+        }
     }
 }

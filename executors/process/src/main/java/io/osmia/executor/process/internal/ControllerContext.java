@@ -4,11 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * The objects that the controllers of all tasks share.
- *
- * @param isolates whether newly prepared tasks are isolated
- */
+/** The objects that the controllers of all tasks share. */
 record ControllerContext(
         TaskFiles files,
         Exits exits,
@@ -18,7 +14,13 @@ record ControllerContext(
         Cgroups cgroups,
         HostUsers users,
         Isolation isolation,
-        boolean isolates) {
+        IsolationSupport support,
+        ShutdownStop shutdownStop) {
+
+    /** Whether newly prepared tasks are isolated. */
+    boolean isolates() {
+        return support.isolates();
+    }
 
     /** Changes the owner of a file or folder to the user of a task. */
     void own(Path folder, String user) throws IOException {

@@ -20,9 +20,6 @@ import java.util.concurrent.TimeUnit;
  * @param mounted secrets and configs of the tasks
  * @param cgroups the control groups of the tasks
  * @param signals restores the default handling of signals
- * @param conmon the program that records output and exit status
- * @param runc the program that creates the namespaces
- * @param init the program that reaps orphaned child processes, if a task asks for it; empty when there is none
  * @param limitsSwap whether swap space can be limited
  * @param hidden folders of the machine that no task can see
  */
@@ -31,9 +28,6 @@ record Isolation(
         MountedFiles mounted,
         Cgroups cgroups,
         DefaultSignals signals,
-        Path conmon,
-        Path runc,
-        String init,
         boolean limitsSwap,
         List<String> hidden) {
 
@@ -44,47 +38,19 @@ record Isolation(
 
     private static final int LONGEST_MESSAGE = 1000;
 
-    /** Why this node cannot isolate tasks; empty when it can. */
-    static String objection(boolean root, Cgroups cgroups) {
-        if (!root) {
-            return "the node does not run as root";
-        }
-        for (String program : List.of("runc", "conmon")) {
-            if (find(program).isEmpty()) {
-                return "there is no program " + program + " (Debian package " + program + ")";
-            }
-        }
-        if (!cgroups.usable()) {
-            return "control groups cannot be used";
-        }
-        try {
-            if (!Files.readString(Path.of("/proc/filesystems")).contains("\toverlay\n")) {
-                return "the kernel has no overlay file system; load its module 'overlay'";
-            }
-        } catch (IOException e) {
-            return e.toString();
-        }
-        return "";
-    }
-
     static Isolation of(
             TaskFiles files, MountedFiles mounted, Cgroups cgroups, DefaultSignals signals, List<String> hidden) {
-        String init = find("tini").or(() -> find("tini-static")).map(Path::toString).orElse("");
         boolean limitsSwap = Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers"))
                 || Files.exists(Path.of("/sys/fs/cgroup/memory/memory.memsw.limit_in_bytes"));
-        return new Isolation(
-                files,
-                mounted,
-                cgroups,
-                signals,
-                find("conmon").orElse(Path.of("conmon")),
-                find("runc").orElse(Path.of("runc")),
-                init,
-                limitsSwap,
-                hidden);
+        return new Isolation(files, mounted, cgroups, signals, limitsSwap, hidden);
     }
 
-    private static Optional<Path> find(String program) {
+    static String path(String program) {
+        return find(program).map(Path::toString).orElse(program);
+    }
+
+    /** The result is not kept, since a program may be installed while the node runs. */
+    static Optional<Path> find(String program) {
         return PLACES.stream().map(place -> Path.of(place, program)).filter(Files::isExecutable).findFirst();
     }
 
@@ -102,6 +68,7 @@ record Isolation(
             throws ExecutorException, IOException, InterruptedException {
         BundleMounts.prepare(task.workload().mounts());
         mounted.write(task);
+        String init = find("tini").or(() -> find("tini-static")).map(Path::toString).orElse("");
         files.prepareBundle(
                 task.id(),
                 Bundle.json(
@@ -113,9 +80,10 @@ record Isolation(
         mounted.write(task);
         String taskId = task.id();
         List<String> words = new ArrayList<>(signals.words());
+        words.addAll(cgroups.supervisorPrefix());
         words.addAll(List.of("setsid", "unshare", "--mount", "--propagation", "private", "sh"));
         words.addAll(List.of(files.root().resolve(SCRIPT).toString(), taskId, files.root().toString()));
-        words.addAll(List.of(conmon.toString(), runc.toString()));
+        words.addAll(List.of(path("conmon"), path("runc")));
         run(taskId, words);
     }
 
@@ -146,7 +114,7 @@ record Isolation(
     }
 
     private List<String> runc(String... words) {
-        List<String> all = new ArrayList<>(List.of(runc.toString(), "--root", files.root().resolve("runc").toString()));
+        List<String> all = new ArrayList<>(List.of(path("runc"), "--root", files.root().resolve("runc").toString()));
         all.addAll(List.of(words));
         return all;
     }

@@ -3,6 +3,7 @@ package io.osmia.executor.process.internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 final class NodeProtection {
 
     private static final Path OOM_SCORE = Path.of("/proc/self/oom_score_adj");
+
+    private static final Pattern UNIFIED_GROUP = Pattern.compile("(?m)^0::/(.+)$");
 
     // Both are for cgroup version 1.
     private static final Path CPU = Path.of("/sys/fs/cgroup/cpu");
@@ -48,6 +51,21 @@ final class NodeProtection {
         return weighted
                 && Stream.of("cpu.max", "cpu.cfs_quota_us", "cpuset.cpus", "memory.max", "memory.high", "io.max")
                         .allMatch(limit -> number(group.resolve(limit)) < 0);
+    }
+
+    /** Gives the node's subgroup the weight and the protected memory of its unit, against tasks that are below the unit too. */
+    static void keepWithin(Path unit, Path machine) {
+        Matcher own = UNIFIED_GROUP.matcher(read(Path.of("/proc/self/cgroup")));
+        Path node = own.find() ? machine.resolve(own.group(1)) : machine;
+        if (unit.equals(node.getParent())) {
+            try {
+                for (String setting : List.of("memory.min", "cpu.weight")) {
+                    Files.writeString(node.resolve(setting), read(unit.resolve(setting)), StandardOpenOption.WRITE);
+                }
+            } catch (IOException e) {
+                // The unit passes no controllers on, so its tasks have no groups that could compete.
+            }
+        }
     }
 
     /** The number with which the file begins; otherwise -1. */

@@ -97,6 +97,7 @@ final class ProcessController implements TaskController, ExitNotice {
                 // to be awaited too.
                 wait(CompletableFuture.anyOf(host.watch().started(id), host.watch().ended(id)), START_BOUND);
             }
+            adopt();
             if (schedule().isPresent()) {
                 awaitHealth();
             }
@@ -124,14 +125,22 @@ final class ProcessController implements TaskController, ExitNotice {
                 }
                 List<Path> procs =
                         host.cgroups().create(id, task.resources().limits(), task.workload().pidsLimit());
-                host.supervisor().start(id, spec, host.users().become(spec.user()), procs);
+                host.supervisor().start(id, spec, host.users().become(spec.user()), procs,
+                        host.cgroups().supervisorPrefix());
             }
         }
+    }
+
+    /** Sets up what a started task needs from this executor, also if an earlier one has started it. May be repeated. */
+    private void adopt() {
+        host.shutdownStop().cover(id, spec.stopSignal(), task.workload().stopGracePeriod(), host.cgroups());
+        host.cgroups().restoreLimits(id, task.resources().limits(), task.workload().pidsLimit());
     }
 
     /** Health checks run in {@link #await}, so a task that has one gets its notice at once. */
     @Override
     public CompletionStage<?> exitNotice() {
+        adopt();
         try {
             return schedule().isEmpty() && host.files().prepared(id)
                     ? host.watch().ended(id)

@@ -118,8 +118,6 @@ public final class ProcessExecutor
     private final OutputLimit limit;
     private final Execs execs;
     private final HealthChecks health;
-    /** Why processes cannot be isolated although the settings demand it; empty when they can. */
-    private final String objection;
     private volatile boolean detached;
 
     @Activate
@@ -156,12 +154,12 @@ public final class ProcessExecutor
         DefaultSignals signals = new DefaultSignals();
         Supervisor supervisor = new Supervisor(files, signals);
         supervisor.install();
-        Cgroups cgroups = Cgroups.detect(Path.of("/sys/fs/cgroup"));
+        @Nullable TransientUnits units = TransientUnits.ofThisProcess(root).orElse(null);
+        Cgroups cgroups = Cgroups.detect(Path.of("/sys/fs/cgroup"), ServiceUnit.own(), units);
         Exits exits = new Exits(files, cgroups);
         String own = System.getProperty("user.name");
         this.limit = new OutputLimit(files, settings.logMaxBytes());
         boolean asRoot = own.equals("root");
-        this.objection = settings.mode() == Settings.Mode.PLAIN ? "" : Isolation.objection(asRoot, cgroups);
         this.host = new ControllerContext(
                 files,
                 exits,
@@ -171,7 +169,8 @@ public final class ProcessExecutor
                 cgroups,
                 new HostUsers(own, asRoot, settings.users()),
                 Isolation.of(files, mounted, cgroups, signals, hidden),
-                settings.mode() != Settings.Mode.PLAIN && objection.isEmpty());
+                new IsolationSupport(settings.mode(), asRoot, cgroups),
+                new ShutdownStop(files, units));
         this.execs = new Execs(host);
         this.health = new HealthChecks(files, execs);
     }
@@ -186,16 +185,18 @@ public final class ProcessExecutor
 
     @Override
     public ExecutorDescription describe() {
+        String trouble = trouble();
+        boolean isolates = host.isolates();
         return new ExecutorDescription(
                 KIND,
                 version,
-                trouble().isEmpty(),
-                trouble(),
+                trouble.isEmpty(),
+                trouble,
                 Set.of(IMAGE),
                 Set.of(KIND),
-                host.isolates() ? HONOURS_ISOLATED : HONOURS,
+                isolates ? HONOURS_ISOLATED : HONOURS,
                 Set.of(HANDLE_VERSION),
-                Map.of("osmia.process.mode", host.isolates() ? "isolated" : "plain"),
+                Map.of("osmia.process.mode", isolates ? "isolated" : "plain"),
                 "",
                 List.of());
     }
@@ -207,6 +208,7 @@ public final class ProcessExecutor
         if (!settings.enabled()) {
             return "host processes are off on this node; start it with --allow-host-processes";
         }
+        String objection = host.support().objection();
         return settings.mode() == Settings.Mode.ISOLATED && !objection.isEmpty()
                 ? "mode = isolated in conf/io.osmia.executor.process.cfg is not possible: " + objection
                 : "";
@@ -370,7 +372,7 @@ public final class ProcessExecutor
         String id = handle.taskId();
         try {
             List<ProcFs.Identity> members = host.tree().members(id, running(id).process());
-            return ProcessUsage.of(members, host.cgroups().memoryLimit(id));
+            return ProcessUsage.of(members, host.cgroups().memory(id), host.cgroups().memoryLimit(id));
         } catch (IOException e) {
             throw Failures.of("task " + id + ": cannot read its resource usage", e);
         }
@@ -424,5 +426,6 @@ public final class ProcessExecutor
         host.watch().close();
         limit.close();
         execs.close();
+        host.cgroups().close();
     }
 }

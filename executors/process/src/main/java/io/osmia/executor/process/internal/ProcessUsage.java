@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /** The resource usage of a task, added up from the kernel's data for each process. Works without control groups. */
 final class ProcessUsage {
@@ -18,7 +19,11 @@ final class ProcessUsage {
     /** The kernel reports processor time in units of 10 ms, independent of its internal clock. */
     private static final long TICK_NANOS = 10_000_000;
 
-    private static final long PAGE = 4096;
+    /** A process's share of the pages that the kernel cannot drop. */
+    private static final Pattern PROPORTIONAL = Pattern.compile("(?m)^Pss_(?:Anon|Shmem):\\s*(\\d+) kB");
+
+    /** The same pages in full, even if other processes have them too. */
+    private static final Pattern RESIDENT = Pattern.compile("(?m)^Rss(?:Anon|Shmem):\\s*(\\d+) kB");
 
     /**
      * Fields of /proc/PID/stat after the name, counted from 0: user and system time of the process, then those of its
@@ -30,7 +35,6 @@ final class ProcessUsage {
     private static final int THREADS = 17;
 
     private long ticks;
-    private long pages;
     private long threads;
     private long read;
     private long written;
@@ -40,9 +44,10 @@ final class ProcessUsage {
     /**
      * The total usage of these processes. For a process that ends in between, only the data read so far counts.
      *
+     * @param groupMemory the bytes that the task's control group counts, if it does
      * @param memoryLimit in bytes; 0 for none
      */
-    static Usage of(List<Identity> members, long memoryLimit) {
+    static Usage of(List<Identity> members, OptionalLong groupMemory, long memoryLimit) {
         ProcessUsage sum = new ProcessUsage();
         for (Identity member : members) {
             sum.add(PROC.resolve(Long.toString(member.pid())));
@@ -50,7 +55,7 @@ final class ProcessUsage {
         return new Usage(
                 Instant.now(),
                 OptionalLong.of(sum.ticks * TICK_NANOS),
-                OptionalLong.of(sum.pages * PAGE),
+                OptionalLong.of(groupMemory.orElseGet(() -> members.stream().mapToLong(ProcessUsage::memory).sum())),
                 memoryLimit > 0 ? OptionalLong.of(memoryLimit) : OptionalLong.empty(),
                 OptionalLong.of(sum.threads),
                 OptionalLong.of(sum.read),
@@ -66,11 +71,6 @@ final class ProcessUsage {
             }
             threads += Long.parseLong(fields[THREADS]);
         }
-        // Resident memory without file pages, which the kernel could reclaim.
-        String[] memory = text(process.resolve("statm")).split(" ");
-        if (memory.length > 2) {
-            pages += Math.max(0, Long.parseLong(memory[1]) - Long.parseLong(memory[2]));
-        }
         text(process.resolve("io")).lines().forEach(line -> {
             if (line.startsWith("read_bytes: ")) {
                 read += Long.parseLong(line.substring("read_bytes: ".length()));
@@ -78,6 +78,17 @@ final class ProcessUsage {
                 written += Long.parseLong(line.substring("write_bytes: ".length()));
             }
         });
+    }
+
+    /** The shares need Linux 5.3, and the right to trace the process. */
+    private static long memory(Identity member) {
+        Path process = PROC.resolve(Long.toString(member.pid()));
+        long share = bytes(PROPORTIONAL, process.resolve("smaps_rollup"));
+        return share > 0 ? share : bytes(RESIDENT, process.resolve("status"));
+    }
+
+    private static long bytes(Pattern lines, Path file) {
+        return lines.matcher(text(file)).results().mapToLong(line -> Long.parseLong(line.group(1)) * 1024).sum();
     }
 
     private static String text(Path file) {

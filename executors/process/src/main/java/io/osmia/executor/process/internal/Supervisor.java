@@ -45,6 +45,7 @@ final class Supervisor {
     void install() throws IOException {
         install(script, SCRIPT);
         install(isolate, Isolation.SCRIPT);
+        install(files.root().resolve(ShutdownStop.SCRIPT), ShutdownStop.SCRIPT);
     }
 
     private void install(Path script, String name) throws IOException {
@@ -72,11 +73,13 @@ final class Supervisor {
      *
      * @param become command that changes the user; may be empty
      * @param procs control groups to enter
+     * @param prefix command that moves the supervisor out of the node's group; may be empty
      */
-    void start(String taskId, ProcessSpec spec, List<String> become, List<Path> procs)
+    void start(String taskId, ProcessSpec spec, List<String> become, List<Path> procs, List<String> prefix)
             throws ExecutorException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("setsid", "--fork"));
         words.addAll(signals.words());
+        words.addAll(prefix);
         words.addAll(List.of("sh", script.toString(), taskId, files.root().toString()));
         words.add(spec.dir().isEmpty() ? files.work(taskId).toString() : spec.dir());
         List<Path> zeroed = NodeProtection.resetsBefore(procs);

@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
  * tasks/ID/start            see StartLock; not empty once a start was attempted
  * tasks/ID/health           last result of the health check, if there is one
  * tasks/ID/health.output    output of the check that made the task unhealthy
+ * tasks/ID/stop             how a shutdown of the machine stops the task; see ShutdownStop
  * tasks/ID/ended            exists when no process of the task is left
  * run/ID                    ids of supervisor and process, written by the supervisor after the start
  * exit/ID                   exit status, written by the supervisor after the end
@@ -235,6 +236,14 @@ record TaskFiles(Path root) {
     void setHealthOutput(String taskId, String output) throws IOException {
         Path folder = Files.createDirectories(folder(taskId), PosixFilePermissions.asFileAttribute(OWNER));
         Files.writeString(folder.resolve("health.output"), output);
+    }
+
+    /** Replaces the file atomically, unless it has this content. */
+    void setStop(String taskId, String line) throws IOException {
+        Path file = folder(taskId).resolve("stop");
+        if (!read(file).equals(Optional.of(line))) {
+            Files.move(Files.writeString(file.resolveSibling("stop.new"), line), file, StandardCopyOption.ATOMIC_MOVE);
+        }
     }
 
     /** Records that all processes of the task have ended, because their ids may be reused from now on. */

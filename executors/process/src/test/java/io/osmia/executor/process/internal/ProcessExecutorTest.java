@@ -280,10 +280,11 @@ class ProcessExecutorTest {
     @Test
     void isolatedIsRefusedWithTheReasonWhereItIsNotPossible() throws Exception {
         Settings isolated = Settings.DEFAULT.in(Settings.Mode.ISOLATED);
-        assertThat(Isolation.objection(false, Cgroups.detect(root))).isEqualTo("the node does not run as root");
-        assertThat(Isolation.objection(true, Cgroups.detect(root))).isNotEmpty();
-        String objection = Isolation.objection(
-                System.getProperty("user.name").equals("root"), Cgroups.detect(Path.of("/sys/fs/cgroup")));
+        assertThat(new IsolationSupport(Settings.Mode.ISOLATED, false, Cgroups.detect(root)).objection())
+                .isEqualTo("the node does not run as root");
+        assertThat(new IsolationSupport(Settings.Mode.ISOLATED, true, Cgroups.detect(root)).objection()).isNotEmpty();
+        String objection = new IsolationSupport(Settings.Mode.ISOLATED,
+                System.getProperty("user.name").equals("root"), Cgroups.detect(Path.of("/sys/fs/cgroup"))).objection();
         ProcessExecutor other = new ProcessExecutor(isolated, "1.0.0", root.resolve("other"), List.of());
         assertThat(other.describe().available()).isEqualTo(objection.isEmpty());
         assertThat(other.describe().message()).endsWith(objection);
@@ -383,5 +384,14 @@ class ProcessExecutorTest {
 
     static ExecutorTask withUser(ExecutorTask task, String user) {
         return task.with(task.workload().toBuilder().user(user).build());
+    }
+
+    @Test
+    void theCommonPagesOfForksCountOnce() throws Exception {
+        ExecutorTask task = task("perl", "-e",
+                "$| = 1; $x = 'a'; $x x= 40 << 20; fork or sleep for 1 .. 4; print qq(ready\\n); sleep");
+        started(task);
+        executor.read(executor.handle(task, ""), OutputRequest.ALL.following(), _ -> false);
+        assertThat(executor.usage(executor.handle(task, "")).memoryBytes().orElseThrow() >> 20).isBetween(40L, 60L);
     }
 }

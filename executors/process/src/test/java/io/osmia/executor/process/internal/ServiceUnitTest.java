@@ -80,7 +80,7 @@ class ServiceUnitTest {
         for (Path folder : List.of(dir, unit.getParent(), unit, unit.resolve("node"), unit.resolve("osmia"))) {
             group(folder);
         }
-        Cgroups cgroups = Cgroups.detect(dir, ServiceUnit.of(List.of("0::/system.slice/osmia.service/node")));
+        Cgroups cgroups = Cgroups.detect(dir, ServiceUnit.of(List.of("0::/system.slice/osmia.service/node")), null);
 
         assertThat(cgroups.create("t1", ResourceAmounts.NONE, 0))
                 .containsExactly(unit.resolve("osmia/t1/cgroup.procs"));
@@ -101,11 +101,11 @@ class ServiceUnitTest {
         Files.writeString(unit.resolve("osmia/old/cgroup.procs"), "42\n");
         Optional<ServiceUnit> own = ServiceUnit.of(List.of("0::/system.slice/osmia.service/node"));
 
-        assertThat(Cgroups.detect(dir, own).path("t1")).isEqualTo("/osmia/t1");
-        assertThat(Cgroups.detect(dir, own).members("old")).containsExactly(42L);
+        assertThat(Cgroups.detect(dir, own, null).path("t1")).isEqualTo("/osmia/t1");
+        assertThat(Cgroups.detect(dir, own, null).members("old")).containsExactly(42L);
 
         Files.writeString(unit.resolve("memory.max"), "4294967296\n");
-        assertThat(Cgroups.detect(dir, own).path("t1")).isEqualTo("/system.slice/osmia.service/osmia/t1");
+        assertThat(Cgroups.detect(dir, own, null).path("t1")).isEqualTo("/system.slice/osmia.service/osmia/t1");
     }
 
     @Test
@@ -115,7 +115,7 @@ class ServiceUnitTest {
             group(folder);
         }
         Files.writeString(dir.resolve("osmia/t1/cgroup.procs"), "42\n");
-        Cgroups cgroups = Cgroups.detect(dir, ServiceUnit.of(List.of("0::/system.slice/osmia.service/node")));
+        Cgroups cgroups = Cgroups.detect(dir, ServiceUnit.of(List.of("0::/system.slice/osmia.service/node")), null);
 
         assertThat(cgroups.members("t1")).containsExactly(42L);
     }
@@ -125,7 +125,7 @@ class ServiceUnitTest {
         group(dir);
         group(dir.resolve("osmia"));
         group(dir.resolve("system.slice/osmia.service"));
-        Cgroups cgroups = Cgroups.detect(dir, ServiceUnit.of(List.of("0::/system.slice/osmia.service")));
+        Cgroups cgroups = Cgroups.detect(dir, ServiceUnit.of(List.of("0::/system.slice/osmia.service")), null);
 
         assertThat(cgroups.path("t1")).isEqualTo("/osmia/t1");
         assertThat(cgroups.usable()).isTrue();

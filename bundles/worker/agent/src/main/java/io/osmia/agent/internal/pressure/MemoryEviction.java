@@ -81,7 +81,7 @@ public final class MemoryEviction {
         long most = LEAST_EXCESS;
         for (Task task : running) {
             long reserved = task.getSpec().getResources().getReservations().getMemoryBytes();
-            long excess = memory.ofTree(task.getStatus().getContainer().getPid()) - reserved;
+            long excess = memory.of(task) - reserved;
             if (excess > most) {
                 largest = task;
                 most = excess;

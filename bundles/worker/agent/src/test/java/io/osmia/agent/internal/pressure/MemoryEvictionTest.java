@@ -19,8 +19,8 @@ class MemoryEvictionTest {
     private final MemoryEviction eviction;
     private long available = THRESHOLD - 1;
 
-    MemoryEvictionTest(@TempDir Path proc) {
-        this.proc = proc;
+    MemoryEvictionTest(@TempDir Path root) throws IOException {
+        proc = Files.createDirectory(root.resolve("proc"));
         eviction = new MemoryEviction(THRESHOLD, () -> available, proc, () -> running, evicted::add);
     }
 
@@ -87,5 +87,26 @@ class MemoryEvictionTest {
         rounds(1);
         assertThat(eviction.condition()).isEmpty();
         assertThat(evicted).hasSize(1);
+    }
+
+    private void group(int pid, String line, String folder, String statistics) throws IOException {
+        Files.writeString(proc.resolve(pid + "/cgroup"), line);
+        Files.writeString(
+                Files.createDirectories(proc.resolveSibling("sys/fs/cgroup/" + folder)).resolve("memory.stat"),
+                statistics);
+    }
+
+    @Test
+    void aGroupOfItsOwnCountsTheSharedMemoryOfATaskAndThePagesOfItsForksOnce() throws IOException {
+        task("forks", 10, 100, 0);
+        process(11, 10, 100);
+        group(10, "4:memory:/osmia/forks\n0::/\n", "memory/osmia/forks",
+                "total_cache 900000000\ntotal_rss 100000000\n");
+        task("shared", 20, 1, 0);
+        group(20, "0::/osmia/shared/inner\n", "osmia/shared", "anon 1000000\nshmem 150000000\n");
+        task("ungrouped", 30, 1, 0);
+        group(30, "0::/osmia.service\n", "osmia.service", "anon 900000000\n");
+        rounds(1);
+        assertThat(evicted).containsExactly("shared");
     }
 }
