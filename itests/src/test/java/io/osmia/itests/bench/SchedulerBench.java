@@ -40,6 +40,7 @@ import org.osgi.framework.Version;
  * Benchmark of the scheduler: how long it takes to place tasks, by the number of nodes. Without arguments it prints the figures
  * of the manual's page {@code speed.md}. {@code NODES,TASKS,SERVICES} measures a single case, optionally followed by
  * {@code ,complete} and {@code ,binpack}, and {@code replicated} the cases with the log of a single manager.
+ * {@code priorities} compares tasks that displace others with the same tasks on empty nodes.
  */
 public final class SchedulerBench {
     /** Rounds for each case. Fewer than the default are enough to see whether a change made a difference. */
@@ -68,6 +69,8 @@ public final class SchedulerBench {
             report();
         } else if (arguments[0].equals("replicated")) {
             replicated();
+        } else if (arguments[0].equals("priorities")) {
+            priorities();
         } else {
             int[] numbers = Stream.of(arguments[0].split(",")).limit(3).mapToInt(Integer::parseInt).toArray();
             row(new SchedulerLoad(numbers[0], numbers[1], numbers[2], arguments[0].contains(",complete"),
@@ -96,6 +99,35 @@ public final class SchedulerBench {
         row(SchedulerLoad.ofSingleTasks(10_000, MANY).packed());
         plot(curve);
         replicated();
+        priorities();
+    }
+
+    /** The two cases take turns. They are so short that they need more rounds, of which the first half warms the JIT compiler up. */
+    private static void priorities() throws Exception {
+        for (int services : new int[] {2, 1_000}) {
+            SchedulerLoad empty = new SchedulerLoad(1_000, 1_000, services, true, false);
+            List<Times> placing = new ArrayList<>();
+            List<Times> displacing = new ArrayList<>();
+            for (int round = 0; round < 20 * ROUNDS; round++) {
+                placing.add(once(empty));
+                displacing.add(once(empty.filled()));
+            }
+            List<Double> placingOnDisk = new ArrayList<>();
+            List<Double> displacingOnDisk = new ArrayList<>();
+            for (int round = 0; round < 2 * ROUNDS; round++) {
+                placingOnDisk.add(replicatedOnce(empty));
+                displacingOnDisk.add(replicatedOnce(empty.filled()));
+            }
+            printWarm(empty, placing, placingOnDisk);
+            printWarm(empty.filled(), displacing, displacingOnDisk);
+        }
+    }
+
+    private static void printWarm(SchedulerLoad load, List<Times> rounds, List<Double> onDisk) {
+        List<Times> warm = rounds.subList(rounds.size() / 2, rounds.size());
+        System.out.printf(Locale.ROOT, "| %s, %,d services | %.2f ms | %.2f ms |%n", load, load.services(),
+                median(warm, Times::scheduler), median(warm, Times::all));
+        Figures.print("  with the log on disk", onDisk, "ms");
     }
 
     /** Prints the medians of several rounds. */
@@ -131,9 +163,9 @@ public final class SchedulerBench {
         simulation.add("scheduler", scheduler);
         load.addTasks(simulation.store(), TERM);
         System.gc(); // the benchmark's own garbage must not be measured
-        long begin = System.nanoTime();
+        double begin = SchedulerTimer.now();
         simulation.settle();
-        Times times = new Times(scheduler.millis(), Figures.millisSince(begin));
+        Times times = new Times(scheduler.millis(), SchedulerTimer.now() - begin);
         requireAssigned(simulation.store().view(), load.tasks());
         return times;
     }
@@ -173,7 +205,7 @@ public final class SchedulerBench {
             try {
                 loop.start();
                 while (!raft.view().find(Table.TASKS, By.observed(TaskState.PENDING)).isEmpty()) {
-                    Thread.sleep(10);
+                    Thread.sleep(load.tasks() < MANY ? 1 : 10);
                 }
             } finally {
                 loop.close();

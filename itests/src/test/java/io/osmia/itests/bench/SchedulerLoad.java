@@ -16,6 +16,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -31,12 +32,17 @@ import java.util.stream.IntStream;
  * @param complete whether the objects are as in a running cluster: with random ids, stored services, images, and nodes that
  *     describe their executors. Otherwise they have only a state and resources
  * @param binpack whether the cluster's strategy is {@code binpack}, and tasks are so large that they fill half of the nodes
+ * @param full whether a task of a lower priority reserves all memory of each node, and each new task needs all of it
  */
-record SchedulerLoad(int nodes, int tasks, int services, boolean complete, boolean binpack) {
+record SchedulerLoad(int nodes, int tasks, int services, boolean complete, boolean binpack, boolean full) {
     private static final int ZONES = 10;
     private static final int IMAGES = 100;
     private static final int ID_LENGTH = 25;
     private static final long NODE_MEMORY = 1L << 40;
+
+    SchedulerLoad(int nodes, int tasks, int services, boolean complete, boolean binpack) {
+        this(nodes, tasks, services, complete, binpack, false);
+    }
 
     /** Each task is a service of its own, which is the most work for a scheduler. */
     static SchedulerLoad ofSingleTasks(int nodes, int tasks) {
@@ -51,7 +57,11 @@ record SchedulerLoad(int nodes, int tasks, int services, boolean complete, boole
         return new SchedulerLoad(nodes, tasks, services, complete, true);
     }
 
-    /** Stores all objects but the tasks. */
+    SchedulerLoad filled() {
+        return new SchedulerLoad(nodes, tasks, services, true, binpack, true);
+    }
+
+    /** Stores all objects but the new tasks. */
     void addCluster(Store store, long term) {
         add(store, term, Table.NODES, nodes, this::node);
         if (complete || binpack) {
@@ -60,6 +70,21 @@ record SchedulerLoad(int nodes, int tasks, int services, boolean complete, boole
         if (complete) {
             add(store, term, Table.SERVICES, services, this::service);
         }
+        if (full) {
+            Service.Builder batch = service(services).toBuilder();
+            batch.getSpecBuilder().getAnnotationsBuilder().putLabels("osmia.priority", "-1");
+            Service victims = batch.build();
+            add(store, term, Table.SERVICES, 1, _ -> victims);
+            add(store, term, Table.TASKS, nodes, number -> running(victims, number));
+        }
+    }
+
+    private Task running(Service service, int node) {
+        return Task.newBuilder().setId(id('t', tasks + node)).setNodeId(id('n', node)).setServiceId(service.getId())
+                .setSlot(1L + node)
+                .setSpec(service.getSpec().getTask()).setServiceAnnotations(service.getSpec().getAnnotations())
+                .setDesiredState(TaskState.RUNNING).setStatus(TaskStatus.newBuilder().setState(TaskState.RUNNING))
+                .build();
     }
 
     void addTasks(Store store, long term) {
@@ -118,6 +143,9 @@ record SchedulerLoad(int nodes, int tasks, int services, boolean complete, boole
         TaskSpec.Builder spec = TaskSpec.newBuilder();
         spec.getResourcesBuilder().getReservationsBuilder()
                 .setMemoryBytes(binpack ? NODE_MEMORY * nodes / tasks / 2 : 1 << 20);
+        if (full) {
+            spec.getResourcesBuilder().getReservationsBuilder().setMemoryBytes(NODE_MEMORY);
+        }
         if (services == 1) {
             spec.getPlacementBuilder().addConstraints("node.labels.zone != z0");
         }
@@ -154,6 +182,6 @@ record SchedulerLoad(int nodes, int tasks, int services, boolean complete, boole
     @Override
     public String toString() {
         return String.format(Locale.ROOT, "%,d x %,d", nodes, tasks) + (services == 1 ? ", one service" : "")
-                + (complete ? ", complete" : "") + (binpack ? ", binpack" : "");
+                + (complete ? ", complete" : "") + (binpack ? ", binpack" : "") + (full ? ", full nodes" : "");
     }
 }

@@ -5,6 +5,8 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Instant;
 import java.util.Set;
 
@@ -13,11 +15,20 @@ import java.util.Set;
  * store is not counted.
  */
 final class SchedulerTimer implements Reconciler {
+    /** Whether to count the CPU time of the thread, which other work on the machine disturbs less. It lacks garbage collection. */
+    private static final boolean CPU_TIME = Boolean.getBoolean("osmia.bench.cpu");
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
     private final Reconciler scheduler;
     private double millis;
 
     SchedulerTimer(Reconciler scheduler) {
         this.scheduler = scheduler;
+    }
+
+    /** In milliseconds. */
+    static double now() {
+        return (CPU_TIME ? THREADS.getCurrentThreadCpuTime() : System.nanoTime()) / 1e6;
     }
 
     double millis() {
@@ -36,24 +47,24 @@ final class SchedulerTimer implements Reconciler {
 
     @Override
     public void commit(Commit commit, Instant now) {
-        long begin = System.nanoTime();
+        double begin = now();
         scheduler.commit(commit, now);
-        millis += Figures.millisSince(begin);
+        millis += now() - begin;
     }
 
     @Override
     public Result decide(View view, Instant now) {
-        long begin = System.nanoTime();
+        double begin = now();
         Result result = scheduler.decide(view, now);
-        millis += Figures.millisSince(begin);
+        millis += now() - begin;
         return result;
     }
 
     @Override
     public void written(View view, Instant now) {
-        long begin = System.nanoTime();
+        double begin = now();
         scheduler.written(view, now);
-        millis += Figures.millisSince(begin);
+        millis += now() - begin;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.problems.Operator;
+import io.osmia.model.Ownership;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ class StrategiesIT {
     @Test
     void aStrategyGetsItsInputsCombinesRefusesAndSurvivesABadLabel() throws Exception {
         try (Cluster cluster = Cluster.inJvm(dir)) {
-            cluster.found("m1");
+            cluster.found("m1", "--generic-node-resources", "seat=1");
             Node follower = cluster.joinManager("m2");
             cluster.awaitAllReady();
             Operator operator = new Operator(follower);
@@ -59,7 +60,25 @@ class StrategiesIT {
             assertThat(follower.cli("cluster", "update", "--label-add", "osmia.strategy=acme:0").err())
                     .contains("from 1 to 100");
             operator.runs("cluster update --label-add osmia.strategy=spread:2,least-loaded:1");
+            operator.runs("service update db --strategy spread,least-loaded");
+            operator.awaits("task why db.1", "m2 +1.00 +1.00 +2.00");
+            givesWayToAHigherPriority(follower, operator);
         }
+    }
+
+    /** {@link PrioritiesIT} has the loss of a node. */
+    private static void givesWayToAHigherPriority(Node node, Operator operator) {
+        operator.runs("team create shop");
+        operator.runs("service create --name batch --strategy binpack --generic-resources seat=1" + SLEEP);
+        operator.awaits("task why batch.1", "RUNNING");
+        String create = "service create --name shop_db --label " + Ownership.STACK_LABEL
+                + "=shop --strategy binpack --priority 5 --generic-resources seat=1" + SLEEP;
+        assertThat(node.cli(create.split(" ")).err()).containsIgnoringWhitespaces("team shop has at most 0");
+
+        operator.runs("team update shop --max-priority 5");
+        operator.runs(create);
+
+        operator.awaits("task why shop_db.1", "RUNNING .*\nPriority: it takes the room of batch.1");
     }
 
     private String jar() throws IOException {

@@ -74,7 +74,8 @@ class ManualIT {
 
     @Test
     void theStackFilesOfTheGuidesAreReadWithoutAWarning(@TempDir Path dir) throws Exception {
-        for (String guide : List.of("services.md", "updates.md", "networks.md", "https.md", "placement.md")) {
+        for (String guide : List.of("services.md", "updates.md", "networks.md", "https.md", "placement.md",
+                "priorities.md")) {
             assertThat(Page.read(MANUAL.resolve(guide)).codeBlocks().filter(block -> block.startsWith("services:")))
                     .isNotEmpty().allSatisfy(block -> {
                         Path file = Files.writeString(dir.resolve("stack.yml"), block);

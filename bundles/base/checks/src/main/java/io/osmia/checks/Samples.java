@@ -6,6 +6,7 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.NodeLoad;
 import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.api.scheduling.VictimSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,23 @@ public final class Samples {
     /** Nodes in different situations; the first one has not described itself, and the last is over-committed. */
     public static List<Candidate> candidates() {
         return candidates(FEW);
+    }
+
+    /** One to three victims on each of the {@link #candidates}. Some reserve nothing, as a task that only has a host port. */
+    static List<VictimSet> victimSets() {
+        Random random = new Random(SEED);
+        List<TaskGroup> services = groups().stream().filter(group -> !group.serviceId().isEmpty()).toList();
+        List<VictimSet> sets = new ArrayList<>();
+        for (Candidate candidate : candidates()) {
+            List<VictimSet.Victim> victims = new ArrayList<>();
+            for (int left = random.nextInt(3); left >= 0; left--) {
+                TaskGroup service = services.get(random.nextInt(services.size()));
+                victims.add(new VictimSet.Victim(service.serviceName(), service.serviceLabels(), -left,
+                        service.reservation(), random.nextBoolean()));
+            }
+            sets.add(new VictimSet(candidate, victims));
+        }
+        return sets;
     }
 
     /** The candidates of a large cluster: sorting them takes almost 100,000 comparisons. */

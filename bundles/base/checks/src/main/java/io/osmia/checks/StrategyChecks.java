@@ -4,11 +4,14 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.LoadAware;
 import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.api.scheduling.PackingStrategy;
+import io.osmia.api.scheduling.PreemptingStrategy;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.api.scheduling.ScoringStrategy;
 import io.osmia.api.scheduling.SpecValidator;
 import io.osmia.api.scheduling.TaskAware;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.api.scheduling.VictimSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +37,8 @@ public final class StrategyChecks {
                 .or(() -> repeatable(strategy, strategy, "the second order"))
                 .or(() -> consistent(strategy))
                 .or(() -> ranksAgree(strategy))
+                .or(() -> scores(strategy))
+                .or(() -> victimOrder(strategy, strategy))
                 .or(() -> refusals(strategy))
                 .or(() -> fast(strategy));
     }
@@ -72,8 +77,8 @@ public final class StrategyChecks {
     /** Checks that the order does not depend on inputs that the scheduler would leave empty. */
     public static Optional<Flaw> declaresInputs(SchedulingStrategy strategy) {
         return find("it reads the load without LoadAware, or the tasks without TaskAware",
-                group -> compare(strategy, group).difference(new Comparisons(Comparator
-                        .comparing(candidate -> asDeclared(strategy, candidate), new TimedOrder(strategy, group)))));
+                group -> compare(strategy, group).difference(Comparisons.ofCandidates(Comparator
+                        .comparing(candidate -> asDeclared(strategy, candidate), TimedOrder.of(strategy, group)))));
     }
 
     /** Checks that the name is stable and valid in a service's label. */
@@ -108,7 +113,7 @@ public final class StrategyChecks {
             return Optional.empty();
         }
         return find("the order differs from the ranks",
-                group -> compare(strategy, group).difference(new Comparisons(byRanks(ranking, group))));
+                group -> compare(strategy, group).difference(Comparisons.ofCandidates(byRanks(ranking, group))));
     }
 
     private static Comparator<Candidate> byRanks(RankingStrategy strategy, TaskGroup group) {
@@ -118,25 +123,65 @@ public final class StrategyChecks {
                 : ranks;
     }
 
+    /** Checks that the scores are in their range, and that no node is preferred to one with a higher score. */
+    public static Optional<Flaw> scores(SchedulingStrategy strategy) {
+        if (!(strategy instanceof ScoringStrategy scoring)) {
+            return Optional.empty();
+        }
+        return find("a score is not from 0 to " + ScoringStrategy.BEST, group -> outOfRange(scoring, group))
+                .or(() -> find("the order differs from the scores",
+                        group -> compare(strategy, group).difference(Comparisons.ofCandidates(
+                                Comparator.comparingInt((Candidate candidate) -> -scoring.score(group, candidate))
+                                        .thenComparing(TimedOrder.of(strategy, group))))));
+    }
+
+    private static Optional<List<Candidate>> outOfRange(ScoringStrategy strategy, TaskGroup group) {
+        for (Candidate candidate : Samples.candidates()) {
+            int score = strategy.score(group, candidate);
+            if (score < 0 || score > ScoringStrategy.BEST) {
+                return Optional.of(List.of(candidate));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Checks that the order of victims is consistent, and repeats: a plan has to name the tasks that really give way.
+     *
+     * @param other is asked after the strategy; may be the same instance
+     */
+    public static Optional<Flaw> victimOrder(SchedulingStrategy strategy, SchedulingStrategy other) {
+        if (!(strategy instanceof PreemptingStrategy first && other instanceof PreemptingStrategy second)) {
+            return Optional.empty();
+        }
+        return find("the order of victims contradicts itself", group -> compareVictims(first, group).contradiction())
+                .or(() -> find("the order of victims for the same input changes",
+                        group -> compareVictims(first, group).difference(compareVictims(second, group))));
+    }
+
+    private static Comparisons<VictimSet> compareVictims(PreemptingStrategy strategy, TaskGroup group) {
+        return new Comparisons<>(Samples.victimSets(), new TimedOrder<>(() -> strategy.victimOrder(group)));
+    }
+
     /** Checks that the strategy sorts a large cluster within the time that the scheduler allows. */
     public static Optional<Flaw> fast(SchedulingStrategy strategy) {
         List<Candidate> candidates = Samples.manyCandidates();
         return find("", group -> {
-            new ArrayList<>(candidates).sort(new TimedOrder(strategy, group));
+            new ArrayList<>(candidates).sort(TimedOrder.of(strategy, group));
             return Optional.empty();
         });
     }
 
-    private static Comparisons compare(SchedulingStrategy strategy, TaskGroup group) {
-        return new Comparisons(new TimedOrder(strategy, group));
+    private static Comparisons<Candidate> compare(SchedulingStrategy strategy, TaskGroup group) {
+        return Comparisons.ofCandidates(TimedOrder.of(strategy, group));
     }
 
     /** @param search finds candidates that show the flaw */
-    private static Optional<Flaw> find(String summary, Function<TaskGroup, Optional<List<Candidate>>> search) {
+    private static <T> Optional<Flaw> find(String summary, Function<TaskGroup, Optional<List<T>>> search) {
         int overruns = 0;
         for (Deque<TaskGroup> groups = new ArrayDeque<>(Samples.groups()); !groups.isEmpty();) {
             try {
-                Optional<List<Candidate>> found = search.apply(groups.element());
+                Optional<List<T>> found = search.apply(groups.element());
                 if (found.isPresent()) {
                     return Optional.of(new Flaw(summary, example(groups.element(), found.get())));
                 }
@@ -150,7 +195,7 @@ public final class StrategyChecks {
         return Optional.empty();
     }
 
-    private static String example(TaskGroup group, List<Candidate> candidates) {
+    private static String example(TaskGroup group, List<?> candidates) {
         StringBuilder example = new StringBuilder("for ").append(group).append(" about");
         candidates.forEach(candidate -> example.append("\n  ").append(candidate));
         return example.toString();

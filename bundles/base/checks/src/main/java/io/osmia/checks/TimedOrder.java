@@ -6,9 +6,10 @@ import io.osmia.api.scheduling.TaskGroup;
 import java.io.Serial;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.function.Supplier;
 
 /** The order of a strategy with the scheduler's time limit, so that checking a slow strategy does not take minutes. */
-final class TimedOrder implements Comparator<Candidate> {
+final class TimedOrder<T> implements Comparator<T> {
 
     /** Time that the scheduler allows for this number of comparisons. */
     private static final Duration BUDGET = Duration.ofSeconds(2);
@@ -16,7 +17,7 @@ final class TimedOrder implements Comparator<Candidate> {
     private static final int BUDGETED = 100_000;
 
     private final long began = System.nanoTime();
-    private final Comparator<Candidate> order;
+    private final Comparator<T> order;
     private int comparisons;
 
     /** The time is used up. */
@@ -30,12 +31,16 @@ final class TimedOrder implements Comparator<Candidate> {
         }
     }
 
-    TimedOrder(SchedulingStrategy strategy, TaskGroup group) {
-        this.order = strategy.order(group);
+    TimedOrder(Supplier<Comparator<T>> order) {
+        this.order = order.get();
+    }
+
+    static TimedOrder<Candidate> of(SchedulingStrategy strategy, TaskGroup group) {
+        return new TimedOrder<>(() -> strategy.order(group));
     }
 
     @Override
-    public int compare(Candidate one, Candidate other) {
+    public int compare(T one, T other) {
         int result = order.compare(one, other);
         if (System.nanoTime() - began > BUDGET.toNanos() * (1 + ++comparisons / BUDGETED)) {
             throw new TooSlow();

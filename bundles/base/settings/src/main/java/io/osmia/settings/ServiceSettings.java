@@ -324,6 +324,11 @@ public final class ServiceSettings {
             .flag("--ipc").byDefault("private")
             .describe("IPC namespace.", "host"));
 
+    /** Rule 4.7. */
+    public static final Setting<Integer> PRIORITY = add(label(PLACEMENT, "osmia.priority", Priority.TYPE)
+            .flag("--priority").byDefault("0").level(7, "a priority")
+            .describe("A task that fits on no node stops tasks of services with a lower priority.", "100"));
+
     /** The cluster can have this label and the next too. */
     public static final Setting<String> STRATEGY = add(label(PLACEMENT, "osmia.strategy", text("STRATEGY"))
             .flag("--strategy")

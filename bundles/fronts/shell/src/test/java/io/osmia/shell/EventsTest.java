@@ -3,6 +3,7 @@ package io.osmia.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Timestamp;
 import io.grpc.Status;
+import io.osmia.model.Displacement;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Network;
@@ -58,6 +59,20 @@ class EventsTest {
             message.addEventsBuilder().setAction(action).setObject(object);
         }
         cli.watch.messages.add(message.build());
+    }
+
+    @Test
+    void aPreemptionNamesBothTasks() {
+        Task victim = Samples.task("t1", web, 3, TaskState.RUNNING);
+        Task.Builder db = Samples.task("t2", Samples.service("db1id", "db", 1), 1, TaskState.ASSIGNED).toBuilder();
+        Displacement.await(db, List.of(victim));
+        changes(7, WatchActionKind.WATCH_ACTION_UPDATE,
+                Object.newBuilder().setTask(Displacement.givingWay(victim, db.build())),
+                Object.newBuilder().setTask(db));
+        cli.control.nodes.add(Samples.node("node1id", "one", NodeStatus.State.READY));
+
+        assertThat(cli.run("events").out()).contains("web.3  t1  RUNNING on one, gives way to db.1",
+                "db.1  t2  ASSIGNED on one, takes the room of web.3");
     }
 
     @Test

@@ -51,6 +51,18 @@ public abstract class StrategyTck {
     }
 
     @Test
+    void scoresAreInTheirRangeAndAgreeWithTheOrder() throws Exception {
+        require(StrategyChecks.scores(open()));
+    }
+
+    @Test
+    void theOrderOfVictimsIsConsistentAndRepeats() throws Exception {
+        SchedulingStrategy strategy = open();
+        require(StrategyChecks.victimOrder(strategy, strategy));
+        require(StrategyChecks.victimOrder(strategy, open()));
+    }
+
+    @Test
     void placesAllTasksThatFit() throws Exception {
         for (TaskGroup group : Samples.groups()) {
             FakeCluster cluster = new FakeCluster(open());

@@ -6,10 +6,13 @@ import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.LoadAware;
 import io.osmia.api.scheduling.NodeLoad;
 import io.osmia.api.scheduling.NodePredicate;
+import io.osmia.api.scheduling.PreemptingStrategy;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.api.scheduling.ScoringStrategy;
 import io.osmia.api.scheduling.SpecValidator;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.api.scheduling.VictimSet;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 
 /** The tests for strategies and evaluators find the usual mistakes. */
@@ -113,6 +117,59 @@ class FaultyPluginsTest {
         tck.asksForTheInputsThatItReads();
         assertThatThrownBy(tck::aBurstDoesNotAllGoToTheNodeThatWasIdle).hasMessageContaining("100 tasks");
         assertThatThrownBy(tck::refusesInvalidSpecsWithAReason).hasMessageContaining("no message");
+    }
+
+    @Test
+    void wrongScoresAreFound() {
+        record Scoring(String name, ToIntFunction<Candidate> scores) implements ScoringStrategy {
+            @Override
+            public int score(TaskGroup group, Candidate candidate) {
+                return scores.applyAsInt(candidate);
+            }
+
+            @Override
+            public Comparator<Candidate> order(TaskGroup group) {
+                return Comparator.comparingInt(Candidate::activeTasks);
+            }
+        }
+
+        assertThatThrownBy(
+                tck(new Scoring("mine", node -> -node.activeTasks()))::scoresAreInTheirRangeAndAgreeWithTheOrder)
+                .hasMessageContaining("from 0 to 100");
+        assertThatThrownBy(tck(new Scoring("mine", Candidate::activeTasks))::scoresAreInTheirRangeAndAgreeWithTheOrder)
+                .hasMessageContaining("differs from the scores");
+    }
+
+    @Test
+    void anOrderOfVictimsThatContradictsItselfOrChangesIsFound() {
+        record Choosing(String name, Supplier<Comparator<VictimSet>> orders) implements PreemptingStrategy {
+            @Override
+            public Comparator<VictimSet> victimOrder(TaskGroup group) {
+                return orders.get();
+            }
+
+            @Override
+            public Comparator<Candidate> order(TaskGroup group) {
+                return (_, _) -> 0;
+            }
+        }
+        AtomicInteger calls = new AtomicInteger();
+        Comparator<VictimSet> fewest = Comparator.comparingInt(set -> set.victims().size());
+        StrategyTck changing =
+                tck(new Choosing("mine", () -> calls.getAndIncrement() % 2 == 0 ? fewest : fewest.reversed()));
+
+        assertThatThrownBy(changing::theOrderOfVictimsIsConsistentAndRepeats).hasMessageContaining("changes");
+        assertThatThrownBy(tck(new Choosing("mine", () -> (_, _) -> 1))::theOrderOfVictimsIsConsistentAndRepeats)
+                .hasMessageContaining("contradicts itself");
+    }
+
+    private static StrategyTck tck(SchedulingStrategy strategy) {
+        return new StrategyTck() {
+            @Override
+            protected SchedulingStrategy open() {
+                return strategy;
+            }
+        };
     }
 
     @Test

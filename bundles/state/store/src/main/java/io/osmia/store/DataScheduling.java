@@ -1,6 +1,7 @@
 package io.osmia.store;
 
 import io.osmia.model.DataClaims;
+import io.osmia.model.Displacement;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
@@ -107,8 +108,9 @@ public final class DataScheduling {
         return ids;
     }
 
+    /** Whether the orchestrator has to replace the task, for its data or for a task of a higher priority. */
     public static boolean isEvicted(View view, Task task) {
-        return evicted(view).contains(task.getId());
+        return Displacement.isVictim(task) || evicted(view).contains(task.getId());
     }
 
     /** Whether a command has stopped the task's slot (rule 4.9.14). */

@@ -49,6 +49,7 @@ public record Feature(int level, String text) {
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
     public static final Feature DEPLOYMENTS = new Feature(7, "a deployment by the leader");
     public static final Feature STOPPED_SLOT = new Feature(7, "stopping or restarting one slot");
+    public static final Feature PRIORITY = of(ServiceSettings.PRIORITY.gate());
     public static final Feature IPV6 = new Feature(6, "a published port on IPv6");
     public static final Feature WIREGUARD = new Feature(6, "WireGuard for all networks");
     public static final Feature REHEARSAL = new Feature(5, "a rehearsal");

@@ -1,5 +1,6 @@
 package io.osmia.store;
 
+import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.ServiceSettings;
@@ -141,7 +142,8 @@ public final class StopGate {
     }
 
     private boolean isStopping(Task task) {
-        return evicted.contains(task.getId()) || Interruptions.isWithdrawn(task.getStatus());
+        return evicted.contains(task.getId()) || Displacement.isVictim(task)
+                || Interruptions.isWithdrawn(task.getStatus());
     }
 
     private NodeStatus.State nodeState(Task task) {

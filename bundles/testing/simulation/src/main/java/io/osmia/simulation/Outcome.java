@@ -79,6 +79,10 @@ final class Outcome {
         List<Task> there =
                 cluster.view().find(Table.TASKS, By.node(node.getId())).stream().filter(Rejections::isOnNode)
                         .filter(other -> !other.getId().equals(Succession.awaitedId(task))).toList();
+        return suits(cluster, node, task, there);
+    }
+
+    static boolean suits(SimulatedCluster cluster, Node node, Task task, List<Task> there) {
         return cluster.placement().check(task.getSpec().getPlacement(), node) == Match.YES
                 && MachineRules.fits(task, there, node.getDescription().getResources())
                 && MachineRules.hasFreePorts(task, there)
@@ -137,6 +141,17 @@ final class Outcome {
     private static boolean hasEndedBefore(Task one, Task other) {
         return Rules.ended(one)
                 && Times.of(one.getStatus().getTimestamp()).isBefore(Times.of(other.getStatus().getTimestamp()));
+    }
+
+    /** Waits until no loop writes any more, in a cluster that may be too small for its services. */
+    static void awaitRest(SimulatedCluster cluster) {
+        Instant end = cluster.now().plus(PATIENCE);
+        long version;
+        do {
+            require(cluster.now().isBefore(end), "the cluster comes to rest", "it still writes after " + PATIENCE);
+            version = cluster.view().version();
+            cluster.run(QUIET);
+        } while (cluster.view().version() != version);
     }
 
     /** Waits until each service has its desired tasks, no other workloads run, and no loop writes any more. */

@@ -2,12 +2,14 @@ package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
 import io.osmia.control.admission.TeamQuotas;
+import io.osmia.settings.Priority;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Teams;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.osmia.TeamResources;
+import io.osmia.wire.swarmkit.Service;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -24,6 +26,10 @@ final class QuotaRules {
             require(used.getTasks() <= team.getQuota().getTasks()
                     && used.getMemoryBytes() <= team.getQuota().getMemoryBytes(),
                     "the counted use stays within the quota", used);
+            for (Service service : view.find(Table.SERVICES, Teams.objectsOf(team))) {
+                require(Priority.of(service) <= team.getMaxPriority(), "a team keeps to its highest priority",
+                        service.getId());
+            }
         }
     }
 

@@ -57,6 +57,7 @@ final class Rules {
     private final StagingRules staging = new StagingRules();
 
     final DataRules data = new DataRules();
+    final PriorityRules priorities = new PriorityRules();
     private final DeploymentRules deployments = new DeploymentRules();
     private long seen;
 
@@ -83,6 +84,7 @@ final class Rules {
                 ApiRules.look(cluster, commit);
                 QuotaRules.look(commit.after());
                 staging.look(commit);
+                priorities.look(cluster, commit);
                 data.look(cluster, commit);
                 TrafficRules.look(commit, data);
                 deployments.look(commit);

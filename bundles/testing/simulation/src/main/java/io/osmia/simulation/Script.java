@@ -94,6 +94,7 @@ public final class Script {
      * repeat 3 after 1m; run sum       commands, several times
      * alerts                           a receiver of alerts is added; show alerts: the new ones
      * show traffic                     the tasks that the leader lets nodes connect to
+     * show preemptions                 the tasks that have given way since the last such command
      * show history                     the revisions of all services
      * show                             all tasks that are wanted; show all: the ended ones too; show nodes: nodes and their load
      * </pre>
@@ -258,6 +259,7 @@ public final class Script {
             case "show data operations" -> operations();
             case "show traffic" -> cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> NetworkFacts.serves(cluster.view(), task)).map(this::line).sorted().toList();
+            case "show preemptions" -> cluster.rules().priorities.takePreemptions();
             case "show nodes" -> nodes();
             case "show scaling" -> scaling();
             case "show alerts" -> Objects.requireNonNull(problems, "no command 'alerts'").takeAlerts();

@@ -94,6 +94,7 @@ final class Settings {
                 spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
                         .setSource(DockerSocket.PATH).setTarget(DockerSocket.PATH);
             }
+            case "priority" -> ServiceSettings.PRIORITY.set(spec, value);
             case "strategy" -> label(spec, ServiceSettings.STRATEGY.key(), value);
             case "autoscale" -> label(spec, ServiceSettings.AUTOSCALE.key(), value);
             case "every" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key(), "@every " + value);

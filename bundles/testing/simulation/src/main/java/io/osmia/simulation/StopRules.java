@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.model.Displacement;
 import io.osmia.model.Rebalance;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.ServiceStops;
@@ -44,6 +45,9 @@ final class StopRules {
                 if (!terms.getAllowedTaskIdsList().contains(task.getId())) {
                     stopped(commit, former, terms.getUnattended() && isUpdated(before, task));
                 }
+            } else if (change.object() instanceof Task task && change.former() instanceof Task former
+                    && Displacement.isVictim(task)) {
+                stopped(commit, former, true);
             } else if (change.object() instanceof Resource resource && DataScheduling.dependsOn(resource)) {
                 DataSlots.all(commit.after()).forEach(slot -> evicted(commit, slot));
             }

@@ -2,8 +2,10 @@ package io.osmia.strategy.binpack;
 
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.PackingStrategy;
+import io.osmia.api.scheduling.PreemptingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.api.scheduling.VictimSet;
 import java.util.Comparator;
 import org.osgi.service.component.annotations.Component;
 
@@ -12,7 +14,7 @@ import org.osgi.service.component.annotations.Component;
  * room for most tasks of the group. Nodes where the service keeps failing come last.
  */
 @Component(service = SchedulingStrategy.class)
-public final class BinpackStrategy implements PackingStrategy {
+public final class BinpackStrategy implements PackingStrategy, PreemptingStrategy {
 
     /** A node with this number of recent failures of a service is avoided for that service (rule 4.2.3). */
     private static final int DOUBTFUL = 5;
@@ -38,6 +40,14 @@ public final class BinpackStrategy implements PackingStrategy {
     @Override
     public Comparator<Room> fit(TaskGroup group) {
         return Comparator.comparingLong((Room free) -> Amounts.room(free, group.reservation())).reversed();
+    }
+
+    /** Of the sets that disturb the fewest tasks, the one that leaves its node the fullest. */
+    @Override
+    public Comparator<VictimSet> victimOrder(TaskGroup group) {
+        return Comparator.comparingInt((VictimSet set) -> set.victims().size())
+                .thenComparingLong(set -> set.victims().stream().filter(VictimSet.Victim::running).count())
+                .thenComparingDouble(set -> -Amounts.reservedShare(set.candidate()));
     }
 
     /** Appends a number to the rank as a tie-breaker; larger numbers rank first. */

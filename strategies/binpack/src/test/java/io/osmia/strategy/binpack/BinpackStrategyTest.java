@@ -6,11 +6,14 @@ import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.api.scheduling.VictimSet;
 import io.osmia.tck.FakeCluster;
 import io.osmia.tck.StrategyTck;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Rule 4.4.8. */
@@ -84,5 +87,22 @@ class BinpackStrategyTest extends StrategyTck {
     private static TaskGroup group(String name, int size, long nanoCpus, long memoryBytes) {
         return new TaskGroup(
                 name, name, Map.of(), size, new ResourceAmounts(nanoCpus, memoryBytes, Map.of(), Map.of()));
+    }
+
+    @Test
+    void ofTheSmallestSetsOfVictimsTheOneThatLeavesLeastRoomIsStopped() {
+        VictimSet tight = victims(1, 2);
+        VictimSet wasteful = victims(1, 8);
+        VictimSet many = victims(2, 1);
+        TaskGroup group = new TaskGroup("s", "db", Map.of(), 1, new ResourceAmounts(0, 1, Map.of(), Map.of()));
+
+        assertThat(Stream.of(many, wasteful, tight).sorted(new BinpackStrategy().victimOrder(group)))
+                .containsExactly(tight, wasteful, many);
+    }
+
+    private static VictimSet victims(int count, long freeMemory) {
+        NodeFacts node = new FakeCluster(new BinpackStrategy()).node("n", 0, 8).candidates("s").getFirst().node();
+        return new VictimSet(new Candidate(node, 0, count, 0, new ResourceAmounts(0, freeMemory, Map.of(), Map.of())),
+                Collections.nCopies(count, new VictimSet.Victim("batch", Map.of(), 0, ResourceAmounts.NONE, true)));
     }
 }

@@ -4,6 +4,7 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.LoadAware;
 import io.osmia.api.scheduling.NodeLoad;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.api.scheduling.ScoringStrategy;
 import io.osmia.api.scheduling.TaskGroup;
 import java.util.Comparator;
 import org.osgi.service.component.annotations.Component;
@@ -13,7 +14,7 @@ import org.osgi.service.component.annotations.Component;
  * come last.
  */
 @Component(service = SchedulingStrategy.class)
-public final class LeastLoadedStrategy implements SchedulingStrategy, LoadAware {
+public final class LeastLoadedStrategy implements ScoringStrategy, LoadAware {
 
     /** A node with this number of recent failures of a service is avoided for that service (rule 4.2.3). */
     private static final int DOUBTFUL = 5;
@@ -34,6 +35,12 @@ public final class LeastLoadedStrategy implements SchedulingStrategy, LoadAware 
         return Comparator.comparingInt(LeastLoadedStrategy::doubt)
                 .thenComparingLong(LeastLoadedStrategy::expectedSteps)
                 .thenComparingInt(Candidate::serviceTasks);
+    }
+
+    /** The share of the node that is expected to be idle. */
+    @Override
+    public int score(TaskGroup group, Candidate candidate) {
+        return doubt(candidate) > 0 ? 0 : BEST - Math.clamp(expectedSteps(candidate), 0, STEPS) * BEST / STEPS;
     }
 
     private static long expectedSteps(Candidate candidate) {

@@ -43,4 +43,13 @@ class LeastLoadedStrategyTest extends StrategyTck {
         cluster.load("b", 0.9, 0.9);
         assertThat(place(2)).isEqualTo(Map.of("b", 2));
     }
+
+    @Test
+    void theScoreIsTheIdleShare() {
+        cluster.load("a", 0.1, 0).load("b", 0.2, 0.95);
+        TaskGroup group = new TaskGroup("s", "web", Map.of(), 1, ResourceAmounts.NONE);
+
+        assertThat(cluster.candidates("s")).extracting(node -> new LeastLoadedStrategy().score(group, node))
+                .containsExactly(90, 5, 0);
+    }
 }

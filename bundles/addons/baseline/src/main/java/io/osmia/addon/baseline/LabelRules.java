@@ -20,7 +20,7 @@ final class LabelRules {
                             + "|volumes\\.(first-node|former-writers|writers)|stack\\.compose"
                             + "|stack\\.(run|stopped)"
                             + "|role\\..*|probe-period|port-roles"
-                            + "|auto-update(\\.(schedule|zone|min-age|tags|patched))?"
+                            + "|priority|auto-update(\\.(schedule|zone|min-age|tags|patched))?"
                             + "|depends-on\\.started|min-start-period|volumes\\.adopted|selinux-relabel"
                             + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"
                             + "|docker-socket|docker-socket\\.default|docker-api\\.old-networks|on-secret-renewal|stop-delay|backup(\\.command|\\.keep)?)");

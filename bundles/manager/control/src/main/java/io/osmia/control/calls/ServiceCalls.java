@@ -9,6 +9,7 @@ import io.osmia.control.admission.TeamQuotas;
 import io.osmia.control.internal.rules.DependencyRules;
 import io.osmia.control.internal.rules.ServiceRules;
 import io.osmia.control.internal.rules.StagingRules;
+import io.osmia.control.internal.rules.TeamRules;
 import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.model.ServiceDefaults;
@@ -136,6 +137,7 @@ public final class ServiceCalls {
                     Refusal.raise(StagingRules.volumes(tx, spec));
                     history.add(tx, null, service.getSpec());
                     Service stored = create(tx, JobIteration.first(service, store.now()));
+                    Refusal.raise(TeamRules.priority(tx, Service.getDefaultInstance(), stored));
                     TeamQuotas.check(tx, Service.getDefaultInstance(), StagedUpdate.getDefaultInstance(), stored);
                     SpecHistory.begin(tx, stored, history.author());
                     withEachWrite.accept(tx);
@@ -216,6 +218,7 @@ public final class ServiceCalls {
             case UNRECOGNIZED -> throw Refusal.INVALID_ARGUMENT.exception();
         };
         Refusal.raise(DependencyRules.circle(tx, updated.getSpec()));
+        Refusal.raise(TeamRules.priority(tx, stored, updated));
         TeamQuotas.check(tx, stored, formerStaging, updated);
         SpecHistory.add(tx, stored, updated.getSpec(), history.author());
         if (!Revision.sameTasks(stored.getSpec(), updated.getSpec())) {

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The tasks, volumes, secrets and configs that one agent knows, and the changes that it has not been sent yet (rule 6.9). There
@@ -42,6 +44,9 @@ final class AssignmentSet implements DriverSecrets.Receiver {
     private final Runnable answered;
     /** Tasks that wait for secrets from drivers. */
     private final Map<Key, AssignmentChange> held = new LinkedHashMap<>();
+    /** Ids of the tasks that were sent with {@link StartHolds#held}. */
+    private final SortedSet<String> awaitingRoom = new TreeSet<>();
+
     private List<String> first = List.of();
     private long sequence;
 
@@ -109,6 +114,13 @@ final class AssignmentSet implements DriverSecrets.Receiver {
         switch (change.kind()) {
             case CREATE, UPDATE -> addOrUpdate(task, after);
             case REMOVE -> remove(task.getId());
+        }
+        if (!awaitingRoom.isEmpty()) {
+            for (String id : List.copyOf(awaitingRoom)) {
+                if (after.get(Table.TASKS, id) instanceof Task waiting && !StartHolds.isHeld(waiting, after)) {
+                    addOrUpdate(waiting, after);
+                }
+            }
         }
     }
 
@@ -195,6 +207,16 @@ final class AssignmentSet implements DriverSecrets.Receiver {
     }
 
     private void addOrUpdate(Task task, View view) {
+        if (StartHolds.isHeld(task, view)) {
+            awaitingRoom.add(task.getId());
+            follow(StartHolds.held(task), view);
+        } else {
+            awaitingRoom.remove(task.getId());
+            follow(task, view);
+        }
+    }
+
+    private void follow(Task task, View view) {
         int state = task.getStatus().getStateValue();
         if (state < TaskState.ASSIGNED_VALUE || !TaskFacts.isForAgent(task)) {
             return;
@@ -225,6 +247,7 @@ final class AssignmentSet implements DriverSecrets.Receiver {
     }
 
     private void remove(String taskId) {
+        awaitingRoom.remove(taskId);
         Task former = known.remove(taskId);
         if (former == null) {
             return;

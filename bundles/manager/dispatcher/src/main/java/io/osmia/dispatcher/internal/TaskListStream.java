@@ -17,6 +17,8 @@ final class TaskListStream extends NodeStream {
     private final Sink<TasksMessage> sink;
     private final Pace pace;
     private int changes;
+    /** Whether a task of the last list waits for the end of others. */
+    private boolean anyHeld;
 
     TaskListStream(String nodeId, String sessionId, Sink<TasksMessage> sink, Pace pace) {
         super(nodeId, sessionId, sink);
@@ -30,9 +32,12 @@ final class TaskListStream extends NodeStream {
 
     private TasksMessage list(View view) {
         TasksMessage.Builder message = TasksMessage.newBuilder();
+        anyHeld = false;
         for (Task task : view.find(Table.TASKS, By.node(nodeId()))) {
             if (task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && TaskFacts.isForAgent(task)) {
-                message.addTasks(PullCredentials.addedTo(task, view));
+                boolean held = StartHolds.isHeld(task, view);
+                anyHeld |= held;
+                message.addTasks(PullCredentials.addedTo(held ? StartHolds.held(task) : task, view));
             }
         }
         return message.build();
@@ -45,7 +50,7 @@ final class TaskListStream extends NodeStream {
                 && change.object().getStatus().getStateValue() > TaskState.ASSIGNED_VALUE
                 && former.toBuilder().clearStatus().clearMeta().build()
                         .equals(change.object().toBuilder().clearStatus().clearMeta().build());
-        if (!echo) {
+        if (!echo || anyHeld) {
             changes++;
         }
     }

@@ -1,6 +1,7 @@
 package io.osmia.plans.internal;
 
 import static io.osmia.model.TaskFacts.isAlive;
+import io.osmia.model.Displacement;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.StagingLabels;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,12 +78,13 @@ final class ServiceTrace {
         }
     }
 
-    private static final int MOST_WITHOUT_DATA = 100;
+    private static final int MOST_SENTENCES = 100;
 
     private final String id;
     private final View origin;
     private final Map<SlotKey, SlotChange> slots = new LinkedHashMap<>();
     private final Set<String> running = new HashSet<>();
+    private final Set<String> preemptions = new LinkedHashSet<>();
     private final int runningBefore;
     private int fewest;
     private String name;
@@ -145,6 +148,10 @@ final class ServiceTrace {
             count(task, after);
         }
         Task former = origin.get(Table.TASKS, task.getId());
+        if (Displacement.describe(task).orElse(null) instanceof String part && preemptions.size() < MOST_SENTENCES
+                && (former == null || !Displacement.describe(former).equals(Optional.of(part)))) {
+            preemptions.add(Displacement.name(task) + " on " + nodeName(task, after) + " " + part);
+        }
         if (former == null) {
             if (!removed && isAlive(task)) {
                 SlotChange slot = slot(task, now, SlotChange::next);
@@ -215,7 +222,8 @@ final class ServiceTrace {
                 .setWanted(wanted)
                 .setAwaitsPromotion(awaitsPromotion)
                 .addAllWithoutData(changes().flatMap(slot -> slot.next().stream())
-                        .flatMap(task -> withoutData(task, end).stream()).limit(MOST_WITHOUT_DATA).toList())
+                        .flatMap(task -> withoutData(task, end).stream()).limit(MOST_SENTENCES).toList())
+                .addAllPreemptions(preemptions)
                 .addAllPending(reasons.of(end, pending));
     }
 

@@ -3,6 +3,7 @@ package io.osmia.scheduler.internal;
 import com.google.protobuf.Timestamp;
 import io.osmia.model.VolumeWait;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
+import io.osmia.scheduler.internal.preemption.Room;
 import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -29,22 +30,32 @@ sealed interface Decision {
      * Changes the task if it still waits.
      *
      * @param time for its status
+     * @return false if the decision was dropped
      */
-    default void write(Tx tx, Timestamp time) {
+    default boolean write(Tx tx, Timestamp time) {
         Task decided = task();
         @Nullable Task task = tx.get(Table.TASKS, decided.getId());
         if (task == null || !waits(task, decided) || !holds(tx)) {
-            return;
+            return false;
         }
         // Only the scheduler's own fields are set: other components may have changed theirs meanwhile.
-        tx.update(Table.TASKS, DataScheduling.record(tx, decided, task.toBuilder()
+        Task.Builder changed = task.toBuilder()
                 .setNodeId(decided.getNodeId())
                 .clearAssignedGenericResources()
                 .addAllAssignedGenericResources(decided.getAssignedGenericResourcesList())
                 .clearVolumes()
                 .addAllVolumes(decided.getVolumesList())
-                .setStatus(decided.getStatus().toBuilder().setTimestamp(time))
-                .build()));
+                .setStatus(decided.getStatus().toBuilder().setTimestamp(time));
+        if (!makeRoom(tx, changed)) {
+            return false;
+        }
+        tx.update(Table.TASKS, DataScheduling.record(tx, decided, changed.build()));
+        return true;
+    }
+
+    /** Marks the victims of the task, if it has any. Returns false if they may no longer be stopped. */
+    default boolean makeRoom(Tx tx, Task.Builder changed) {
+        return true;
     }
 
     private static boolean waits(Task task, Task decided) {
@@ -65,8 +76,15 @@ sealed interface Decision {
      * The task gets its node, or may run on the one it has.
      *
      * @param nodeVersion version of the node when the decision was made
+     * @param room null if the task fits without a preemption
      */
-    record Assign(Task task, long nodeVersion) implements Decision {
+    record Assign(Task task, long nodeVersion, @Nullable Room room) implements Decision {
+
+        @Override
+        public boolean makeRoom(Tx tx, Task.Builder changed) {
+            return room == null || room.claim(tx, task, changed);
+        }
+
         @Override
         public boolean holds(Tx tx) {
             @Nullable Node node = tx.get(Table.NODES, task.getNodeId());

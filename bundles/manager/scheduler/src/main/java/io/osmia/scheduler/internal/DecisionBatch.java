@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class DecisionBatch {
 
     private @Nullable Timestamp time;
+    /** Whether an assignment was dropped. Its room is free after all, so later preemptions could be in vain. */
+    private boolean roomLeft;
 
     private DecisionBatch() {}
 
@@ -26,7 +28,11 @@ final class DecisionBatch {
             @Override
             public void apply(Tx tx) {
                 time = time == null ? tx.now() : time;
-                decision.write(tx, time);
+                if (!(decision instanceof Decision.Assign assign)) {
+                    decision.write(tx, time);
+                } else if (assign.room() == null || !roomLeft) {
+                    roomLeft |= !assign.write(tx, time);
+                }
             }
 
             @Override

@@ -6,6 +6,7 @@ import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.model.Rejections;
 import io.osmia.scheduler.FormerNodes;
+import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
@@ -19,6 +20,10 @@ import io.osmia.scheduler.internal.placement.GroupPlacement;
 import io.osmia.scheduler.internal.placement.Placed;
 import io.osmia.scheduler.internal.plugin.Constraints;
 import io.osmia.scheduler.internal.plugin.GuardedOrder;
+import io.osmia.scheduler.internal.preemption.CheapestRooms;
+import io.osmia.scheduler.internal.preemption.Preemption;
+import io.osmia.scheduler.internal.preemption.Priorities;
+import io.osmia.scheduler.internal.preemption.Room;
 import io.osmia.store.By;
 import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
@@ -47,26 +52,55 @@ final class Placer {
     private static final Comparator<Candidate> PLAIN = Comparator.comparingInt(Candidate::activeTasks)
             .thenComparing(candidate -> candidate.node().id());
 
-    /** Leaves an assigned task unchanged, for tasks without cluster volumes. */
-    private static final BiFunction<Task, NodeState, Task> ALONE = (task, node) -> task;
+    /** Builds a task as it is stored with its node, unless it has cluster volumes. */
+    private static final BiFunction<Task, NodeState, Task> ASSIGN =
+            (task, node) -> TaskStatuses.assigned(task, node, TaskStatuses.ASSIGNED);
 
     private final FailureMemory failures;
     private final PluginCalls plugins;
     private final Supplier<Instant> time;
     private final FormerNodes former;
+    private final Priorities priorities;
     private final Shortlists shortlists;
     /** The use of volumes, including the tasks placed in this round; null between rounds. */
     private @Nullable VolumeUse volumes;
     private @Nullable DataScheduling localData;
+    private @Nullable Preemption preemption;
     private final RefusalCache refusals = new RefusalCache();
 
     /** @param time clock for the time limits of plugins */
-    Placer(FailureMemory failures, PluginCalls plugins, Supplier<Instant> time, FormerNodes former) {
+    Placer(FailureMemory failures, PluginCalls plugins, Supplier<Instant> time, FormerNodes former,
+            Priorities priorities) {
         this.former = former;
+        this.priorities = priorities;
         this.failures = failures;
         this.plugins = plugins;
         this.time = time;
         this.shortlists = new Shortlists(failures, time, former);
+    }
+
+    /** Begins a round, in which each call of {@link #place} or {@link #confirm} knows the decisions of the earlier ones. */
+    void begin(View view, TentativePlacement tentative) {
+        refusals.clear();
+        localData = new DataScheduling(view);
+        volumes = VolumeUse.of(view);
+        preemption = new Preemption(view, tentative, priorities);
+    }
+
+    /** Ends the round, whose view must not stay reachable. */
+    void end() {
+        volumes = null;
+        localData = null;
+        preemption = null;
+    }
+
+    private Preemption preemption() {
+        return Objects.requireNonNull(preemption);
+    }
+
+    private GroupOutcome again(Group group) {
+        preemption().forgetUndone();
+        return GroupOutcome.again(group);
     }
 
     /**
@@ -75,33 +109,24 @@ final class Placer {
      * @param tentative receives the placed tasks
      */
     List<GroupOutcome> place(View view, TentativePlacement tentative, List<List<Task>> groups, Instant now) {
-        refusals.clear();
-        localData = new DataScheduling(view);
-        volumes = Objects.requireNonNullElseGet(volumes, () -> VolumeUse.of(view));
-        List<GroupOutcome> outcomes = plugins.inTurn(
+        return plugins.inTurn(
                 groups,
                 tentative,
                 (tasks, tracker) -> tentative.withoutPredecessor(tasks.getFirst(),
                         () -> place(view, tentative, tasks, tracker, now)),
-                tasks -> Group.of(view, tasks), GroupOutcome::again);
-        volumes = null; // the view must not stay reachable
-        localData = null;
-        return outcomes;
+                tasks -> Group.of(view, tasks), this::again);
     }
 
-    /** Finds nodes for a single group, with the strategy that it names. */
+    /** Finds nodes for a single group, with the strategy that it names, in a round of its own. */
     GroupOutcome place(View view, TentativePlacement tentative, Group group, Instant now) {
-        refusals.clear();
-        localData = new DataScheduling(view);
-        volumes = VolumeUse.of(view);
+        begin(view, tentative);
         GroupOutcome outcome = plugins.inTurn(
                 List.of(group),
                 tentative,
                 (each, tracker) -> tentative.withoutPredecessor(each.sample(),
                         () -> placeWanted(view, tentative, each, tracker, now)),
                 Function.identity(), GroupOutcome::again).getFirst();
-        volumes = null;
-        localData = null;
+        end();
         return outcome;
     }
 
@@ -158,8 +183,7 @@ final class Placer {
             Strategies.Ready strategy, CallTracker tracker, Instant now) {
         Pipeline pipeline = plugins.pipeline(group, node -> group.candidate(node, failures, now), tracker);
         DataFit fit = new DataFit(plugins.current(), tracker, id -> Optional.ofNullable(tentative.node(id)),
-                (task, node) -> pipeline.at(view, task, node).objections(node,
-                        view.find(Table.TASKS, By.node(node.id())).stream().filter(Rejections::isOnNode).toList()));
+                (task, node) -> objections(view, group, pipeline.at(view, task, node), node));
         List<Decision> decisions =
                 new DataPlacer(Objects.requireNonNull(localData), fit,
                         (task, id) -> confirm(view, tentative, task, id, tracker, now),
@@ -167,6 +191,26 @@ final class Placer {
                                 .decisions())
                         .place(group.tasks());
         return new GroupOutcome(group.serviceId(), group.serviceName(), strategy, decisions, List.of(), false);
+    }
+
+    /** None if the node can make room: a task rather displaces others than leaves its data. */
+    private List<Objection> objections(View view, Group group, Pipeline pipeline, NodeState node) {
+        List<Objection> found = pipeline.objections(node,
+                view.find(Table.TASKS, By.node(node.id())).stream().filter(Rejections::isOnNode).toList());
+        if (found.isEmpty() || !mayDisplace(group)) {
+            return found;
+        }
+        List<String> vetoes = new ArrayList<>();
+        return preemption().room(group.sample(), pipeline, node, vetoes::add).isPresent() ? List.of()
+                : found.stream().map(one -> new Objection(one.filter(), withVeto(one.text(), vetoes))).toList();
+    }
+
+    private boolean mayDisplace(Group group) {
+        return priorities.outranksAny(group.sample()) && !group.orphaned();
+    }
+
+    private static String withVeto(String explanation, List<String> vetoes) {
+        return vetoes.isEmpty() ? explanation : explanation + "; " + vetoes.getFirst();
     }
 
     /** A task that finds no other node restarts on its former one, although the disk there is nearly full. */
@@ -197,14 +241,56 @@ final class Placer {
         if (use.filter(group.sample()).isPresent()) {
             return placeOneByOne(tentative, group, strategy, pipeline, candidates, tracker, use);
         }
-        List<Placed> placed = List.of();
-        if (!refusals.has(tentative, pipeline)) {
-            for (Pipeline relaxed : pipeline.relaxed(constraints(group, tracker), candidates, tracker)) {
-                placed = placeRest(placed, group, rest -> placeTogether(
-                        tentative, rest, strategy, relaxed, candidates, tracker));
-            }
+        boolean skipped = refusals.has(tentative, pipeline)
+                || (mayDisplace(group) && preemption().isIndexed(group.sample(), pipeline));
+        List<Placed> placed =
+                skipped ? List.of() : placeRelaxing(tentative, group, strategy, pipeline, candidates, tracker, ASSIGN);
+        if (!mayDisplace(group)) {
+            return outcome(tentative, group, placed, strategy, pipeline, List.of());
         }
-        return outcome(tentative, group, placed, strategy, pipeline);
+        List<String> vetoes = new ArrayList<>();
+        placed = placeRest(placed, group,
+                rest -> displace(tentative, rest, strategy, pipeline, candidates, tracker, ASSIGN, vetoes));
+        return outcome(tentative, group, placed, strategy, pipeline, vetoes);
+    }
+
+    /** Gives up one soft constraint after the other. */
+    private List<Placed> placeRelaxing(TentativePlacement tentative, Group group, Strategies.Ready strategy,
+            Pipeline pipeline,
+            Function<NodeState, Candidate> candidates, CallTracker tracker,
+            BiFunction<Task, NodeState, Task> assigned) {
+        List<Placed> placed = List.of();
+        for (Pipeline relaxed : pipeline.relaxed(constraints(group, tracker), candidates, tracker)) {
+            placed = placeRest(placed, group,
+                    rest -> placeTogether(tentative, rest, strategy, relaxed, candidates, tracker, assigned));
+        }
+        return placed;
+    }
+
+    /**
+     * Places tasks that fit on no node in the room of others (rule 4.7).
+     *
+     * @param vetoes gets the reason why tasks of a lower priority did not give way
+     */
+    private List<Placed> displace(TentativePlacement tentative, Group group, Strategies.Ready strategy,
+            Pipeline pipeline,
+            Function<NodeState, Candidate> candidates, CallTracker tracker, BiFunction<Task, NodeState, Task> assigned,
+            List<String> vetoes) {
+        if (preemption().delay(pipeline).orElse(null) instanceof String delay) {
+            vetoes.add(delay);
+            return List.of();
+        }
+        Task sample = group.sample();
+        CheapestRooms rooms = strategy.victimOrder(group, tracker, time)
+                .map(order -> preemption().rooms(sample, pipeline, order, strategy.informed(candidates)))
+                .orElseGet(() -> preemption().rooms(sample, pipeline));
+        List<Placed> placed = rooms.place(group.tasks(),
+                rest -> placeRelaxing(tentative, group.only(rest), strategy, Pipeline.only(rooms), candidates, tracker,
+                        (task, node) -> assigned.apply(task, rooms.take(task, node))));
+        if (placed.size() < group.tasks().size()) {
+            vetoes.addAll(rooms.vetoes(sample));
+        }
+        return placed;
     }
 
     private Constraints constraints(Group group, CallTracker tracker) {
@@ -231,13 +317,14 @@ final class Placer {
             Strategies.Ready strategy,
             Pipeline pipeline,
             Function<NodeState, Candidate> candidates,
-            CallTracker tracker) {
+            CallTracker tracker,
+            BiFunction<Task, NodeState, Task> assigned) {
         Collection<NodeState> nodes = strategy.allowsShortlist()
                 ? shortlists.nodes(tentative, group, strategy.first(), pipeline, tracker)
                 : tentative.nodes();
         // Skips the strategy when no node passes, because groups that stay pending are retried often.
         List<Placed> placed = pipeline.passesAny(nodes)
-                ? place(tentative, nodes, group, strategy, pipeline, candidates, tracker, ALONE)
+                ? place(tentative, nodes, group, strategy, pipeline, candidates, tracker, assigned)
                 : List.of();
         if (placed.size() == group.tasks().size()
                 || nodes.size() == tentative.nodes().size()
@@ -246,7 +333,7 @@ final class Placer {
         }
         // An evaluator may read more of a node than its key suggests, so the shortlist may have missed a node.
         return placeRest(placed, group, rest -> place(
-                tentative, tentative.nodes(), rest, strategy, pipeline, candidates, tracker, ALONE));
+                tentative, tentative.nodes(), rest, strategy, pipeline, candidates, tracker, assigned));
     }
 
     /**
@@ -263,29 +350,35 @@ final class Placer {
             VolumeUse before) {
         VolumeUse use = before;
         Pipeline pipeline = conditions;
+        List<String> vetoes = new ArrayList<>();
         List<Placed> placed = new ArrayList<>();
         for (Task task : group.tasks()) {
             VolumeFilter volume = use.filter(task).orElseThrow();
             pipeline = conditions.and(volume);
             Group single = group.only(List.of(task));
+            BiFunction<Task, NodeState, Task> assigned =
+                    (each, node) -> volume.attached(ASSIGN.apply(each, node), node);
             List<Placed> one = pipeline.relaxed(constraints(group, tracker), candidates, tracker).stream()
                     .filter(relaxed -> relaxed.passesAny(tentative.nodes()))
                     .findFirst()
                     .map(relaxed -> place(tentative, tentative.nodes(), single, strategy, relaxed, candidates, tracker,
-                            volume::attached))
+                            assigned))
                     .orElse(List.of());
+            if (one.isEmpty() && mayDisplace(group)) {
+                one = displace(tentative, single, strategy, pipeline, candidates, tracker, assigned, vetoes);
+            }
             if (one.isEmpty()) {
                 break;
             }
             placed.addAll(one);
             use = use.with(one.stream().map(Placed::task));
         }
-        GroupOutcome outcome = outcome(tentative, group, placed, strategy, pipeline);
+        GroupOutcome outcome = outcome(tentative, group, placed, strategy, pipeline, vetoes);
         volumes = use; // set last, because a plugin's fault before this line takes the tasks back
         return outcome;
     }
 
-    /** @param more adds the chosen volumes to an assigned task */
+    /** @param assigned builds the task as it is stored with its node */
     private List<Placed> place(
             TentativePlacement tentative,
             Collection<NodeState> nodes,
@@ -294,9 +387,7 @@ final class Placer {
             Pipeline pipeline,
             Function<NodeState, Candidate> candidates,
             CallTracker tracker,
-            BiFunction<Task, NodeState, Task> more) {
-        BiFunction<Task, NodeState, Task> assigned =
-                (task, node) -> more.apply(TaskStatuses.assigned(task, node, TaskStatuses.ASSIGNED), node);
+            BiFunction<Task, NodeState, Task> assigned) {
         boolean chosen = nodes.size() == 1 && tentative.nodes().size() > 1; // the shortlist has already chosen by rank
         InstalledPlugin<SchedulingStrategy> first = strategy.first();
         if (first == null || chosen) {
@@ -319,17 +410,18 @@ final class Placer {
             Group group,
             List<Placed> placed,
             Strategies.Ready strategy,
-            Pipeline pipeline) {
+            Pipeline pipeline,
+            List<String> vetoes) {
         List<Decision> decisions = new ArrayList<>(group.tasks().size());
         for (Placed one : placed) {
-            decisions.add(new Decision.Assign(one.task(), one.nodeVersion()));
+            decisions.add(new Decision.Assign(one.task(), one.nodeVersion(), preemption().takenBy(one.task())));
         }
         List<Task> left = left(group, placed);
         List<Task> dropped = List.of();
         if (group.orphaned()) {
             dropped = left;
         } else if (!left.isEmpty()) {
-            decisions.addAll(refuse(left, refusals.explain(tentative, pipeline),
+            decisions.addAll(refuse(left, withVeto(refusals.explain(tentative, pipeline), vetoes),
                     pipeline.waitsForVolumeUsers(tentative.nodes())));
         }
         return new GroupOutcome(group.serviceId(), group.serviceName(), strategy, decisions, dropped, false);
@@ -374,7 +466,6 @@ final class Placer {
      * @param tentative receives the confirmed tasks
      */
     List<Confirmation> confirm(View view, TentativePlacement tentative, List<Task> tasks, Instant now) {
-        volumes = VolumeUse.of(view);
         return plugins.inTurn(
                 tasks,
                 tentative,
@@ -400,16 +491,22 @@ final class Placer {
         Pipeline pipeline = volume.map(conditions::and).orElse(conditions).at(view, task, node);
         String explanation = pipeline.summary(List.of(node));
         boolean volumeWait = !explanation.isEmpty() && pipeline.waitsForVolumeUsers(List.of(node));
+        List<String> vetoes = new ArrayList<>();
+        Room room = explanation.isEmpty() || !mayDisplace(group) ? null
+                : preemption().room(task, pipeline, node, vetoes::add).orElse(null);
         if (!task.getNodeId().isEmpty()) { // otherwise the rest of its group may still fail
             plugins.worked(group, Strategies.BUILT_IN);
         }
-        if (!explanation.isEmpty()) {
-            return TaskStatuses.refusal(task, explanation, volumeWait);
+        if (room != null) {
+            preemption().take(task, room);
+        } else if (!explanation.isEmpty()) {
+            return TaskStatuses.refusal(task, withVeto(explanation, vetoes), volumeWait);
         }
         Task supplied = volume.map(filter -> filter.attached(task, node)).orElse(task);
-        Placed placed = Placed.of(TaskStatuses.assigned(supplied, node, TaskStatuses.CONFIRMED), node);
+        Placed placed = Placed
+                .of(TaskStatuses.assigned(supplied, room == null ? node : room.freed(), TaskStatuses.CONFIRMED), node);
         tentative.place(placed.task());
         volumes = use.with(Stream.of(placed.task()));
-        return Optional.of(new Decision.Assign(placed.task(), placed.nodeVersion()));
+        return Optional.of(new Decision.Assign(placed.task(), placed.nodeVersion(), room));
     }
 }

@@ -8,13 +8,17 @@ import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
+import io.osmia.scheduler.internal.preemption.Priorities;
+import io.osmia.scheduler.internal.preemption.PriorityLabels;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.Priority;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.LogQuota;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
@@ -33,9 +37,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,8 +72,13 @@ public final class Scheduler implements Reconciler {
      */
     static final int GROUPS_AT_ONCE = 2_000;
 
+    /** Time for the replacement of an ended task to arrive, before tasks of a lower priority get its room (rule 4.7.7). */
+    private static final Duration REPLACEMENT_TIME = Duration.ofMillis(500);
+
     private final FailureMemory failures = new FailureMemory();
-    private final TaskQueue queue = new TaskQueue();
+    private final Priorities priorities = new Priorities();
+    private final PriorityLabels labels = new PriorityLabels(priorities);
+    private final TaskQueue queue = new TaskQueue(priorities);
     private final Map<String, Task> preassigned = new LinkedHashMap<>();
     private final Set<String> preassignedDue = new LinkedHashSet<>();
     private final Containment containment;
@@ -78,6 +90,8 @@ public final class Scheduler implements Reconciler {
     private Accounting accounting = new Accounting();
     private TentativePlacement tentative = accounting.tentative();
     private Instant notBefore = Instant.EPOCH;
+    /** Whether the next round is postponed by {@link #REPLACEMENT_TIME}; further ends do not postpone it again. */
+    private boolean awaitsReplacement;
 
     /* The results of the last round, until they are written. */
     private List<Decision> decisions = List.of();
@@ -85,8 +99,6 @@ public final class Scheduler implements Reconciler {
     private int servicesPlaced;
 
     private final LogQuota logQuota = new LogQuota();
-    /** Number of decisions, at the start of the list, about tasks that already had a node. */
-    private int confirmed;
 
     /**
      * @param plugins supplies the installed plugins
@@ -116,7 +128,7 @@ public final class Scheduler implements Reconciler {
         PluginCalls calls =
                 new PluginCalls(containment, plugins, attempts, "'osmia plugin ls --all' says why", loads);
         this.faults = calls.faults();
-        this.placer = new Placer(failures, calls, time, former);
+        this.placer = new Placer(failures, calls, time, former, priorities);
     }
 
     @Override
@@ -132,6 +144,9 @@ public final class Scheduler implements Reconciler {
         preassigned.clear();
         preassignedDue.clear();
         notBefore = Instant.EPOCH;
+        awaitsReplacement = false;
+        priorities.clear();
+        view.find(Table.SERVICES, By.ALL).forEach(service -> priorities.set(service.getId(), Priority.of(service)));
         view.find(Table.NODES, By.ALL).forEach(accounting::put);
         for (Task task : view.find(Table.TASKS, By.ALL)) {
             // rule 4.1.1
@@ -159,6 +174,9 @@ public final class Scheduler implements Reconciler {
             boolean gone = change.kind() == Change.Kind.REMOVE;
             if (change.object() instanceof Service service) {
                 forgetFaults(service, change);
+                foldPriority(commit.after(), service.getId(), gone ? 0 : Priority.of(service));
+            } else if (change.object() instanceof Task task && priorities.takeVeto(task.getServiceId())) {
+                everythingDue();
             }
             switch (change.object()) {
                 case Task task when gone -> forget(task.getId());
@@ -176,6 +194,16 @@ public final class Scheduler implements Reconciler {
                 case Volume volume -> everythingDue();
                 default -> {}
             }
+        }
+    }
+
+    private void foldPriority(View view, String serviceId, int priority) {
+        if (priorities.set(serviceId, priority)) {
+            view.find(Table.TASKS, By.service(serviceId)).forEach(labels::check);
+            queue.reorder();
+            everythingDue();
+        } else if (priorities.takeVeto(serviceId)) {
+            everythingDue();
         }
     }
 
@@ -243,6 +271,7 @@ public final class Scheduler implements Reconciler {
             queue.remove(task.getId());
             preassigned.remove(task.getId());
             accounting.place(task);
+            labels.check(task);
         }
     }
 
@@ -250,6 +279,11 @@ public final class Scheduler implements Reconciler {
         @Nullable Task former = accounting.get(task.getId());
         if (former != null) {
             failures.ended(former.getNodeId(), task, now);
+            if (!awaitsReplacement && priorities.outranksAny(task) && TaskStatuses.wanted(task)
+                    && !(queue.isEmpty() && preassigned.isEmpty())) {
+                awaitsReplacement = true;
+                notBefore = now.plus(REPLACEMENT_TIME);
+            }
         }
         forget(task.getId());
     }
@@ -275,7 +309,11 @@ public final class Scheduler implements Reconciler {
 
     @Override
     public @Nullable Instant deadline() {
-        return queue.anyDue() || !preassignedDue.isEmpty() ? notBefore : faults.retryAt();
+        return isDue() ? notBefore : faults.retryAt();
+    }
+
+    private boolean isDue() {
+        return queue.anyDue() || !preassignedDue.isEmpty() || labels.anyOutdated();
     }
 
     @Override
@@ -283,32 +321,52 @@ public final class Scheduler implements Reconciler {
         if (live && faults.expire(now)) {
             everythingDue();
         }
-        boolean due = queue.anyDue() || !preassignedDue.isEmpty();
-        if (!due || now.isBefore(notBefore)) {
+        if (!isDue() || now.isBefore(notBefore)) {
             return Result.REST;
         }
         // Takes back the placements of a round that was not written.
         tentative.undo();
         forgetReport();
-        decisions = confirm(view, now);
-        confirmed = decisions.size();
-        List<List<Task>> groups = queue.takeDue(GROUPS_AT_ONCE);
+        awaitsReplacement = false;
+        decisions = new ArrayList<>();
+        SortedMap<Integer, List<Task>> withNodes = takePreassigned();
+        SortedMap<Integer, List<List<Task>>> groups = queue.takeDue(GROUPS_AT_ONCE);
         notBefore = queue.anyDue() ? now : now.plus(SPACING);
+        SortedSet<Integer> levels = new TreeSet<>(groups.keySet());
+        levels.addAll(withNodes.keySet());
+        placer.begin(view, tentative);
+        for (int priority : levels.reversed()) {
+            decisions.addAll(confirm(view, withNodes.getOrDefault(priority, List.of()), now));
+            place(view, groups.getOrDefault(priority, List.of()), now);
+        }
+        placer.end();
+        List<Edit> edits = new ArrayList<>(DecisionBatch.edits(decisions));
+        edits.addAll(labels.takeEdits());
+        return Result.of(edits);
+    }
+
+    private void place(View view, List<List<Task>> groups, Instant now) {
         List<GroupOutcome> outcomes = placer.place(view, tentative, groups, now);
         for (int i = 0; i < groups.size(); i++) {
             decisions.addAll(outcomes.get(i).decisions());
             settle(outcomes.get(i), groups.get(i));
         }
-        return Result.of(DecisionBatch.edits(decisions));
     }
 
-    /** Tasks that have their node already come first (rule 4.1.3). */
-    private List<Decision> confirm(View view, Instant now) {
-        List<Task> due = preassignedDue.stream()
-                .map(preassigned::get)
-                .filter(Objects::nonNull)
-                .toList();
+    /** The due tasks that have their node already, by priority. */
+    private SortedMap<Integer, List<Task>> takePreassigned() {
+        SortedMap<Integer, List<Task>> due = new TreeMap<>();
+        for (String id : preassignedDue) {
+            if (preassigned.get(id) instanceof Task task) {
+                due.computeIfAbsent(priorities.of(task.getServiceId()), _ -> new ArrayList<>()).add(task);
+            }
+        }
         preassignedDue.clear();
+        return due;
+    }
+
+    /** Tasks that have their node already come first within their priority (rule 4.1.3). */
+    private List<Decision> confirm(View view, List<Task> due, Instant now) {
         List<Placer.Confirmation> confirmations = placer.confirm(view, tentative, due, now);
         List<Decision> confirmed = new ArrayList<>();
         for (int i = 0; i < due.size(); i++) {
@@ -342,12 +400,11 @@ public final class Scheduler implements Reconciler {
         }
         Set<String> missed = new HashSet<>();
         int placed = 0;
-        for (int i = 0; i < decisions.size(); i++) {
-            Decision decision = decisions.get(i);
+        for (Decision decision : decisions) {
             String id = decision.task().getId();
             @Nullable Task stored = view.get(Table.TASKS, id);
             boolean written = stored != null && decision.written(stored);
-            if (decision instanceof Decision.Assign && i >= confirmed) {
+            if (decision instanceof Decision.Assign && !preassigned.containsKey(id)) {
                 placed += written ? 1 : 0;
                 if (!written) {
                     missed.add(id);

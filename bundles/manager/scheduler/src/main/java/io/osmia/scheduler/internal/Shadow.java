@@ -3,6 +3,7 @@ package io.osmia.scheduler.internal;
 import com.google.protobuf.Timestamp;
 import io.osmia.containment.Attempts;
 import io.osmia.containment.Containment;
+import io.osmia.model.Displacement;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -169,7 +170,8 @@ final class Shadow implements Reactor {
             if (change.former() instanceof Task former
                     && change.object() instanceof Task task
                     && former.getNodeId().isEmpty()
-                    && !task.getNodeId().isEmpty()) {
+                    && !task.getNodeId().isEmpty()
+                    && Displacement.awaitedIds(task).isEmpty()) {
                 if (round != null && !round.time.equals(task.getStatus().getTimestamp())) {
                     compare(known, round, now);
                     round = null;

@@ -11,6 +11,7 @@ import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.placement.WeightedQueue;
+import io.osmia.scheduler.internal.preemption.Priorities;
 import io.osmia.store.Change;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.ShadowDifference;
@@ -49,7 +50,7 @@ final class ShadowPlacer {
         this.decisions = decisions;
         this.plugins = plugins;
         this.time = time;
-        this.placer = new Placer(failures, plugins, time, FormerNodes.NONE);
+        this.placer = new Placer(failures, plugins, time, FormerNodes.NONE, new Priorities());
     }
 
     /** Applies a change of a task, node or service. */

@@ -4,11 +4,14 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.NodeLoad;
 import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.api.scheduling.VictimSet;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.internal.cluster.NodeState;
+import io.osmia.scheduler.internal.plugin.GuardedVictimOrder;
 import io.osmia.scheduler.internal.plugin.WeightedOrder;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +65,18 @@ sealed interface Strategies {
             return parts.stream()
                     .map(part -> new WeightedOrder(part.strategy(), part.weight(), group.forPlugins(), tracker, time))
                     .toList();
+        }
+
+        /** The order of the first strategy that chooses victims. */
+        Optional<Comparator<VictimSet>> victimOrder(Group group, CallTracker tracker, Supplier<Instant> time) {
+            for (Part part : parts) {
+                Optional<Comparator<VictimSet>> order =
+                        GuardedVictimOrder.of(part.strategy(), group.forPlugins(), tracker, time);
+                if (order.isPresent()) {
+                    return order;
+                }
+            }
+            return Optional.empty();
         }
 
         /** Names and versions, for the log. */

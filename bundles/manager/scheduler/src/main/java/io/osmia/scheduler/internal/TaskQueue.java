@@ -1,17 +1,21 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.scheduler.internal.preemption.Priorities;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks that wait for a node, by group, in order of arrival. A group is due for placement when a task has joined it
+ * The tasks that wait for a node, by group, in order of priority and then of arrival. A group is due for placement when a task has joined it
  * or the cluster has changed.
  */
 final class TaskQueue {
@@ -80,9 +84,18 @@ final class TaskQueue {
 
     private final Map<String, Waiting> tasks = new HashMap<>();
     private final Map<GroupKey, Members> groups = new LinkedHashMap<>();
-    /** The due groups in order. May also hold groups that have become empty since. */
-    private final Queue<Members> marked = new ArrayDeque<>();
+    /** The due groups by priority, the highest first. May also hold groups that have become empty since. */
+    private final SortedMap<Integer, Queue<Members>> marked = new TreeMap<>(Comparator.reverseOrder());
+    private final Priorities priorities;
     private int due;
+
+    TaskQueue(Priorities priorities) {
+        this.priorities = priorities;
+    }
+
+    boolean isEmpty() {
+        return tasks.isEmpty();
+    }
 
     @Nullable
     Task get(String taskId) {
@@ -98,7 +111,7 @@ final class TaskQueue {
     private void mark(Members group) {
         if (!group.due) {
             group.due = true;
-            marked.add(group);
+            marked.computeIfAbsent(priorities.of(group.key.serviceId()), _ -> new ArrayDeque<>()).add(group);
             due++;
         }
     }
@@ -151,6 +164,14 @@ final class TaskQueue {
         }
     }
 
+    /** Makes every group due with its present priority. */
+    void reorder() {
+        marked.clear();
+        due = 0;
+        groups.values().forEach(group -> group.due = false);
+        allDue();
+    }
+
     /** Makes the groups of a service due. */
     void due(String serviceId) {
         groups.values().stream().filter(group -> group.key.serviceId().equals(serviceId)).forEach(this::mark);
@@ -160,11 +181,23 @@ final class TaskQueue {
         return due > 0;
     }
 
-    /** The groups that have been due for the longest time, each with all its tasks; they are not due any more. */
-    List<List<Task>> takeDue(int most) {
-        List<List<Task>> taken = new ArrayList<>(Math.min(due, most));
-        while (taken.size() < most && !marked.isEmpty()) {
-            Members group = marked.remove();
+    /** The first due groups by their priorities, each with all its tasks; they are not due any more. */
+    SortedMap<Integer, List<List<Task>>> takeDue(int most) {
+        SortedMap<Integer, List<List<Task>>> taken = new TreeMap<>();
+        int left = most;
+        for (Map.Entry<Integer, Queue<Members>> level : marked.entrySet()) {
+            List<List<Task>> some = takeDue(level.getValue(), left);
+            taken.put(level.getKey(), some);
+            left -= some.size();
+        }
+        marked.values().removeIf(Queue::isEmpty);
+        return taken;
+    }
+
+    private List<List<Task>> takeDue(Queue<Members> level, int most) {
+        List<List<Task>> taken = new ArrayList<>(Math.min(level.size(), most));
+        while (taken.size() < most && !level.isEmpty()) {
+            Members group = level.remove();
             if (group.due) {
                 group.due = false;
                 due--;

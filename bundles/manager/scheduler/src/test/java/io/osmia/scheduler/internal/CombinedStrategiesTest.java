@@ -6,6 +6,8 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.LoadAware;
 import io.osmia.api.scheduling.NodeLoad;
 import io.osmia.api.scheduling.RankingStrategy;
+import io.osmia.api.scheduling.ScoringStrategy;
+import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.settings.StrategyWeight;
 import io.osmia.wire.osmia.MachineLoad;
 import java.time.Duration;
@@ -51,6 +53,33 @@ class CombinedStrategiesTest {
         start(scene, 3, label, Comparator.comparingInt(candidate -> -number(candidate)));
         List<String> tasks = scene.tasks("s", 4, spec(1));
         assertThat(tasks).extracting(scene.run()::nodeOf).containsExactly(nodes.split(" "));
+    }
+
+    private record Scoring(String name, List<Integer> scores) implements ScoringStrategy {
+        @Override
+        public int score(TaskGroup group, Candidate candidate) {
+            return scores.get(number(candidate));
+        }
+    }
+
+    private List<String> placeWithScores(int first, int second) {
+        start(scene, 2, "spread:1,scoring:2", Scene.SPREAD);
+        scene.install(
+                scene.builtIn().strategy(scene.strategy("1.0.0", new Scoring("scoring", List.of(first, second)))));
+        return scene.tasks("s", 4, spec(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80, n1 n0 n1 n0", "10, n1 n1 n1 n1"})
+    void aSlightlyWorseScoreYieldsToTheOtherStrategyAndAMuchWorseOneDoesNot(int score, String nodes) {
+        assertThat(placeWithScores(score, 90)).extracting(scene.run()::nodeOf).containsExactly(nodes.split(" "));
+    }
+
+    @Test
+    void aScoreOutOfRangeIsAFault() {
+        String task = placeWithScores(101, 0).getFirst();
+
+        assertThat(scene.run().error(task)).contains("gave node n0 the score 101");
     }
 
     @Test

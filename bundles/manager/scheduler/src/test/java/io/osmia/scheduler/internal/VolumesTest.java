@@ -269,7 +269,7 @@ class VolumesTest {
                 .addVolumes(VolumeAttachment.newBuilder().setId("v1"))
                 .build();
         long version = scene.simulation.store().view().get(Table.NODES, "n1").getMeta().getVersion().getIndex();
-        Decision assign = new Decision.Assign(decided, version);
+        Decision assign = new Decision.Assign(decided, version, null);
         assertThat(scene.simulation.store().<Boolean>update(1, assign::holds)).isTrue();
         change("v1", volume -> volume.setPendingDelete(true));
         assertThat(scene.simulation.store().<Boolean>update(1, assign::holds)).isFalse();

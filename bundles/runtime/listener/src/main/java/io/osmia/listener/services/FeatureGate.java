@@ -81,6 +81,7 @@ public final class FeatureGate {
      */
     private static Stream<Feature> added(Object request, View view) {
         return switch (request) {
+            case SetTeamRequest set when set.getTeam().getMaxPriority() != 0 -> Stream.of(Feature.PRIORITY);
             case SetTeamRequest team -> Stream.of(Feature.TEAMS);
             case IssueClientCertificateRequest issue when issue.getTeamsCount() > 0 -> Stream.of(Feature.TEAMS);
             case PluginValues _,ChangePluginSettingsRequest _ -> Stream.of(Feature.PLUGIN_SETTINGS);

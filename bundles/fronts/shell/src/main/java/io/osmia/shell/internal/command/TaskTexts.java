@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.model.Displacement;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Task;
@@ -18,9 +19,10 @@ public final class TaskTexts {
                 : state;
     }
 
-    /** The error of the task's status; empty if it has none. */
+    /** The error of the task's status, or else to whom it gives way; empty without either. */
     public static String why(Task task) {
-        return why(task.getStatus().getErr());
+        String error = task.getStatus().getErr();
+        return why(error.isEmpty() && Displacement.isVictim(task) ? Displacement.describe(task).orElseThrow() : error);
     }
 
     /** The error of a task's status, with advice where there is any, and safe for a terminal. */

@@ -2,6 +2,7 @@ package io.osmia.shell.internal.events;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.client.NodeName;
+import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.Autoscale;
 import io.osmia.shell.internal.command.Slots;
@@ -115,6 +116,7 @@ record ChangedObject(String kind, String name, String id, Meta meta, String stat
         return state
                 + (node.isEmpty() ? "" : " on " + node)
                 + (shallEnd ? ", desired " + task.getDesiredState() : "")
+                + Displacement.describe(task).map(text -> ", " + text).orElse("")
                 + because(task.getStatus().getErr());
     }
 

@@ -72,7 +72,7 @@ public final class PlanText {
                     + " started, " + node.getStopped() + " stopped").toList(), "nodes");
         }
         lines(service.getStepsList().stream().map(PlanText::step).toList(), "steps");
-        printWithoutData(service);
+        printNotes(service);
         if (service.getAwaitsPromotion()) {
             line("  then the update waits for 'osmia service promote'");
         }
@@ -101,13 +101,14 @@ public final class PlanText {
 
     private void print(NodeLoss loss) {
         line("if " + loss.getNode() + " fails");
-        loss.getShortServicesList().forEach(this::printWithoutData);
+        loss.getShortServicesList().forEach(this::printNotes);
         loss.getShortServicesList().stream().filter(service -> !service.getConverges())
                 .forEach(service -> printShortage("  " + service.getName() + " is short: ", service));
         out.println();
     }
 
-    private void printWithoutData(ServicePlan service) {
+    private void printNotes(ServicePlan service) {
+        lines(service.getPreemptionsList().stream().map(text -> "  " + text).toList(), "preemptions");
         lines(service.getWithoutDataList().stream().map(text -> "  " + text).toList(), "slots");
     }
 

@@ -45,6 +45,7 @@ final class TeamInspect extends SessionCommand {
         table.row("cpu", TeamLs.cpu(status));
         table.row("memory", TeamLs.memory(status));
         table.row("tasks", TeamLs.tasks(status));
+        table.row("priority", "at most " + team.getMaxPriority());
         table.print(session.out());
     }
 }

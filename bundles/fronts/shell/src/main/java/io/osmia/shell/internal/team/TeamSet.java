@@ -57,6 +57,9 @@ final class TeamSet extends SessionCommand {
     @Option(names = "--tasks", paramLabel = "N", description = "Quota of tasks. 0: no limit.")
     private @Nullable Long tasks;
 
+    @Option(names = "--max-priority", paramLabel = "N", description = "Highest priority of its services. Default: 0.")
+    private @Nullable Integer maxPriority;
+
     TeamSet(NodeConnection session, boolean creates) {
         super(session);
         this.creates = creates;
@@ -77,6 +80,7 @@ final class TeamSet extends SessionCommand {
         amount("--cpu", cpu, Amount::nanoCpus).ifPresent(team.getQuotaBuilder()::setNanoCpus);
         amount("--memory", memory, Amount::bytes).ifPresent(team.getQuotaBuilder()::setMemoryBytes);
         Optional.ofNullable(tasks).ifPresent(team.getQuotaBuilder()::setTasks);
+        Optional.ofNullable(maxPriority).ifPresent(team::setMaxPriority);
         TeamStatus now = session.teams()
                 .setTeam(SetTeamRequest.newBuilder().setTeam(team).setVersion(stored.getVersion()).build());
         List<String> gained =

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.why;
 
+import io.osmia.model.Displacement;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -48,6 +50,8 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
     protected void print(ListObjectionsResponse found) {
         NodeNames names = NodeNames.ask(session);
         Words.print(session.out(), new Slots(session).name(task, task.getNodeId()) + ": ", state(names));
+        Displacement.describe(task)
+                .ifPresent(text -> Words.print(session.out(), "Priority: ", VisibleText.line("it " + text)));
         if (isPlaced()) {
             if (found.hasRanks()) {
                 printRanks(found, names);
@@ -80,7 +84,11 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
         session.out().println();
         TextTable table = new TextTable(cells("Node", strategies, "Total"));
         for (StrategyRanks.RankedNode node : ranks.getNodesList()) {
-            table.row(cells(names.get(node.getNodeId()), node.getRanksList(), Integer.toString(node.getTotal())));
+            String name = names.get(node.getNodeId());
+            table.row(node.getScoredRanksCount() == 0
+                    ? cells(name, node.getRanksList(), Integer.toString(node.getTotal()))
+                    : cells(name, node.getScoredRanksList().stream().map(TaskWhy::decimal).toList(),
+                            decimal(node.getScoredTotal())));
         }
         found.getNodesList().stream().filter(node -> node.getReasonsCount() > 0)
                 .sorted(Comparator.comparing(node -> names.get(node.getNodeId())))
@@ -88,6 +96,10 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
                         .row(cells(names.get(node.getNodeId()), Collections.nCopies(strategies.size(), "-"),
                                 "unsuitable: " + reasons(node))));
         table.print(session.out());
+    }
+
+    private static String decimal(double rank) {
+        return String.format(Locale.ROOT, "%.2f", rank);
     }
 
     private static String[] cells(String first, List<?> middle, String last) {
@@ -98,7 +110,7 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
     }
 
     private String state(NodeNames names) {
-        String why = TaskTexts.why(task);
+        String why = TaskTexts.why(task.getStatus().getErr());
         String node = task.getNodeId().isEmpty() ? "" : " on " + names.get(task.getNodeId());
         return TaskTexts.lastState(task, session.now()) + node + (why.isEmpty() ? "" : ", " + why);
     }

@@ -3,10 +3,14 @@ package io.osmia.control.internal.rules;
 import com.google.protobuf.Message;
 import io.osmia.control.Refusal;
 import io.osmia.model.Ownership;
+import io.osmia.settings.Priority;
 import io.osmia.store.Teams;
 import io.osmia.store.View;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.osmia.TeamResources;
+import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.Service;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,6 +45,8 @@ public final class TeamRules {
                                         || ports.getLast() > HIGHEST_PORT),
                         "a team has at most " + MOST_ENTRIES + " ranges of ports, each ascending between 1 and "
                                 + HIGHEST_PORT),
+                () -> Refusal.when(team.getMaxPriority() < 0 || team.getMaxPriority() > Priority.HIGHEST,
+                        "the highest priority of a team is from 0 to " + Priority.HIGHEST),
                 () -> Refusal.when(quota.getNanoCpus() < 0 || quota.getMemoryBytes() < 0 || quota.getTasks() < 0,
                         "a quota cannot be negative; 0 means no limit"));
     }
@@ -74,6 +80,23 @@ public final class TeamRules {
     /** The store compares names without case. */
     private static String prefix(String stackPattern) {
         return Ownership.namePrefix(stackPattern).toLowerCase(Locale.ROOT);
+    }
+
+    /** A service that has a higher priority than its team allows keeps it, so that it can still be scaled and updated. */
+    public static Optional<Refusal> priority(View view, Service former, Service changed) {
+        int priority = Priority.of(changed);
+        Annotations about = changed.getSpec().getAnnotations();
+        if (priority <= Priority.of(former) || Ownership.stack(about).isEmpty()) {
+            return Optional.empty();
+        }
+        return Teams.owning(view, Ownership.stack(about)).filter(team -> priority > team.getMaxPriority())
+                .map(team -> Refusal
+                        .precondition("service " + about.getName() + " asks for the priority " + priority
+                                + ", and team " + team.getName()
+                                + " has at most " + team.getMaxPriority()
+                                + "; an operator can raise it with 'osmia team update " + team.getName()
+                                + " --max-priority " + priority + "'")
+                        .because(RefusalCode.OVER_QUOTA, team.getName()));
     }
 
     /** No update moves an object into or out of a team's stack, since its tasks and its history would stay behind. */

@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal.enforcer;
 
 import io.osmia.model.ContainerTasks;
+import io.osmia.model.Displacement;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
 import io.osmia.orchestrator.internal.task.TaskEdits;
@@ -94,8 +95,8 @@ public final class ConstraintEnforcer implements Reconciler {
     private void enforce(View view, Node node, Node former, List<Edit> edits) {
         RemainingResources remaining = new RemainingResources(node);
         for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
-            if (!holdsResources(task)) {
-                continue;
+            if (!holdsResources(task) || Displacement.isVictim(task)) {
+                continue; // the room of a victim belongs to another task already
             }
             if (ContainerTasks.is(task)) {
                 continue; // a container stays on its node, because its files are there

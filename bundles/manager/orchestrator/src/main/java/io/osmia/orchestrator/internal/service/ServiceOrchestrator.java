@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
+import io.osmia.model.Displacement;
 import io.osmia.model.Rebalance;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.ServiceStops;
@@ -221,6 +222,10 @@ public abstract class ServiceOrchestrator implements Reconciler {
         successors.taskTouched(task, gone || !owned);
         if (service == null || !owned) {
             return;
+        }
+        if (Displacement.isVictim(task)) {
+            known.add(service.getId()); // a plan begins with only the services that it changes
+            mark(service.getId()); // an update may have lost its new task
         }
         if (!TaskStates.runnable(task)) {
             if (gone || TaskStates.dead(task)) {

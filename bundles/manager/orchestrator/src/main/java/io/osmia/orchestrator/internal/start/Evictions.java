@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
@@ -28,7 +29,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Replaces the tasks whose local data are moved, saved, restored or released, whatever their restart policy (rule 4.9.5). */
+/**
+ * Replaces tasks whatever their restart policy: those whose local data are moved, saved, restored or released (rule 4.9.5), and those
+ * that give way to a higher priority (rule 4.7.6).
+ */
 public final class Evictions {
 
     private final TaskFactory tasks;
@@ -49,6 +53,7 @@ public final class Evictions {
             case Cluster _ -> view.find(Table.SERVICES, By.ALL).forEach(service -> touched(view, service));
             case Service service when NamedVolumes.anyMounted(service.getSpec().getTask()) ->
                 view.find(Table.TASKS, By.service(service.getId())).forEach(task -> touched(view, task));
+            case Task task when Displacement.isVictim(task) && TaskFacts.isAlive(task) -> due.add(task.getId());
             case Task task when DataScheduling.hasStaleClaim(view, task) -> due.add(task.getId());
             default -> {}
         }
@@ -84,7 +89,8 @@ public final class Evictions {
         List<Task> wanted = SlotTasks.tasks(view, key).stream().filter(TaskStates::runnable)
                 .sorted(TaskStates.BY_CREATION).toList();
         boolean replaced = wanted.stream().anyMatch(other -> TaskFacts.isRunning(other)
-                && !other.getNodeId().equals(old.getNodeId()) && !DataScheduling.isEvicted(view, other));
+                && (Displacement.isVictim(old) || !other.getNodeId().equals(old.getNodeId()))
+                && !DataScheduling.isEvicted(view, other));
         if (Jobs.is(service) || replaced || !wanted.getFirst().getId().equals(old.getId())) {
             return TaskEdits.desire(old.getId(), TaskState.SHUTDOWN);
         }

@@ -1,10 +1,12 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.model.Displacement;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.settings.OneOffJobs;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
@@ -33,6 +35,9 @@ public final class RestartRules {
 
     private static boolean conditionMet(Service service, Task task) {
         boolean complete = task.getStatus().getState() == TaskState.COMPLETE;
+        if (Displacement.isVictim(task) && !complete && !OneOffJobs.is(task.getSpec())) {
+            return true; // rule 4.7.6
+        }
         if (!task.getSpec().hasRestart()) {
             return !(complete && Jobs.is(service));
         }

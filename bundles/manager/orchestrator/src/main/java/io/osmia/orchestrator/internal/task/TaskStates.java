@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.task;
 
+import io.osmia.model.Displacement;
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
 import io.osmia.settings.OneShots;
@@ -55,7 +56,7 @@ public final class TaskStates {
 
     /** Whether the end of the task counts against {@code max_attempts} (rule 3.4.2). Reboots would otherwise use them up. */
     public static boolean spendsAttempt(Task task) {
-        return endedByItself(task) && !Interruptions.is(task.getStatus());
+        return endedByItself(task) && !Interruptions.is(task.getStatus()) && !Displacement.isVictim(task);
     }
 
     /** Whether the end of the task counts against its version in an update (rule 3.6.9). */

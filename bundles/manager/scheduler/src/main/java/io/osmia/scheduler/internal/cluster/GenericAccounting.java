@@ -20,6 +20,12 @@ final class GenericAccounting {
         described = List.copyOf(resources);
     }
 
+    void copy(GenericAccounting other) {
+        described = other.described;
+        takenAmounts.addAll(other.takenAmounts);
+        takenItems.addAll(other.takenItems);
+    }
+
     void take(List<GenericResource> resources) {
         change(resources, 1);
     }

@@ -42,6 +42,8 @@ public final class NodeState {
 
     private final Tally<TakenPort> ports = new Tally<>();
     private final GenericAccounting generics = new GenericAccounting();
+    /** This object, unless it is a {@link #trial}. */
+    private final NodeState original;
     private final ServiceHosts hosts;
     private final TaskNamesByNode neighbours;
     private int tasks;
@@ -55,11 +57,51 @@ public final class NodeState {
      * @param neighbours know the names of the tasks of all nodes
      */
     NodeState(ServiceHosts hosts, TaskNamesByNode neighbours) {
+        this.original = this;
         this.hosts = hosts;
         this.neighbours = neighbours;
         node = Node.getDefaultInstance();
         facts = Facts.of(node);
         executors = NodeExecutors.of(node);
+    }
+
+    private NodeState(NodeState original) {
+        this.original = original;
+        hosts = original.hosts;
+        neighbours = original.neighbours;
+        node = original.node;
+        facts = original.facts;
+        executors = original.executors;
+        known = original.known;
+        id = original.id;
+        idStart = original.idStart;
+        version = original.version;
+        ready = original.ready;
+        diskUnusable = original.diskUnusable;
+        direct = original.direct;
+        cpus = original.cpus;
+        memory = original.memory;
+        tasks = original.tasks;
+        activeTasks = original.activeTasks;
+        reservedCpus = original.reservedCpus;
+        reservedMemory = original.reservedMemory;
+        ports.addAll(original.ports);
+        generics.copy(original.generics);
+    }
+
+    /** A copy outside of the accounting, on which to try out the end of tasks. */
+    public NodeState trial() {
+        return new NodeState(this);
+    }
+
+    /** Frees the resources and ports of a task in a {@link #trial}. */
+    public void vacate(Task task) {
+        reserve(task, -1);
+    }
+
+    /** Takes {@link #vacate} back. */
+    public void occupy(Task task) {
+        reserve(task, 1);
     }
 
     /**
@@ -123,8 +165,16 @@ public final class NodeState {
     }
 
     private void account(Task task, int sign) {
-        Resources reserved = reservation(task);
         tasks += sign;
+        reserve(task, sign);
+        if (active(task)) {
+            activeTasks += sign;
+            hosts.change(task.getServiceId(), this, sign);
+        }
+    }
+
+    private void reserve(Task task, int sign) {
+        Resources reserved = reservation(task);
         reservedCpus += sign * reserved.getNanoCpus();
         reservedMemory += sign * reserved.getMemoryBytes();
         if (sign > 0) {
@@ -134,10 +184,6 @@ public final class NodeState {
         }
         for (TakenPort port : TakenPort.of(task)) {
             ports.add(port, sign);
-        }
-        if (active(task)) {
-            activeTasks += sign;
-            hosts.change(task.getServiceId(), this, sign);
         }
         available = null;
     }
@@ -214,7 +260,7 @@ public final class NodeState {
     }
 
     public int activeTasks(String serviceId) {
-        return hosts.count(serviceId, this);
+        return hosts.count(serviceId, original);
     }
 
     /** Its active tasks, for constraints that look at them. */
@@ -228,8 +274,10 @@ public final class NodeState {
 
     /** Whether the reservation fits into what is free. */
     public boolean fits(Resources reserved) {
-        return reserved.getNanoCpus() <= freeCpus()
-                && reserved.getMemoryBytes() <= freeMemory()
+        // No task gives way for an overcommitted resource that the new one does not reserve.
+        long least = original == this ? Long.MIN_VALUE : 0;
+        return reserved.getNanoCpus() <= Math.max(least, freeCpus())
+                && reserved.getMemoryBytes() <= Math.max(least, freeMemory())
                 && generics.fits(reserved.getGenericList());
     }
 

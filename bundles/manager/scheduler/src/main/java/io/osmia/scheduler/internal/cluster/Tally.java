@@ -14,6 +14,10 @@ final class Tally<K> {
         }
     }
 
+    void addAll(Tally<K> other) {
+        other.counts.forEach(this::add);
+    }
+
     long of(K key) {
         return counts.getOrDefault(key, 0L);
     }

@@ -4,6 +4,7 @@ import io.osmia.model.Succession;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ public final class TentativePlacement {
 
     private final Accounting accounting;
     private final List<Task> placed = new ArrayList<>();
+    private final List<String> touched = new ArrayList<>();
     private @Nullable Task leftOut;
 
     TentativePlacement(Accounting accounting) {
@@ -34,9 +36,15 @@ public final class TentativePlacement {
         return accounting.node(id);
     }
 
+    /** Whether the task is accounted to a node. */
+    public boolean has(String taskId) {
+        return accounting.get(taskId) != null;
+    }
+
     /** Places a task on the node that it names. */
     public void place(Task task) {
         placed.add(task);
+        touched.add(task.getNodeId());
         accounting.place(task);
     }
 
@@ -46,6 +54,9 @@ public final class TentativePlacement {
      */
     public <T> T withoutPredecessor(Task task, Supplier<T> placement) {
         leftOut = accounting.remove(Succession.awaitedId(task));
+        if (leftOut != null) {
+            touched.add(leftOut.getNodeId());
+        }
         T result = placement.get();
         putBack();
         return result;
@@ -54,6 +65,7 @@ public final class TentativePlacement {
     private void putBack() {
         if (leftOut != null) {
             accounting.place(leftOut);
+            touched.add(leftOut.getNodeId());
             leftOut = null;
         }
     }
@@ -61,6 +73,7 @@ public final class TentativePlacement {
     /** Takes back all tasks. */
     public void undo() {
         shrink(0);
+        touched.clear();
     }
 
     private void shrink(int size) {
@@ -100,6 +113,12 @@ public final class TentativePlacement {
     /** Makes all placements permanent. */
     public void keep() {
         placed.clear();
+        touched.clear();
+    }
+
+    /** A growing list with the id of the node for each task that was placed, left out or put back in this round. */
+    public List<String> touched() {
+        return Collections.unmodifiableList(touched);
     }
 
     /** The nodes with active tasks of a service; some of them may not exist any more. */

@@ -119,6 +119,17 @@ public final class Pipeline {
                 : this;
     }
 
+    /** The built-in filters whose answer the end of another service's task can change. */
+    public Pipeline ofRoom() {
+        List<Filter> room = new ArrayList<>(changing);
+        room.removeIf(filter -> !(filter instanceof ResourceFilter || filter instanceof HostPortFilter));
+        return new Pipeline(room);
+    }
+
+    public static Pipeline only(Filter filter) {
+        return new Pipeline(List.of(filter));
+    }
+
     /** This pipeline with one more filter at its end. */
     public Pipeline and(Filter last) {
         List<Filter> all = new ArrayList<>(filters);
@@ -146,6 +157,11 @@ public final class Pipeline {
     /** Whether the node may get a task of the group. */
     public boolean passes(NodeState node) {
         return all(filters, node);
+    }
+
+    /** Whether the node would pass if it were ready. */
+    public boolean passesOnceReady(NodeState node) {
+        return filters.stream().allMatch(filter -> filter instanceof ReadyFilter || filter.passes(node));
     }
 
     /** Whether one of the nodes may get a task of the group. */
@@ -205,11 +221,11 @@ public final class Pipeline {
     }
 
     /** Whether the answers may be cached until a node or its load changes. */
-    boolean dependsOnNodesAlone() {
+    public boolean dependsOnNodesAlone() {
         return filters.stream().noneMatch(filter -> filter.scope() == Scope.ANYTHING);
     }
 
-    List<Filter> filters() {
+    public List<Filter> filters() {
         return filters;
     }
 

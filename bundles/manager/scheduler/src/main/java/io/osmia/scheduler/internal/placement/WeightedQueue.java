@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal.placement;
 
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.ScoringStrategy;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.placement.BestNodes.Ranked;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WeightedQueue implements NodeQueue {
 
+    private static final long POINTS_PER_RANK = ScoringStrategy.BEST;
+
     private final List<Ballot> ballots;
     private final Comparator<Member> order;
     private final List<Member> members = new ArrayList<>();
@@ -29,17 +32,22 @@ public final class WeightedQueue implements NodeQueue {
     private static final class Tier {
         int size;
         int rank;
+        int score;
+        /** The rank that counts, in hundredths. */
+        long points;
     }
 
-    private record Ballot(WeightedOrder order, SortedMap<Candidate, Tier> tiers) {}
+    /** @param scored whether the scores of the strategy count in place of its ranks */
+    private record Ballot(WeightedOrder order, boolean scored, SortedMap<Candidate, Tier> tiers) {}
 
     /** @param tiers one for each ballot */
     private record Member(Ranked node, List<Tier> tiers) {}
 
     /** @param ties decides where neither the sum nor the first strategy does */
     WeightedQueue(List<WeightedOrder> orders, Comparator<Candidate> ties) {
-        ballots = orders.stream().map(each -> new Ballot(each, new TreeMap<>(each))).toList();
-        order = Comparator.comparingInt(this::total).thenComparingInt(member -> member.tiers().getFirst().rank)
+        ballots = orders.stream()
+                .map(each -> new Ballot(each, orders.size() > 1 && each.givesScores(), new TreeMap<>(each))).toList();
+        order = Comparator.comparingLong(this::total).thenComparingInt(member -> member.tiers().getFirst().rank)
                 .thenComparing(member -> member.node().candidate(), ties);
     }
 
@@ -53,8 +61,16 @@ public final class WeightedQueue implements NodeQueue {
     }
 
     private RankedNode describe(Member member) {
-        return RankedNode.newBuilder().setNodeId(member.node().node().id()).setTotal(total(member))
-                .addAllRanks(member.tiers().stream().map(tier -> tier.rank).toList()).build();
+        RankedNode.Builder node = RankedNode.newBuilder().setNodeId(member.node().node().id());
+        for (int i = 0; i < ballots.size(); i++) {
+            int rank = member.tiers().get(i).rank;
+            node.addRanks(rank).setTotal(node.getTotal() + ballots.get(i).order().weight() * rank);
+        }
+        if (ballots.stream().anyMatch(Ballot::scored)) {
+            member.tiers().forEach(tier -> node.addScoredRanks((double) tier.points / POINTS_PER_RANK));
+            node.setScoredTotal((double) total(member) / POINTS_PER_RANK);
+        }
+        return node.build();
     }
 
     @Override
@@ -62,6 +78,9 @@ public final class WeightedQueue implements NodeQueue {
         List<Tier> tiers = new ArrayList<>(ballots.size());
         for (Ballot ballot : ballots) {
             Tier tier = ballot.order().timed(() -> ballot.tiers().computeIfAbsent(node.candidate(), _ -> new Tier()));
+            if (ballot.scored() && tier.size == 0) {
+                tier.score = ballot.order().score(node.candidate());
+            }
             tier.size++;
             tiers.add(tier);
         }
@@ -91,15 +110,18 @@ public final class WeightedQueue implements NodeQueue {
             int rank = 1;
             for (Tier tier : ballot.tiers().values()) {
                 tier.rank = rank;
+                tier.points =
+                        ballot.scored() ? POINTS_PER_RANK + (ScoringStrategy.BEST - tier.score) * (members.size() - 1L)
+                                : POINTS_PER_RANK * rank;
                 rank += tier.size;
             }
         }
     }
 
-    private int total(Member member) {
-        int total = 0;
+    private long total(Member member) {
+        long total = 0;
         for (int i = 0; i < ballots.size(); i++) {
-            total += ballots.get(i).order().weight() * member.tiers().get(i).rank;
+            total += ballots.get(i).order().weight() * member.tiers().get(i).points;
         }
         return total;
     }

@@ -49,17 +49,8 @@ public final class GuardedOrder implements Comparator<Candidate> {
             InstalledPlugin<SchedulingStrategy> strategy, TaskGroup group, CallTracker tracker,
             Supplier<Instant> time, FormerNodes former) {
         StrategyBudget budget = new StrategyBudget(strategy, time);
-        @Nullable Comparator<Candidate> order;
-        tracker.enter(strategy);
-        try {
-            synchronized (strategy) {
-                order = strategy.plugin().order(group);
-            }
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            throw PluginFault.thrown(strategy, e);
-        } finally {
-            tracker.leave();
-        }
+        @Nullable Comparator<Candidate> order =
+                StrategyCall.run(strategy, tracker, () -> strategy.plugin().order(group));
         if (order == null) {
             throw new PluginFault(strategy, "gave no order", null);
         }

@@ -2,9 +2,11 @@ package io.osmia.scheduler.internal.plugin;
 
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.api.scheduling.ScoringStrategy;
 import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginFault;
 import io.osmia.scheduler.FormerNodes;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +19,9 @@ import java.util.function.Supplier;
  */
 public final class WeightedOrder implements Comparator<Candidate> {
 
+    private final InstalledPlugin<SchedulingStrategy> strategy;
+    private final TaskGroup group;
+    private final CallTracker tracker;
     private final int weight;
     private final Supplier<Instant> time;
     private final GuardedOrder order;
@@ -25,6 +30,9 @@ public final class WeightedOrder implements Comparator<Candidate> {
 
     public WeightedOrder(InstalledPlugin<SchedulingStrategy> strategy, int weight, TaskGroup group, CallTracker tracker,
             Supplier<Instant> time) {
+        this.strategy = strategy;
+        this.group = group;
+        this.tracker = tracker;
         this.weight = weight;
         this.time = time;
         this.order = GuardedOrder.of(strategy, group, tracker, () -> time.get().minus(paused), FormerNodes.NONE);
@@ -33,6 +41,21 @@ public final class WeightedOrder implements Comparator<Candidate> {
 
     public int weight() {
         return weight;
+    }
+
+    public boolean givesScores() {
+        return strategy.plugin() instanceof ScoringStrategy;
+    }
+
+    /** Only for a strategy that {@link #givesScores}. */
+    public int score(Candidate candidate) {
+        int score = timed(() -> StrategyCall.run(strategy, tracker,
+                () -> ((ScoringStrategy) strategy.plugin()).score(group, candidate)));
+        if (score < 0 || score > ScoringStrategy.BEST) {
+            throw new PluginFault(strategy, "gave node " + candidate.node().id() + " the score " + score
+                    + ", which is not from 0 to " + ScoringStrategy.BEST, null);
+        }
+        return score;
     }
 
     /** Runs work that compares with this order. */

@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.pressure;
 
+import io.osmia.settings.Priority;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,14 +76,18 @@ public final class MemoryEviction {
                 && round - former.round() <= PATIENCE;
     }
 
+    /** Of the tasks that are far above their reservations, evicts the largest one of the lowest priority. */
     private void evictLargest(List<Task> running) {
         ProcessMemory memory = new ProcessMemory(proc);
         Task largest = null;
-        long most = LEAST_EXCESS;
+        long most = 0;
+        int lowest = Integer.MAX_VALUE;
         for (Task task : running) {
             long reserved = task.getSpec().getResources().getReservations().getMemoryBytes();
             long excess = memory.of(task) - reserved;
-            if (excess > most) {
+            int priority = Priority.of(task.getServiceAnnotations());
+            if (excess > LEAST_EXCESS && (priority < lowest || (priority == lowest && excess > most))) {
+                lowest = priority;
                 largest = task;
                 most = excess;
             }

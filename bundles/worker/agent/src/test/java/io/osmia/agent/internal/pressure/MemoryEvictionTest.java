@@ -1,12 +1,15 @@
 package io.osmia.agent.internal.pressure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,5 +111,23 @@ class MemoryEvictionTest {
         group(30, "0::/osmia.service\n", "osmia.service", "anon 900000000\n");
         rounds(1);
         assertThat(evicted).containsExactly("shared");
+    }
+
+    @Test
+    void theLowestPriorityIsEvictedFirstUnlessItKeepsToItsReservation() throws IOException {
+        task("shop", 10, 900, 0);
+        task("batch", 20, 100, 0);
+        task("larger-batch", 30, 200, 0);
+        task("modest", 40, 500, 500);
+        Map<String, String> priorities = Map.of("shop", "0", "batch", "-1", "larger-batch", "-1", "modest", "-9");
+        running.replaceAll(
+                task -> task.toBuilder()
+                        .setServiceAnnotations(
+                                Annotations.newBuilder().putLabels("osmia.priority", priorities.get(task.getId())))
+                        .build());
+
+        rounds(1);
+
+        assertThat(evicted).containsExactly("larger-batch");
     }
 }

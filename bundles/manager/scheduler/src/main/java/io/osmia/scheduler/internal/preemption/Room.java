@@ -1,0 +1,86 @@
+package io.osmia.scheduler.internal.preemption;
+
+import io.osmia.model.Displacement;
+import io.osmia.model.TaskFacts;
+import io.osmia.scheduler.internal.cluster.NodeState;
+import io.osmia.settings.Priority;
+import io.osmia.store.StopGate;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The tasks that have to end so that another one fits on their node.
+ *
+ * @param freed the node without them
+ * @param victims those that are stopped for it
+ * @param stopping those that stop anyway
+ * @param priority the highest of the victims; the lowest integer without any
+ */
+public record Room(NodeState freed, List<Task> victims, List<Task> stopping, int priority) {
+
+    static boolean isStopping(Task task) {
+        return !TaskFacts.isAlive(task) || Displacement.isVictim(task);
+    }
+
+    /** The cheaper room has victims of a lower priority, fewer of them, fewer that run, or nothing to wait for. */
+    int compareCost(Room other) {
+        if (priority != other.priority) {
+            return Integer.compare(priority, other.priority);
+        }
+        if (victims.size() != other.victims.size()) {
+            return Integer.compare(victims.size(), other.victims.size());
+        }
+        return victims.isEmpty() ? Boolean.compare(other.stopping.isEmpty(), stopping.isEmpty())
+                : Integer.compare(runningVictims(), other.runningVictims());
+    }
+
+    private int runningVictims() {
+        int running = 0;
+        for (Task victim : victims) {
+            running += TaskFacts.isRunning(victim) ? 1 : 0;
+        }
+        return running;
+    }
+
+    /**
+     * Marks the victims, and makes the task wait for their end (rule 4.7.4).
+     *
+     * @return false, without any change, if the room is no longer to be had in this way
+     */
+    public boolean claim(Tx tx, Task task, Task.Builder assigned) {
+        for (Task other : stopping) {
+            // It may be the victim of an earlier decision that was dropped.
+            if (tx.get(Table.TASKS, other.getId()) instanceof Task stored && !isStopping(stored)) {
+                return false;
+            }
+        }
+        if (!(tx.get(Table.SERVICES, task.getServiceId()) instanceof Service own)) {
+            return false;
+        }
+        List<Task> awaited = new ArrayList<>(victims.size() + stopping.size());
+        boolean limited = false;
+        for (Task victim : victims) {
+            if (!(tx.get(Table.TASKS, victim.getId()) instanceof Task stored) || isStopping(stored)
+                    || VictimRules.wouldLoseData(tx, stored)
+                    || !(tx.get(Table.SERVICES, stored.getServiceId()) instanceof Service service)
+                    || Priority.of(service) >= Priority.of(own)) {
+                return false;
+            }
+            limited |= StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED);
+            awaited.add(stored);
+        }
+        if (limited && StopGate.veto(tx, awaited, StopGate.Origin.UNATTENDED).isPresent()) {
+            return false;
+        }
+        awaited.forEach(victim -> tx.update(Table.TASKS, Displacement.givingWay(victim, task)));
+        awaited.addAll(stopping);
+        if (!awaited.isEmpty()) {
+            Displacement.await(assigned, awaited);
+        }
+        return true;
+    }
+}
