@@ -45,6 +45,11 @@ public final class Prepared {
         return folder("machines", "debian-13");
     }
 
+    /** The files of a base image with the packages that the examples install. */
+    public static Path debian13Image() {
+        return folder("machines", "debian-13-image");
+    }
+
     static Path folder(String item, String name) {
         Path folder = CACHE.resolve(name);
         Wanted.that(Files.exists(folder.resolve(".complete")), "no " + folder + ": run 'itests/prepare " + item + "'");

@@ -7,10 +7,15 @@ enum Engine {
 
     /** The name of its program, its units and its executor. */
     final String id;
-    final String debianPackage;
+    private final String debianPackage;
 
     Engine(String id, String debianPackage) {
         this.id = id;
         this.debianPackage = debianPackage;
+    }
+
+    /** Lets a script of the manual install this engine. */
+    String adapt(String script) {
+        return script.replace(DOCKER.debianPackage, debianPackage);
     }
 }

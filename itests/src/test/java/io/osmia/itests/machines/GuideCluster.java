@@ -5,22 +5,16 @@ import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.manual.Transcript;
 import io.osmia.itests.volumes.PostgresImage;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Three machines that are set up with the commands of {@code production.md}, and run a database beside its web site. */
 final class GuideCluster {
-
-    private static final Path GUIDE = Path.of("../distribution/docs/production.md");
-    private static final Pattern BLOCK = Pattern.compile("(?m)^    # on (.*)\n((?:    .*\n)+)");
 
     /** Takes the place of a registry. It has the tags of the last release too. */
     private static final String IMAGES = """
@@ -40,7 +34,6 @@ final class GuideCluster {
     final Clients clients;
     final PublicCapture capture;
     private final Deque<Site.Action> repairs = new ArrayDeque<>();
-    private final String guide = Files.readString(GUIDE);
     private int earlierAlerts;
 
     GuideCluster(Site site, Version version) throws Exception {
@@ -57,7 +50,7 @@ final class GuideCluster {
             machine.boot();
             machine.sh(IMAGES
                     + "cp /media/*.crt /usr/local/share/ca-certificates; update-ca-certificates; ln -s /media/first.deb osmia.deb");
-            machine.sh(firewallRules());
+            machine.sh(Guide.firewallRules());
         }
         Machine first = machines.getFirst();
         follow("Install");
@@ -66,7 +59,7 @@ final class GuideCluster {
             machine.sh("echo " + first.sh("cat token") + " >token\n" + commands("Join", 0));
         }
         Site.await("three managers", this::assertThreeManagers);
-        new Transcript(GUIDE, first::atTerminal).play(site.dir);
+        new Transcript(Guide.PRODUCTION.file(), first::atTerminal).play(site.dir);
         for (String section : List.of("Try a failover", "Deploy", "HTTPS", "Alerts", "Security patches", "Backups")) {
             follow(section);
         }
@@ -79,36 +72,12 @@ final class GuideCluster {
         clients = new Clients(site, machines);
     }
 
-    /** The block of {@code install.md} that turns ufw on. */
-    private static String firewallRules() throws IOException {
-        return Stream.of(Files.readString(Path.of("../distribution/docs/install.md")).split("\n\n"))
-                .filter(block -> block.contains("    ufw --force enable")).findFirst().orElseThrow();
-    }
-
-    /** Runs each block of commands in a section on the machines that its first line names. */
     void follow(String section) throws IOException, InterruptedException {
-        Site.progress("the guide's section " + section);
-        for (MatchResult block : blocks(section)) {
-            for (Machine machine : machines) {
-                if (block.group(1).contains(machine.name)) {
-                    machine.sh(script(block).replace(Engine.DOCKER.debianPackage,
-                            machine.engine.debianPackage));
-                }
-            }
-        }
+        Guide.PRODUCTION.follow(section, machines);
     }
 
-    /** The commands of a block; the first one of a section has the index 0. */
-    String commands(String section, int index) {
-        return script(blocks(section).get(index));
-    }
-
-    private List<MatchResult> blocks(String section) {
-        return BLOCK.matcher(guide.split("## " + section + "\n", 2)[1].split("\n## ", 2)[0]).results().toList();
-    }
-
-    private static String script(MatchResult block) {
-        return block.group(2).indent(-4).replace("s3:https://s3.example.org", "/srv");
+    String commands(String section, int index) throws IOException {
+        return Guide.PRODUCTION.commands(section, index);
     }
 
     List<Machine> beside(Machine machine) {

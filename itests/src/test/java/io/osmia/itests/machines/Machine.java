@@ -111,9 +111,13 @@ final class Machine {
                         "! pgrep -x train && cmp /usr/lib/osmia/lib/java.release $(OSMIA_PRINT_JAVA=1 osmia)/release"));
     }
 
+    boolean isOff() throws IOException {
+        return Files.readString(cgroup.resolve("cgroup.events")).contains("populated 0");
+    }
+
     void awaitOff() {
         Site.await("the end of " + name,
-                () -> assertThat(cgroup.resolve("cgroup.events")).content().contains("populated 0"));
+                () -> assertThat(isOff()).isTrue());
     }
 
     @Override

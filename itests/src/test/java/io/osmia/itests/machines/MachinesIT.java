@@ -72,8 +72,7 @@ class MachinesIT {
                 assertThat(failures).isEmpty();
                 cluster.capture.assertNoTrafficOfTheCluster(cluster.machines);
             } finally {
-                site.sh("for n in n?; do journalctl -D $n/root/var/log/journal -o short-precise >$n-journal.log || true; done; cp *.log "
-                        + logs);
+                site.saveLogs(logs);
             }
         }
     }
@@ -136,7 +135,8 @@ class MachinesIT {
         steps.sort(Comparator.comparing(step -> step.event() == Event.ALL_OFF));
         Pattern selected = Pattern.compile(System.getProperty("osmia.events", ""));
         steps.removeIf(step -> !selected.matcher(step.toString()).find());
-        assertThat(steps).as("events that match '%s'", selected).isNotEmpty();
+        assertThat(steps.size() + DatabaseEvent.matching(selected).size()).as("events that match '%s'", selected)
+                .isPositive();
         return steps;
     }
 }

@@ -69,6 +69,12 @@ final class Site implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(dir.resolve(log).toFile())).start();
     }
 
+    /** Copies the journals of the machines and all other logs into a folder. */
+    void saveLogs(Path folder) throws IOException, InterruptedException {
+        sh("for n in n?; do journalctl -D $n/root/var/log/journal -o short-precise >$n-journal.log || true; done; cp *.log "
+                + folder);
+    }
+
     /** The complete lines of a file. */
     List<String> lines(String log) throws IOException {
         String text = Files.readString(dir.resolve(log), StandardCharsets.ISO_8859_1);
