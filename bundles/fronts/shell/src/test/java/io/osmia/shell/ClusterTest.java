@@ -2,6 +2,7 @@ package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import io.osmia.wire.osmia.ManagerStatus;
 import io.osmia.wire.osmia.TransferLeadershipRequest;
 import io.osmia.wire.swarmkit.CAConfig;
@@ -298,6 +299,19 @@ class ClusterTest {
         three.getSpecBuilder().setDesiredRole(NodeRole.MANAGER);
         cli.control.nodes.set(2, three.build());
         fails(1, "node three becomes a manager", "cluster", "leader", "three");
+    }
+
+    @Test
+    void aTransferWithoutAnAnswerSucceedsOnlyIfTheLeaderHasChanged() {
+        Exception lost = Status.UNAVAILABLE.withDescription("no answer").asException();
+        cli.manager.transferAnswer = observer -> observer.onError(lost);
+        fails(3, "the node went away: no answer", "cluster", "leader", "two");
+        cli.manager.transferAnswer = observer -> {
+            cli.control.nodes.set(0, Samples.leader(cli.control.nodes.get(0)));
+            cli.control.nodes.set(1, manager(cli.control.nodes.get(1), "127.0.0.1:4242"));
+            observer.onError(lost);
+        };
+        cli.prints("node2id\n", "cluster", "leader", "two");
     }
 
     @Test

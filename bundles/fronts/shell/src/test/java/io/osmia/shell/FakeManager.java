@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /** Fakes of a manager's services other than Control. */
 final class FakeManager {
@@ -53,6 +54,8 @@ final class FakeManager {
     final List<NodeEvidence> evidence = new CopyOnWriteArrayList<>();
     final List<ByteString> backup = new CopyOnWriteArrayList<>();
     final List<TransferLeadershipRequest> transfers = new CopyOnWriteArrayList<>();
+    volatile Consumer<StreamObserver<TransferLeadershipResponse>> transferAnswer =
+            observer -> answer(observer, TransferLeadershipResponse.getDefaultInstance());
     /** The scheduler's objections, by task id. */
     final Map<String, ListObjectionsResponse> objections = new ConcurrentHashMap<>();
     /** The decisions of shadow strategies, by the requested service id. */
@@ -129,7 +132,7 @@ final class FakeManager {
         public void transferLeadership(
                 TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> observer) {
             transfers.add(request);
-            answer(observer, TransferLeadershipResponse.getDefaultInstance());
+            transferAnswer.accept(observer);
         }
     }
 

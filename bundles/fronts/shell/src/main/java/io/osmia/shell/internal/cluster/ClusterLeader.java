@@ -1,5 +1,7 @@
 package io.osmia.shell.internal.cluster;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -50,12 +52,26 @@ final class ClusterLeader extends SessionCommand {
         if (!wanted.isEmpty() && former.equals(Optional.of(wanted))) {
             throw Failure.refused("node " + node + " leads already");
         }
-        session.managers()
-                .transferLeadership(TransferLeadershipRequest.newBuilder()
-                        .setNodeId(wanted)
-                        .build());
-        String leader = awaitOther(former, wanted);
+        String leader = transfer(former, wanted);
         output.print(session, leader, leader, (node == null ? leader : node) + " leads");
+    }
+
+    /** Returns the id of the new leader. */
+    private String transfer(Optional<String> former, String wanted) {
+        try {
+            session.managers().transferLeadership(TransferLeadershipRequest.newBuilder().setNodeId(wanted).build());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
+                throw e;
+            }
+            // A follower closes its connection to the former leader once it knows the new one, which can be before the answer.
+            return leader().filter(id -> isSuccessor(id, former, wanted)).orElseThrow(() -> e);
+        }
+        return awaitOther(former, wanted);
+    }
+
+    private static boolean isSuccessor(String id, Optional<String> former, String wanted) {
+        return wanted.isEmpty() ? !former.equals(Optional.of(id)) : id.equals(wanted);
     }
 
     private String wanted(String given) {
@@ -75,7 +91,7 @@ final class ClusterLeader extends SessionCommand {
         Instant end = session.now().plus(BOUND);
         while (true) {
             Optional<String> now = leader();
-            if (now.isPresent() && (wanted.isEmpty() ? !now.equals(former) : now.get().equals(wanted))) {
+            if (now.isPresent() && isSuccessor(now.get(), former, wanted)) {
                 return now.get();
             }
             if (!session.now().isBefore(end)) {
