@@ -405,7 +405,7 @@ class NetworkFeedTest {
     }
 
     @Test
-    void aTaskOnADownNodeHasNoRole() {
+    void anUnpinnedTaskOnADownNodeHasNoRole() {
         Known known = follow("manager");
         change(Table.TASKS, "t2", task -> task.toBuilder().setStatus(new ProbeResults(false, List.of("primary"))
                 .in(TaskStatus.newBuilder().setState(TaskState.RUNNING).build())).build());

@@ -167,14 +167,23 @@ public final class KnownNetwork {
 
     /** The leader lets some tasks on DOWN nodes serve. That holds only while their machine answers (rule 3.13.6). */
     public Collection<NetworkEndpoint> endpoints() {
-        return endpoints.values().stream()
-                .map(task -> isGone(task.getNodeId()) ? task.toBuilder().setServing(false).setLeaving(true).build()
-                        : task)
-                .toList();
+        return endpoints.values().stream().map(task -> isOnDownNode(task) ? onDownNode(task) : task).toList();
     }
 
-    private boolean isGone(String nodeId) {
-        return isSilent(nodeId) && peers.get(nodeId) instanceof NetworkPeer peer && peer.getDown();
+    /** Nothing probes such a task, so it keeps a role only until a task on a working node has it (rule 5.15). */
+    private NetworkEndpoint onDownNode(NetworkEndpoint task) {
+        NetworkEndpoint.Builder changed = task.toBuilder().clearRoles();
+        if (isSilent(task.getNodeId())) {
+            return changed.setServing(false).setLeaving(true).build();
+        }
+        return changed.addAllRoles(task.getRolesList().stream().filter(role -> endpoints.values().stream()
+                .noneMatch(other -> other.getServiceId().equals(task.getServiceId())
+                        && other.getRolesList().contains(role) && !isOnDownNode(other)))
+                .toList()).build();
+    }
+
+    private boolean isOnDownNode(NetworkEndpoint task) {
+        return peers.get(task.getNodeId()) instanceof NetworkPeer peer && peer.getDown();
     }
 
     public boolean isSilent(String nodeId) {

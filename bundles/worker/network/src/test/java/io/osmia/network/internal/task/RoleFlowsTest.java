@@ -73,4 +73,17 @@ class RoleFlowsTest {
         assertThat(reset).containsExactly(BY_ROLE);
         assertThat(backends()).containsExactly("10.0.0.6");
     }
+
+    @Test
+    void aPinnedTaskKeepsItsRoleWhileOnlyItsNodeIsDownUntilThereIsASuccessor() throws Exception {
+        NetworkFact.Builder down = Facts.peer("back", "other", "10.0.0.10", "192.168.0.2").toBuilder();
+        down.getPeerBuilder().setDown(true);
+        learn(down.build());
+        assertThat(reset).isEmpty();
+        assertThat(backends()).containsExactly("10.0.0.7");
+
+        learn(primary(NEW));
+        assertThat(reset).containsExactly(BY_ROLE);
+        assertThat(backends()).containsExactly("10.0.0.6");
+    }
 }
