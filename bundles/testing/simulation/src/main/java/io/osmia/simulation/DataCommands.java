@@ -25,6 +25,7 @@ import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,6 +56,7 @@ final class DataCommands {
     private final Map<List<String>, Set<String>> backups = new HashMap<>();
 
     private final Map<String, Instant> backupTimes = new HashMap<>();
+    private Instant lastVeto = Instant.EPOCH;
     private String lastError = "";
 
     DataCommands(SimulatedCluster cluster, Users users) {
@@ -223,6 +225,13 @@ final class DataCommands {
         later(run, () -> stop(run, new OperationGate(cluster.view()).turns(run), GATE_ATTEMPTS));
     }
 
+    /** Lets time pass while an operation waits at the gate, which it may do until its time limit. */
+    void awaitGate() {
+        while (lastVeto.plusSeconds(3).isAfter(cluster.now())) {
+            cluster.run(Duration.ofSeconds(30));
+        }
+    }
+
     /** @param turns the parts of the run that have not stopped yet */
     private void stop(List<SlotVolumes> run, List<List<SlotVolumes>> turns, int attempts) {
         Optional<String> veto = cluster.store().update(cluster.term(), tx -> SlotEdits.stop(tx, turns.getFirst()));
@@ -232,6 +241,7 @@ final class DataCommands {
         } else if (attempts == 0) {
             end(run, veto.get());
         } else if (!run.getFirst().getOperation().getUnattended()) {
+            lastVeto = cluster.now();
             later(run, () -> stop(run, turns, attempts - 1));
         }
     }

@@ -225,6 +225,7 @@ final class DataOperator {
         }
         followAllAdvice();
         scaleObstaclesAway();
+        commands.awaitGate();
         cluster.rules().data.requireResolved(cluster);
     }
 
