@@ -68,7 +68,7 @@ class PrioritiesIT {
             System.out.println(plan + operator.runs("task why db.1") + operator.runs("task why " + victim.getId())
                     + operator.runs("service ps batch -a"));
 
-            dying.start();
+            dying.launch();
             operator.awaits("task why " + Displacement.name(victim), "RUNNING .* on gamma");
         }
     }
