@@ -46,3 +46,4 @@ jobs:
             itests/target/logs/
             itests/target/long/
             itests/target/machines/**/*.log
+            itests/target/kernel/*.log

@@ -19,3 +19,8 @@ jobs:
     with:
       command: itests/long build machines
       minutes: 120
+  kernel:
+    uses: ./.github/workflows/lane.yml
+    with:
+      command: itests/long build kernel
+      minutes: 90

@@ -50,6 +50,16 @@ public final class Prepared {
         return folder("machines", "debian-13-image");
     }
 
+    /** The folder with the kernel of User-mode Linux. */
+    public static Path uml() {
+        return folder("kernel", "uml");
+    }
+
+    /** The disks for that kernel, and the SSH key of their root. */
+    public static Path umlDisks() {
+        return folder("kernel", "uml-disks");
+    }
+
     static Path folder(String item, String name) {
         Path folder = CACHE.resolve(name);
         Wanted.that(Files.exists(folder.resolve(".complete")), "no " + folder + ": run 'itests/prepare " + item + "'");
