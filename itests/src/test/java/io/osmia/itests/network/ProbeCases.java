@@ -56,7 +56,8 @@ abstract class ProbeCases {
                 HeldConnection byPort = new HeldConnection(outside, "10.0.5.1:7432", "pg-n2");
                 HeldConnection withoutRole = new HeldConnection(app, "pg:5432", "pg-n2");
                 HeldConnection byOtherPort = new HeldConnection(outside, "10.0.5.1:7433", "pg-n2")) {
-            assertThat(cluster.osmia("service", "ps", "pg")).containsPattern("n2 +yes +primary").containsPattern("n3 +no +readiness probe failed");
+            assertThat(cluster.osmia("service", "ps", "pg")).containsPattern("n2 +yes +primary")
+                    .containsPattern("n3 +no +readiness probe failed");
             assertThat(cluster.osmia("task", "inspect", task("pg", 2).getId())).containsPattern("Roles *: primary");
 
             Files.delete(file("pg", 2, "primary"));

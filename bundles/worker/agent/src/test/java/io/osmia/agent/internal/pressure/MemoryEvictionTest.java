@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.pressure;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
