@@ -43,10 +43,10 @@ public final class GatewayRules {
               }
               chain c_pre { type nat hook prerouting priority -100; iifname "%1$s" ip daddr %2$s goto c_published; }
               chain c_hops { type filter hook prerouting priority -150;
-              ip ttl 2 iifname "%1$s" ct direction reply ip ttl set 3
-              ip ttl 1 iifname "%1$s" ct direction reply ip ttl set 2
-            }
-            chain c_relayed { type nat hook output priority -100; ip daddr %4$s goto c_published; }
+                ip ttl 2 iifname "%1$s" ct direction reply ip ttl set 3
+                ip ttl 1 iifname "%1$s" ct direction reply ip ttl set 2
+              }
+              chain c_relayed { type nat hook output priority -100; ip daddr %4$s goto c_published; }
               chain c_post { type nat hook postrouting priority 100;
                 oifname "%1$s" snat to %2$s
                 ct status dnat ct mark != 1 masquerade

@@ -1,0 +1,82 @@
+package io.osmia.orchestrator.internal.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.orchestrator.internal.task.TaskEdits;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.store.Change;
+import io.osmia.store.LocalStore;
+import io.osmia.store.StopGate;
+import io.osmia.store.Table;
+import io.osmia.store.loop.Edit;
+import io.osmia.store.loop.Reconciliation;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** In the simulation nothing can happen between a decision and its transaction, so these tests cover that. */
+class PlannedStopsTest {
+
+    private final LocalStore store = new LocalStore(() -> Instant.EPOCH);
+    private final List<String> reviewed = new ArrayList<>();
+    private final PlannedStops stops = new PlannedStops(reviewed::add);
+    private final List<Edit> edits = new ArrayList<>();
+
+    @BeforeEach
+    void threeReadyMembers() {
+        Service.Builder service = Service.newBuilder().setId("db");
+        service.getSpecBuilder().getAnnotationsBuilder().setName("db");
+        service.getSpecBuilder().getReplicatedBuilder().setReplicas(3);
+        ServiceSettings.MAX_UNAVAILABLE.set(service.getSpecBuilder(), "1");
+        store.update(0, tx -> tx.create(Table.SERVICES, service.build()));
+        store.update(0, tx -> tx.create(Table.NODES, Node.newBuilder().setId("a")
+                .setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.READY)).build()));
+        for (int slot = 1; slot <= 3; slot++) {
+            Task task = Task.newBuilder().setId("db" + slot).setServiceId("db").setSlot(slot).setNodeId("a")
+                    .setDesiredState(TaskState.RUNNING)
+                    .setStatus(TaskStatus.newBuilder().setState(TaskState.RUNNING)).build();
+            store.update(0, tx -> tx.create(Table.TASKS, task));
+        }
+    }
+
+    @Test
+    void oneDecisionTakesOneMember() {
+        assertThat(decideStop("db1")).isTrue();
+        assertThat(decideStop("db2")).isFalse();
+
+        Reconciliation.write(store, 0, edits);
+
+        assertThat(task("db1").getDesiredState()).isEqualTo(TaskState.SHUTDOWN);
+        assertThat(stops.written(store.view())).isEmpty();
+    }
+
+    @Test
+    void aStopIsRefusedInItsTransactionIfAnotherLoopWasFaster() {
+        assertThat(decideStop("db1")).isTrue();
+        Task former = task("db2");
+        Reconciliation.write(store, 0, List.of(TaskEdits.desire("db2", TaskState.SHUTDOWN)));
+
+        Reconciliation.write(store, 0, edits);
+
+        assertThat(task("db1").getDesiredState()).isEqualTo(TaskState.RUNNING);
+        assertThat(stops.written(store.view())).containsExactly("db");
+        stops.touched(new Change<>(Table.TASKS, Change.Kind.UPDATE, task("db2"), former));
+        assertThat(reviewed).containsExactly("db");
+    }
+
+    private boolean decideStop(String id) {
+        return stops.attempt(store.view(), StopGate.Origin.COMMAND, List.of(task(id)),
+                () -> List.of(TaskEdits.desire(id, TaskState.SHUTDOWN)), edits);
+    }
+
+    private Task task(String id) {
+        return store.view().get(Table.TASKS, id);
+    }
+}
