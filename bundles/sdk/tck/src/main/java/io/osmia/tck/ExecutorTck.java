@@ -96,7 +96,7 @@ public abstract class ExecutorTck
         return Optional.empty();
     }
 
-    /** Workloads that the executor's {@link TaskValidator} refuses; at least one, if it has that interface. */
+    /** Workloads that the executor's {@link io.osmia.api.executor.TaskValidator} refuses; at least one, if it has that interface. */
     protected List<Workload> invalidWorkloads() {
         return List.of();
     }
