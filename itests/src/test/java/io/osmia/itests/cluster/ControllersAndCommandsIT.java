@@ -153,7 +153,8 @@ class ControllersAndCommandsIT {
         out("plugin", "set", "scripted", "count=7");
 
         assertThat(out("scripted", "get", "count")).isEqualTo("7\n");
-        assertThat(out("plugin", "settings", "scripted")).containsPattern("count +7 +3 +Integer +7 +cluster +How many");
+        assertThat(out("plugin", "settings", "scripted"))
+                .containsPattern("count +7 +3 +Integer +How many.* 7 +cluster");
         soon(() -> assertThat(second.cli("scripted", "get", "count").out()).isEqualTo("7\n"));
         soon(() -> assertThat(filesWith(worker, "count=I\"7\"")).isNotEmpty());
         out("plugin", "set", "scripted", "count=");

@@ -70,7 +70,7 @@ class PluginTrialsIT {
             assertThat(osmia(1, "plugin " + change))
                     .contains("web.1, web.2 would be stopped: on node w1, acme.tier==gold", "--force");
         }
-        assertThat(osmia(0, "plugin settings tier")).containsPattern("word +tier +String +tier +default");
+        assertThat(osmia(0, "plugin settings tier")).containsPattern("word +tier +String .* tier +default");
         assertThat(osmia(0, "plugin remove --dry-run tier")).contains("web.1, web.2 would find no node",
                 "no evaluator for acme.tier");
         osmia(0, "node update --label-add unrelated=1 w1");

@@ -38,10 +38,9 @@ final class PluginSettingsLs extends SessionCommand {
                 .listPluginSettings(ListPluginSettingsRequest.newBuilder().setName(plugin).setNodeId(nodeId).build())
                 .getSettingsList();
         if (!output.printedJson(session.out(), settings)) {
-            TextTable table = new TextTable("Key", "Value", "Default", "Type", "In Effect", "Source", "Description");
+            TextTable table = new TextTable("Key", "Value", "Default", "Type", "Description", "In Effect", "Source");
             settings.forEach(one -> table.row(one.getKey(), one.getValue(), one.getDefaultValue(), one.getType(),
-                    one.getEffectiveValue(), one.getSource(),
-                    one.getDescription()));
+                    one.getDescription(), one.getEffectiveValue(), one.getSource()));
             table.print(session.out());
         }
     }
