@@ -59,11 +59,8 @@ final class Console implements AutoCloseable {
     private final Map<Process, PipeStage.Table> tables = Collections.synchronizedMap(new WeakHashMap<>());
     private final @Nullable ScreenOutput screen;
     private final AtomicLong inputSinceLine = new AtomicLong();
-    private final AtomicLong commandsRun = new AtomicLong();
+    private final ExitStatuses statuses = new ExitStatuses();
     private volatile Interruption interruption = new Interruption();
-    private volatile int code;
-    /** The code for a bare {@code exit}: that of the previous statement, until a command of this one has ended. */
-    private volatile int codeForExit;
 
     /**
      * @param manager the channel of the shell, which {@link #close} shuts down
@@ -82,6 +79,7 @@ final class Console implements AutoCloseable {
         this.out = new PrintStream(out, true, StandardCharsets.UTF_8);
         this.err = out == err ? this.out : new PrintStream(err, true, StandardCharsets.UTF_8);
         this.session = new ConsoleSession(processor, in, this.out, this.err);
+        session.setJobListener(statuses);
         // Keeps * literal; Gogo would expand it to the files in the node's working directory.
         session.put(CommandSessionImpl.OPTION_NO_GLOB, true);
     }
@@ -106,7 +104,7 @@ final class Console implements AutoCloseable {
     boolean startUp() {
         return role != ClientRole.OPERATOR || !files.hasProfile()
                 || (execute("gogo:source " + ScriptFiles.PROFILE + "; null") == Ending.FINISHED
-                        && code == ExitCode.DONE);
+                        && lastCode() == ExitCode.DONE);
     }
 
     /** Runs a text of one or more lines; none of them if one has a syntax error. {@link #lastCode} has the exit code. */
@@ -128,8 +126,7 @@ final class Console implements AutoCloseable {
     private Ending evaluate(String program, int firstLine) {
         Interruption own = new Interruption();
         interruption = own;
-        codeForExit = code;
-        code = ExitCode.DONE;
+        statuses.current().beginStatement();
         Ending ending = Ending.FINISHED;
         try {
             @Nullable Object result = session
@@ -203,33 +200,31 @@ final class Console implements AutoCloseable {
 
     /** Exit code of the last command. */
     int lastCode() {
-        return code;
+        return statuses.current().code();
     }
 
     /** Resets the exit code, because a command that fails as a condition does not fail the line. */
     void succeeded() {
-        code = ExitCode.DONE;
-        codeForExit = ExitCode.DONE;
+        statuses.current().set(ExitCode.DONE);
     }
 
     /** Runs a command of any bundle. One that has no exit code of its own succeeds by returning. */
     @Nullable
     Object call(GogoCommands.Command command, List<Object> words) throws Exception {
-        commandsRun.incrementAndGet();
+        statuses.current().beginCommand();
         @Nullable Object result = command.body().execute(session, words);
-        if (command.isOnlyInGogo() && !LanguageCommands.WITH_EXIT_CODE.contains(command.name())
-                && currentStage().isLast()) {
+        if (command.isOnlyInGogo() && !LanguageCommands.WITH_EXIT_CODE.contains(command.name())) {
             succeeded();
         }
         return result;
     }
 
     long commandsRun() {
-        return commandsRun.get();
+        return statuses.current().commandsRun();
     }
 
     void exitWith(OptionalInt given) {
-        code = given.orElse(codeForExit);
+        statuses.current().exitWith(given);
     }
 
     private boolean isCommand(String word) {
@@ -248,7 +243,7 @@ final class Console implements AutoCloseable {
 
     private void say(String message, int exitCode) {
         err.println(error(message));
-        code = exitCode;
+        statuses.current().set(exitCode);
     }
 
     private String error(String message) {
@@ -283,10 +278,7 @@ final class Console implements AutoCloseable {
     }
 
     private void ended(GogoStage stage, int exitCode) {
-        if (stage.isLast()) {
-            code = exitCode;
-            codeForExit = exitCode;
-        }
+        statuses.current().set(exitCode);
         stage.process().error(exitCode);
     }
 

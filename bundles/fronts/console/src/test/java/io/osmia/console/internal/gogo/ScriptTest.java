@@ -3,10 +3,12 @@ package io.osmia.console.internal.gogo;
 import static io.osmia.wire.ClientRole.OPERATOR;
 import static io.osmia.wire.ClientRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.console.internal.gogo.TestConsoles.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -200,6 +202,19 @@ class ScriptTest {
         Files.writeString(folder.resolve("lib"), "source lib");
         assertThat(script("source lib").err()).contains("does it source itself?");
         assertThat(manager.services).hasSize(2);
+    }
+
+    /** The second stage runs a command while the condition of the first one waits. */
+    @ParameterizedTest
+    @ValueSource(strings = {"$unset", "service inspect nobody"})
+    void aConditionIgnoresTheOtherStagesOfItsPipe(String falseCondition) throws IOException {
+        consoles.with("latch", (_, _) -> new CountDownLatch(1));
+        script("""
+                begun = (latch); ran = (latch)
+                if { %s; $begun countDown; $ran await } { service rm db } { service rm web } |
+                  try { $begun await; echo other; $ran countDown }
+                """.formatted(falseCondition));
+        assertThat(script("service ls | get name").out()).isEqualTo("db\n");
     }
 
     @Test
