@@ -15,6 +15,11 @@ public final class TaskReadiness {
                 && (ProbeResults.isReady(task.getStatus()) || !isProbed(task));
     }
 
+    /** Whether a slot loses no readiness when the successor replaces the other task. */
+    public static boolean isAsReady(Task successor, Task replaced) {
+        return passes(successor) || !passes(replaced);
+    }
+
     public static boolean isProbed(Task task) {
         return ProbeLabels.readiness(task.getSpec()).isPresent();
     }

@@ -166,8 +166,7 @@ final class StagedUpdates {
         for (Slot slot : diff.keep()) {
             List<Task> running = slot.tasks().stream().filter(task -> TaskStates.serves(set.view(), task))
                     .sorted(TaskStates.BY_CREATION).toList();
-            if (running.size() > 1
-                    && (TaskReadiness.passes(running.getLast()) || !TaskReadiness.passes(running.getFirst()))) {
+            if (running.size() > 1 && TaskReadiness.isAsReady(running.getLast(), running.getFirst())) {
                 orchestrator.stops.retire(set.view(), StopGate.Origin.COMMAND, List.of(running.getFirst()),
                         running.getLast(), edits);
             }

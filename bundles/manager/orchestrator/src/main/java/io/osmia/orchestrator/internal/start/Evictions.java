@@ -86,8 +86,7 @@ public final class Evictions {
     /** The slot's oldest task comes back, since the new task of an update may never find a node or its image. */
     private Edit replace(View view, Service service, Task old, Instant now) {
         SlotKey key = SlotKey.of(service, old);
-        List<Task> wanted = SlotTasks.tasks(view, key).stream().filter(TaskStates::runnable)
-                .sorted(TaskStates.BY_CREATION).toList();
+        List<Task> wanted = SlotTasks.wanted(view, key).stream().sorted(TaskStates.BY_CREATION).toList();
         boolean replaced = wanted.stream().anyMatch(other -> TaskFacts.isRunning(other)
                 && (Displacement.isVictim(old) || !other.getNodeId().equals(old.getNodeId()))
                 && !DataScheduling.isEvicted(view, other));

@@ -121,7 +121,7 @@ public final class Drains {
             boolean isSpare = hasNoNode(next) && (!TaskReadiness.passes(old) || spare-- > 0
                     || new ServiceStops(view, service.getId()).isAllowed(old));
             boolean isReplaced =
-                    TaskStates.serves(view, next) && (TaskReadiness.passes(next) || !TaskReadiness.passes(old));
+                    TaskStates.serves(view, next) && TaskReadiness.isAsReady(next, old);
             // As for an unattended stop, the gate judges the minimum when a slot loses its only ready task.
             StopGate.Origin origin = isSpare ? StopGate.Origin.UNATTENDED : StopGate.Origin.COMMAND;
             if (!(isReplaced || isSpare) || !stops.retire(view, origin, List.of(old), next, edits)) {
@@ -129,7 +129,7 @@ public final class Drains {
                 renew(view, service, next).ifPresent(edits::add);
             }
         }
-        long parallelism = UpdateRules.of(service).parallelism();
+        long parallelism = UpdateRules.of(service).slotsAtOnce(view, service);
         waiting.stream()
                 .limit(Math.clamp(parallelism <= 0 ? TaskDiff.AT_ONCE : parallelism - moving, 0, TaskDiff.AT_ONCE))
                 .forEach(old -> edits.add(TaskEdits.create(replacement(view, service, old))));

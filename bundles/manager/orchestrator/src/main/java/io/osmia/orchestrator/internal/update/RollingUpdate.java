@@ -161,7 +161,7 @@ final class RollingUpdate {
             if (clean.isPresent()) {
                 failures.expect();
             }
-            if (clean.isPresent() && belowParallelism()) {
+            if (clean.isPresent() && belowParallelism(view)) {
                 Task task = clean.get();
                 Instant since = TaskReadiness.passes(task) ? runningSince(task, now) : null;
                 busy.put(slot.key(), new SlotProgress(task.getId(), since));
@@ -226,7 +226,7 @@ final class RollingUpdate {
         List<Edit> edits = new ArrayList<>();
         ServiceStops stops = new ServiceStops(view, service.getId());
         origin = stops.originOfUpdate();
-        gathering = rules.parallelism() == 0
+        gathering = rules.slotsAtOnce(view, service) == 0
                 && busy.values().stream().anyMatch(work -> Successors.isUnderWay(view, work.task()));
         List<SlotKey> inWork = List.copyOf(busy.keySet());
         inWork.forEach(key -> busy.computeIfPresent(key, (k, work) -> advanceSlot(view, k, work, now, edits)));
@@ -269,7 +269,7 @@ final class RollingUpdate {
 
     /** New tasks may need a quorum to get ready. So they do not hold up the slots that were unready before the update (rule 3.19.4). */
     private boolean mayTakeSlot(View view) {
-        return !waiting.isEmpty() && (belowParallelism() || (busy.values().stream()
+        return !waiting.isEmpty() && (belowParallelism(view) || (busy.values().stream()
                 .allMatch(work -> view.get(Table.TASKS, work.task()) instanceof Task task && runs(task)
                         && !TaskReadiness.passes(task))
                 && waiting.firstIdle(view).isPresent()));
@@ -290,8 +290,9 @@ final class RollingUpdate {
     }
 
     /** Whether another slot may be updated now. The parallelism is unsigned, and 0 means no limit. */
-    private boolean belowParallelism() {
-        return rules.parallelism() == 0 || Long.compareUnsigned(busy.size(), rules.parallelism()) < 0;
+    private boolean belowParallelism(View view) {
+        long most = rules.slotsAtOnce(view, service);
+        return most == 0 || Long.compareUnsigned(busy.size(), most) < 0;
     }
 
     /** When {@link #advance} is due by time alone; null if the update only waits for changes of tasks. */

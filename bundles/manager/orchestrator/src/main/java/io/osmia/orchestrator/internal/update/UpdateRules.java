@@ -3,6 +3,7 @@ package io.osmia.orchestrator.internal.update;
 import io.osmia.model.HostPorts;
 import io.osmia.model.Rebalance;
 import io.osmia.model.ServiceDefaults;
+import io.osmia.settings.MaxUnavailable;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.DataScheduling;
@@ -18,7 +19,7 @@ import java.time.Duration;
  * The effective update or rollback settings of a service (rules 3.6.4, 12.7).
  *
  * @param rollback whether this is a rollback
- * @param parallelism slots at a time; 0 for all
+ * @param parallelism the configured one; see {@link #slotsAtOnce}
  * @param delay pause after an updated slot, before the next one takes its place
  * @param action what to do when too many new tasks fail
  * @param monitor the configured monitor period; see {@link #watch} for the effective one
@@ -42,7 +43,7 @@ public record UpdateRules(
         UpdateConfig config = config(service.getSpec(), rollback);
         return new UpdateRules(
                 rollback,
-                parallelism(service.getSpec(), config),
+                config.getParallelism(),
                 Times.of(config.getDelay()),
                 config.getFailureAction(),
                 config.hasMonitor() ? Times.of(config.getMonitor()) : ServiceDefaults.MONITOR,
@@ -56,13 +57,15 @@ public record UpdateRules(
         return startFirst && !DataScheduling.writers(view, service.getSpec()).stopsFirst();
     }
 
-    /** More prepared tasks than may stop would wait at the gate, and pass it in any order. */
-    private static long parallelism(ServiceSpec spec, UpdateConfig config) {
-        long asked = config.getParallelism();
-        return ServiceSettings.MAX_UNAVAILABLE.find(spec)
-                .filter(_ -> config.getOrder() != UpdateConfig.UpdateOrder.START_FIRST)
-                .map(most -> most.of(spec.getReplicated().getReplicas())).filter(most -> asked <= 0 || most < asked)
-                .orElse(asked);
+    /** The effective parallelism; 0 for all. More prepared tasks than may stop would wait at the gate, and pass it in any order. */
+    long slotsAtOnce(View view, Service service) {
+        ServiceSpec spec = service.getSpec();
+        if (ServiceSettings.MAX_UNAVAILABLE.find(spec).orElse(null) instanceof MaxUnavailable limit
+                && !startsFirst(view, service)) {
+            long most = limit.of(spec.getReplicated().getReplicas());
+            return parallelism <= 0 ? most : Math.min(most, parallelism);
+        }
+        return parallelism;
     }
 
     /** Whether old and new task need the same host port on the same node, which rules out start-first. */
