@@ -17,6 +17,31 @@ enum DatabaseEvent {
         }
     },
 
+    /** Another stack connects by the names of the roles. */
+    CLIENT_STACK {
+        @Override
+        void happen(DatabaseCluster cluster) throws Exception {
+            cluster.first.sh("""
+                    mkdir shop; cd shop
+                    echo '%s' >compose.yaml
+                    cat >compose.override.yaml <<END
+                    services:
+                      web:
+                        image: !reset null
+                        build: ../database
+                        init: true
+                        command: sleep infinity
+                        environment: {PGPASSWORD: "$(cat ../database/password)"}
+                    END
+                    osmia stack up --wait
+                    """.formatted(DatabaseCluster.GUIDE.yaml("Connect")));
+            String isReplica = "osmia task exec shop_web.1 psql -At -c 'select pg_is_in_recovery()'";
+            assertThat(cluster.first.sh(isReplica)).isEqualTo("f");
+            assertThat(cluster.first.sh(isReplica + " -h replica.db_pg")).isEqualTo("t");
+            cluster.first.sh("osmia stack rm shop");
+        }
+    },
+
     /** Of the primary's machine. */
     DRAIN {
         @Override

@@ -42,9 +42,17 @@ record Guide(Path file) {
         return script(blocks(section).get(index));
     }
 
+    /** The first block of YAML in a section. */
+    String yaml(String section) throws IOException {
+        return text(section).split("```yaml\n", 2)[1].split("```", 2)[0];
+    }
+
     private List<MatchResult> blocks(String section) throws IOException {
-        String text = Files.readString(file).split("## " + section + "\n", 2)[1].split("\n## ", 2)[0];
-        return BLOCK.matcher(text).results().toList();
+        return BLOCK.matcher(text(section)).results().toList();
+    }
+
+    private String text(String section) throws IOException {
+        return Files.readString(file).split("## " + section + "\n", 2)[1].split("\n## ", 2)[0];
     }
 
     private static String script(MatchResult block) {
