@@ -5,7 +5,9 @@ import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
 import io.osmia.settings.ConvergenceRules;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.RouteLabels;
+import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.TeamScope;
@@ -147,7 +149,27 @@ final class Summaries {
                     service.getUpdateStatus().toBuilder()
                             .setMessage(Texts.cut(service.getUpdateStatus().getMessage())));
         }
+        countProbes(service, summary);
         return withReferences(summary, spec).build();
+    }
+
+    /** Reads all tasks of the service, but only if it has probes. */
+    private void countProbes(Service service, ServiceSummary.Builder summary) {
+        TaskSpec spec = service.getSpec().getTask();
+        Map<String, Integer> roles = new HashMap<>();
+        ProbeLabels.roles(spec).keySet().forEach(role -> roles.put(role, 0));
+        if (roles.isEmpty() && ProbeLabels.readiness(spec).isEmpty()) {
+            return;
+        }
+        int ready = 0;
+        for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
+            boolean down = index.isDown(task.getNodeId());
+            if (TaskReadiness.word(task, down).equals(TaskReadiness.READY)) {
+                ready++;
+            }
+            TaskReadiness.roles(task, down).forEach(role -> roles.merge(role, 1, Integer::sum));
+        }
+        summary.setReady(ready).putAllRoles(roles);
     }
 
     ServiceHealth health(Service service) {
@@ -230,6 +252,8 @@ final class Summaries {
                 .setErr(Texts.cut(task.getStatus().getErr()))
                 .setImage(Texts.image(task.getSpec()))
                 .setOutdated(isOutdated(task))
+                .setReady(TaskReadiness.word(task, index.isDown(task.getNodeId())))
+                .addAllRoles(TaskReadiness.roles(task, index.isDown(task.getNodeId())))
                 .setCreated(task.getMeta().getCreatedAt())
                 .build());
     }

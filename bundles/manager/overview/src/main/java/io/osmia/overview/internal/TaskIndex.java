@@ -205,6 +205,10 @@ final class TaskIndex {
         return down ? downNodes.add(nodeId) : downNodes.remove(nodeId);
     }
 
+    boolean isDown(String nodeId) {
+        return downNodes.contains(nodeId);
+    }
+
     boolean hasTask(String nodeId, Service service) {
         return node(nodeId).services
                 .containsKey(new ServiceName(service.getId(), service.getSpec().getAnnotations().getName()));

@@ -11,6 +11,7 @@ import io.osmia.store.LocalStore;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ClusterEvents;
 import io.osmia.wire.osmia.ClusterSummary;
@@ -19,6 +20,7 @@ import io.osmia.wire.osmia.IssuedCertificate;
 import io.osmia.wire.osmia.NodeSummaries;
 import io.osmia.wire.osmia.NodeSummary;
 import io.osmia.wire.osmia.ServiceSummaries;
+import io.osmia.wire.osmia.ServiceSummary;
 import io.osmia.wire.osmia.ServiceTasks;
 import io.osmia.wire.osmia.TaskCounts;
 import io.osmia.wire.osmia.TaskWindow;
@@ -175,6 +177,29 @@ class OverviewTest {
         task("elsewhere", "web", 3, "b", TaskState.RUNNING, "", true);
         round();
         assertThat(feed.take()).isNull();
+    }
+
+    @Test
+    void aTaskOnANodeThatIsDownIsNotReadyAndHasNoRole() throws InterruptedException {
+        node("a", NodeStatus.State.READY);
+        service("pg", 1, "one", UpdateStatus.UpdateState.UNKNOWN);
+        task("t", "pg", 1, "a", TaskState.RUNNING, "", true);
+        Service.Builder service = store.view().get(Table.SERVICES, "pg").toBuilder();
+        service.getSpecBuilder().getTaskBuilder().getContainerBuilder().putLabels("osmia.ready", "tcp://:1")
+                .putLabels("osmia.role.primary", "tcp://:2");
+        put(Table.SERVICES, service.build());
+        Task task = store.view().get(Table.TASKS, "t");
+        put(Table.TASKS, task.toBuilder().setSpec(service.getSpec().getTask())
+                .setStatus(new ProbeResults(true, List.of("primary")).in(task.getStatus())).build());
+        assertThat(round().summaries().service("pg").orElseThrow()).returns(1, ServiceSummary::getReady)
+                .returns(Map.of("primary", 1), ServiceSummary::getRolesMap);
+
+        node("a", NodeStatus.State.DOWN);
+
+        Summaries later = round().summaries();
+        assertThat(later.service("pg").orElseThrow()).returns(0, ServiceSummary::getReady)
+                .returns(Map.of("primary", 0), ServiceSummary::getRolesMap);
+        assertThat(later.task(store.view().get(Table.TASKS, "t")).getReady()).isEqualTo("unknown");
     }
 
     @Test

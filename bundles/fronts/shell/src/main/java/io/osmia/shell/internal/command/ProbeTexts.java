@@ -1,8 +1,6 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.model.TaskFacts;
 import io.osmia.settings.TaskReadiness;
-import io.osmia.wire.Interruptions;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -30,18 +28,10 @@ public record ProbeTexts(Set<String> downNodes) {
 
     /** Empty for a task that has no readiness probe, or is not meant to run. */
     public String ready(Task task) {
-        if (!TaskReadiness.isProbed(task) || !TaskFacts.isWanted(task)) {
-            return "";
-        }
-        if (!TaskReadiness.passes(task) || Interruptions.isWithdrawn(task.getStatus())) {
-            return "no";
-        }
-        return downNodes.contains(task.getNodeId()) ? "unknown" : "yes";
+        return TaskReadiness.word(task, downNodes.contains(task.getNodeId()));
     }
 
     public String roles(Task task) {
-        return TaskFacts.isRunning(task) && !downNodes.contains(task.getNodeId())
-                ? String.join(",", ProbeResults.of(task.getStatus()).roles())
-                : "";
+        return String.join(",", TaskReadiness.roles(task, downNodes.contains(task.getNodeId())));
     }
 }
