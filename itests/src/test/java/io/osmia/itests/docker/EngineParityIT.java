@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EngineParityIT {
 
     private static final Path FILES = Path.of("src/test/resources/engines").toAbsolutePath();
-    private static final Path MANUAL = Path.of("../distribution/docs/containers.md");
+    private static final Path MANUAL = Path.of("../distribution/docs/rules/machines.md");
     private static final String IMAGE = "probe:1";
 
     @TempDir(factory = OnDisk.class)
