@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.model.Restarts;
 import io.osmia.model.Succession;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
 import io.osmia.orchestrator.internal.task.SlotKey;
@@ -67,6 +68,9 @@ public final class RestartSupervisor {
         Task replacement = tasks.make(view, versions.inPlaceOf(view, service, old), key, TaskState.READY);
         if (TaskStates.isBesidePredecessor(view, old)) {
             replacement = Succession.linked(replacement, Succession.predecessorId(old));
+        }
+        if (replacement.getSpec().equals(old.getSpec())) {
+            replacement = Restarts.with(replacement, Restarts.of(old) + (TaskStates.spendsAttempt(old) ? 1 : 0));
         }
         if (TaskStates.spendsAttempt(old)) {
             history.add(key, replacement, TaskStates.reported(old));
