@@ -17,10 +17,11 @@ import java.util.stream.Stream;
  * @param nextStep what to do; may be empty
  * @param command a command line for the next step; may be empty
  * @param since when the manager first saw the problem; it ignores this value in a report
+ * @param failedService the name of the service whose failure has led to this problem; may be empty
  */
 public record Problem(String code, Severity severity, String kind, String id, String name, String cause,
         String nextStep,
-        String command, Instant since) {
+        String command, Instant since, String failedService) {
 
     private static final Pattern WORD = Pattern.compile("[a-z][a-z0-9-]{0,62}");
 
@@ -32,11 +33,18 @@ public record Problem(String code, Severity severity, String kind, String id, St
 
     /** @throws IllegalArgumentException if the code or the kind is not such a word */
     public Problem {
-        Stream.of(code, severity, kind, id, name, cause, nextStep, command, since).forEach(Objects::requireNonNull);
+        Stream.of(code, severity, kind, id, name, cause, nextStep, command, since, failedService)
+                .forEach(Objects::requireNonNull);
         if (!WORD.matcher(code).matches() || !WORD.matcher(kind).matches()) {
             throw new IllegalArgumentException(
                     "code and kind of a problem have to match " + WORD + ": " + code + ", " + kind);
         }
+    }
+
+    /** A problem that follows from no failed service. */
+    public Problem(String code, Severity severity, String kind, String id, String name, String cause, String nextStep,
+            String command, Instant since) {
+        this(code, severity, kind, id, name, cause, nextStep, command, since, "");
     }
 
     /** A problem that can wait for working hours. */
@@ -51,7 +59,17 @@ public record Problem(String code, Severity severity, String kind, String id, St
 
     /** This problem with advice. */
     public Problem next(String step, String commandLine) {
-        return new Problem(code, severity, kind, id, name, cause, step, commandLine, since);
+        return new Problem(code, severity, kind, id, name, cause, step, commandLine, since, failedService);
+    }
+
+    /**
+     * This problem as a result of the failure of a service. While that failure is a problem too, {@code osmia status} and the dashboard
+     * show both as one.
+     *
+     * @param service its name; empty for none
+     */
+    public Problem afterFailureOf(String service) {
+        return new Problem(code, severity, kind, id, name, cause, nextStep, command, since, service);
     }
 
     /** Identifies the problem while it lasts; severity and texts may change meanwhile. */

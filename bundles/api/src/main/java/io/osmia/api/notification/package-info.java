@@ -1,7 +1,7 @@
 /** The problems of a cluster, and the interface for plugins that tell people and programs about them. */
 @Export
 @NullMarked
-@Version("1.1.0")
+@Version("1.2.0")
 package io.osmia.api.notification;
 
 import org.jspecify.annotations.NullMarked;

@@ -12,14 +12,14 @@ public final class Restarts {
     private Restarts() {}
 
     /** How often the slot was restarted up to this task; 0 for its first one. */
-    public static long of(Task task) {
-        return Long.parseLong(task.getAnnotations().getLabelsOrDefault(LABEL, "0"));
+    public static int of(Task task) {
+        return Integer.parseInt(task.getAnnotations().getLabelsOrDefault(LABEL, "0"));
     }
 
-    public static Task with(Task task, long restarts) {
+    public static Task with(Task task, int restarts) {
         return restarts == 0 ? task
                 : task.toBuilder()
-                        .setAnnotations(task.getAnnotations().toBuilder().putLabels(LABEL, Long.toString(restarts)))
+                        .setAnnotations(task.getAnnotations().toBuilder().putLabels(LABEL, Integer.toString(restarts)))
                         .build();
     }
 }

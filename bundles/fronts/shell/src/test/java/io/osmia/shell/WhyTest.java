@@ -1,11 +1,14 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.model.Restarts;
 import io.osmia.wire.osmia.ListObjectionsResponse;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +76,56 @@ class WhyTest {
     @Test
     void aTaskThatRunsNeedsNoReason() {
         assertThat(cli.run("task", "why", "t2").out()).isEqualTo("web.2: RUNNING 30 seconds ago on node-1\n");
+    }
+
+    private void crashLoop() {
+        cli.control.tasks.set(1, Restarts.with(Samples.task("t2", web, 2, TaskState.READY), 12));
+        for (int restarts : List.of(10, 11)) {
+            Task failed = Samples.task("old" + restarts, web, 2, TaskState.FAILED).toBuilder()
+                    .setDesiredState(TaskState.SHUTDOWN).build();
+            cli.control.tasks.add(Restarts.with(Samples.failing(failed, "task: non-zero exit (3)"), restarts));
+        }
+        cli.broker.present = true;
+    }
+
+    @Test
+    void aSlotInACrashLoopShowsTheLastLinesOfItsPreviousTask() {
+        crashLoop();
+        cli.broker.lines.add(FakeLogBroker.line("old11", 5, "wrong password"));
+
+        assertThat(cli.run("task", "why", "web.2").out()).isEqualTo("""
+                web.2: READY 30 seconds ago on node-1
+
+                Restarts: 12
+                Previous task: old11, FAILED 30 seconds ago on node-1, task: non-zero exit (3)
+                Last output:
+                  wrong password
+                """);
+        assertThat(cli.broker.requests.getFirst().getSelector().getTaskIdsList()).containsExactly("old11");
+    }
+
+    @Test
+    void outputThatCannotBeReadIsNoFailure() {
+        crashLoop();
+        cli.broker.failures.set(1);
+        cli.broker.reasons = "node node1id is not available";
+
+        for (String reason : List.of("leader", "is not available")) {
+            Cli.Result result = cli.run("task", "why", "old11");
+            assertThat(result.out()).contains("Last output:\n  (not shown: ", reason);
+            assertThat(result.code()).isZero();
+        }
+    }
+
+    @Test
+    void restartsAreAColumnOnlyAtATerminal() {
+        crashLoop();
+        Cli.Result piped = cli.run("service", "ps", "web");
+        assertThat(piped.out()).doesNotContain("Restarts").endsWith("node-1\n");
+        assertThat(piped.err()).isEqualTo("osmia: restarts: 12 of web.2\n");
+
+        cli.atTerminal = true;
+        assertThat(cli.run("service", "ps", "web").out()).contains("Node    Restarts", "node-1  12");
     }
 
     @Test

@@ -14,11 +14,13 @@ import io.osmia.wire.osmia.ServiceRevision;
 import io.osmia.wire.osmia.ServiceRevisions;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.TaskSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
@@ -74,6 +76,14 @@ public final class SpecHistory {
                     : FORMER_SPECS.get(view, key(service.getId(), revision.getNumber()));
             return spec.hasTask() ? revision.toBuilder().setSpec(spec).build() : revision;
         }).toList();
+    }
+
+    /** The last revision that has changed the spec of the tasks to this one; empty if it is not kept. */
+    public static Optional<ServiceRevision> introducing(View view, Service service, TaskSpec spec) {
+        TaskSpec wanted = NonNullable.fill(TaskCredentials.removed(spec));
+        Predicate<ServiceRevision> hasIt = revision -> NonNullable.fill(revision.getSpec().getTask()).equals(wanted);
+        return of(view, service).reversed().stream().dropWhile(hasIt.negate()).takeWhile(hasIt)
+                .reduce((_, older) -> older);
     }
 
     /** Whether the last change of the service was the automatic rollback of the spec with this checksum. */

@@ -9,6 +9,7 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.ServiceRevision;
 import io.osmia.wire.osmia.StackRevision;
 import io.osmia.wire.osmia.StackRevisions;
 import io.osmia.wire.osmia.StackServiceChange;
@@ -80,6 +81,17 @@ public record StackHistory(String author, String deployment) {
                     .filter(each -> each.getService().equals(name)).forEach(each -> addFormerSpec(tx, stack, each));
         }
         RECORDS.putIfRoom(tx, key(stack), bounded(history));
+    }
+
+    /** The revision of the service's stack that has made this revision of the service; empty if it is not kept. */
+    public static Optional<StackRevision> containing(View view, Service service, ServiceRevision made) {
+        String name = service.getSpec().getAnnotations().getName();
+        return RECORDS.get(view, key(stack(service.getSpec()))).getRevisionsList().stream()
+                .filter(revision -> !Times.of(revision.getTime()).isBefore(Times.of(made.getTime())))
+                .filter(revision -> revision.getChangesList().stream()
+                        .anyMatch(change -> change.getService().equals(name)
+                                && change.getAfter() == made.getChecksum() && change.getBefore() != change.getAfter()))
+                .findFirst();
     }
 
     /** Keeps rollbacks of the stack away from the revision of this deployment, even if its tasks run at times. */

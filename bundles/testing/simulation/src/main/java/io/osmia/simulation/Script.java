@@ -93,6 +93,7 @@ public final class Script {
      * converge                         waits until all services run; fails if they do not, or a data problem remains
      * repeat 3 after 1m; run sum       commands, several times
      * alerts                           a receiver of alerts is added; show alerts: the new ones
+     * show problems                    after the command alerts: the problems with their failed tasks and effects
      * show traffic                     the tasks that the leader lets nodes connect to
      * show preemptions                 the tasks that have given way since the last such command
      * show history                     the revisions of all services
@@ -263,6 +264,7 @@ public final class Script {
             case "show nodes" -> nodes();
             case "show scaling" -> scaling();
             case "show alerts" -> Objects.requireNonNull(problems, "no command 'alerts'").takeAlerts();
+            case "show problems" -> Objects.requireNonNull(problems, "no command 'alerts'").lines();
             case "show deployments" -> cluster.deployments().lines();
             case "show runs" -> runs();
             case "show history" -> history();

@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.model.ProblemGroup;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.overview.internal.FlappingNodes;
 import io.osmia.overview.internal.Overview;
@@ -11,11 +12,13 @@ import io.osmia.store.Subscription;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.AlertedProblem;
 import io.osmia.wire.osmia.Concern;
+import io.osmia.wire.osmia.TaskFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /** The leader's list of problems, and one receiver of alerts with the default waiting time. */
 final class SimulatedProblems {
@@ -92,5 +95,21 @@ final class SimulatedProblems {
         List<String> taken = List.copyOf(alerts);
         alerts.clear();
         return taken;
+    }
+
+    /** A line for each cause. */
+    List<String> lines() {
+        return ProblemGroup.open(problems).stream().map(SimulatedProblems::line).toList();
+    }
+
+    private static String line(ProblemGroup group) {
+        TaskFailure failure = group.cause().getFailure();
+        StringJoiner line = new StringJoiner(", ").add(group.cause().getCode() + " " + group.cause().getName());
+        if (group.cause().hasFailure()) {
+            line.add(failure.getTaskName()).add("restarts " + failure.getRestarts())
+                    .add("revision " + failure.getRevision().getNumber());
+        }
+        group.effects().forEach(effect -> line.add("causes " + effect.getCode() + " " + effect.getName()));
+        return line.toString();
     }
 }

@@ -9,6 +9,7 @@ import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Service;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -70,11 +71,14 @@ record CommitDeployments(OsmiaClient client, String stack) {
         }
         List<Deployment> all = find(last.verdict().deployments());
         List<Deployment> open = all.stream().filter(deployment -> !deployment.hasEnded()).toList();
-        String failure = all.stream().filter(Deployment::hasFailure).findFirst()
+        Optional<Deployment> first = all.stream().filter(Deployment::hasFailure).findFirst();
+        String failure = first
                 .map(failed -> position(failed.getFailure().getService(), last.watched()) + failureText(failed))
                 .orElse(last.verdict().failure());
+        String service = first.filter(failed -> failed.getState() == Deployment.State.FAILED)
+                .map(failed -> failed.getFailure().getService()).orElse(last.verdict().failedService());
         return new Verdict(open.stream().map(Deployment::getId).toList(), open.stream().allMatch(Deployment::hasReady),
-                failure);
+                failure, service);
     }
 
     /** Has the leader judge a commit that was written without a deployment, as by release 1.1.0. */

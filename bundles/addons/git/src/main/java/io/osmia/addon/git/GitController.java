@@ -108,6 +108,7 @@ public final class GitController implements Controller {
             String cause = "Commit " + LastCommit.abbreviated(last.commit())
                     + (last.state() == LastCommit.State.REFUSED ? " is refused: " : " has failed: ") + last.problem();
             problems.add(Problem.warning(GIT_COMMIT_FAILED, "stack", name, name, cause)
+                    .afterFailureOf(last.state() == LastCommit.State.FAILED ? last.verdict().failedService() : "")
                     .next("Push a correction, or try this commit again.", "osmia git sync " + name));
         }
         if (stack.outage().lasts() && !stack.paused()) {

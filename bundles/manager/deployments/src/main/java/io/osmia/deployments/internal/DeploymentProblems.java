@@ -39,6 +39,9 @@ final class DeploymentProblems {
         // The problems of its services tell of any other deployment.
         return stored.getReported() || !(deployment.getAtomic() || deployment.getUnattended()) ? Optional.empty()
                 : Optional.of(Problem.warning(DEPLOYMENT_FAILED, kind, name, name, cause)
+                        .afterFailureOf(
+                                deployment.getState() == Deployment.State.FAILED ? deployment.getFailure().getService()
+                                        : "")
                         .next("Deploy a version that works, or acknowledge this.",
                                 "osmia " + kind + " history " + name));
     }

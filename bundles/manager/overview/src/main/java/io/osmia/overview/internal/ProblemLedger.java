@@ -99,13 +99,15 @@ public final class ProblemLedger {
         return dated;
     }
 
-    /** Followers derive the texts of problems without a source themselves. */
+    /** Followers derive problems without a source themselves, but read a crash loop from its record if the task history is short. */
     private static boolean isOutdated(Concern record, Concern problem, Episode episode) {
         if (!problem.getSource().isEmpty()) {
             return !problem.equals(record);
         }
-        return !problem.getSince().equals(record.getSince()) || (problem.getSeverity() != record.getSeverity()
-                && Ticker.hasPassed(STEADY, episode.severitySince, episode.lastSeen));
+        return !problem.getSince().equals(record.getSince())
+                || problem.getFailure().getRestarts() != record.getFailure().getRestarts()
+                || (problem.getSeverity() != record.getSeverity()
+                        && Ticker.hasPassed(STEADY, episode.severitySince, episode.lastSeen));
     }
 
     private static boolean ends(Episode episode, Step step, Instant now) {

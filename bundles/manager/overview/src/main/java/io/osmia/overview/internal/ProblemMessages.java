@@ -1,6 +1,7 @@
 package io.osmia.overview.internal;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.model.ProblemGroup;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.TeamScope;
@@ -48,6 +49,7 @@ public final class ProblemMessages {
                 .setReason(Texts.cut(problem.cause()))
                 .setNextStep(Texts.cut(problem.nextStep()))
                 .setCommand(Texts.cut(problem.command()))
+                .setFailedService(Texts.cut(problem.failedService()))
                 .build();
     }
 
@@ -56,7 +58,7 @@ public final class ProblemMessages {
                 problem.getSeverity() == Concern.Severity.CRITICAL ? Problem.Severity.CRITICAL
                         : Problem.Severity.WARNING,
                 problem.getKind(), problem.getId(), problem.getName(), problem.getReason(), problem.getNextStep(),
-                problem.getCommand(), Times.of(problem.getSince()));
+                problem.getCommand(), Times.of(problem.getSince()), problem.getFailedService());
     }
 
     /** Clients may change resources, so a stored problem can be anything. */
@@ -97,7 +99,8 @@ public final class ProblemMessages {
                 .toList();
     }
 
+    /** The number of causes that need attention. */
     static int unacknowledged(List<Concern> problems) {
-        return (int) problems.stream().filter(problem -> !problem.hasAcknowledgement()).count();
+        return ProblemGroup.open(problems).size();
     }
 }

@@ -182,7 +182,9 @@ final class ServiceProblems {
                 .filter(task -> task.getSpec().equals(service.getSpec().getTask()) != code.equals(ROLLED_BACK))
                 .max(BY_END);
         String cause = what + ": " + failed.map(this::failure).orElse(service.getUpdateStatus().getMessage());
-        return withTask(problem(code, counts.getRunning() == 0, cause).next(step, command(verb)), failed.orElse(null));
+        Problem problem = problem(code, counts.getRunning() == 0, cause).next(step, command(verb));
+        // Tasks that fail after a rollback have another spec, and so another cause.
+        return withFailure(code.equals(ROLLED_BACK) ? problem : problem.afterFailureOf(name), failed.orElse(null));
     }
 
     private Optional<Concern> blocked() {
@@ -191,7 +193,8 @@ final class ServiceProblems {
                     .anyMatch(job -> new ServiceProblems(facts, job).failedInThisRun().isPresent())) {
                 return withTask(problem(UPDATE_BLOCKED, counts.getRunning() == 0,
                         "The update waits for the job " + dependency + ", which has failed.")
-                        .next("Correct the job, or roll this service back.", "osmia service logs " + dependency), null);
+                        .next("Correct the job, or roll this service back.", "osmia service logs " + dependency)
+                        .afterFailureOf(dependency), null);
             }
         }
         return Optional.empty();
@@ -255,7 +258,7 @@ final class ServiceProblems {
                 .map(run -> run.getResult() == JobRun.Result.TIMED_OUT ? "it was stopped at its time limit."
                         : failuresOf(run.getIteration()).max(BY_END).map(this::failure).orElse("its tasks are gone."))
                 .or(() -> failed.map(this::failure))
-                .flatMap(cause -> withTask(problem(RUN_FAILED, false, "The last run has not succeeded: " + cause)
+                .flatMap(cause -> withFailure(problem(RUN_FAILED, false, "The last run has not succeeded: " + cause)
                         .next("See its runs, and their output.", command("runs")), failed.orElse(null)));
     }
 
@@ -336,7 +339,7 @@ final class ServiceProblems {
                     null);
         }
         if (census.abandoned() instanceof Task task) {
-            return withTask(problem(TASKS_MISSING, critical,
+            return withFailure(problem(TASKS_MISSING, critical,
                     count + "; the restart policy starts no other after " + failure(task))
                     .next("Start it again, with a policy that restarts it.", command("update --restart-condition any")),
                     task);
@@ -441,7 +444,12 @@ final class ServiceProblems {
     }
 
     private Optional<Concern> withLogs(Problem problem, Task failed) {
-        return withTask(problem.next("Read the output of the failed task.", command("logs")), failed);
+        return withFailure(problem.next("Read the output of the failed task.", command("logs")), failed);
+    }
+
+    private Optional<Concern> withFailure(Problem problem, @Nullable Task failed) {
+        return withTask(problem, failed).map(concern -> failed == null ? concern
+                : concern.toBuilder().setFailure(TaskFailures.of(facts.view(), service, failed)).build());
     }
 
     static Optional<Concern> withTask(Problem problem, @Nullable Task example) {

@@ -1,6 +1,7 @@
 package io.osmia.overview.internal;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.osmia.model.Restarts;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
@@ -255,6 +256,7 @@ final class Summaries {
                 .setReady(TaskReadiness.word(task, index.isDown(task.getNodeId())))
                 .addAllRoles(TaskReadiness.roles(task, index.isDown(task.getNodeId())))
                 .setCreated(task.getMeta().getCreatedAt())
+                .setRestarts(Restarts.of(task))
                 .build());
     }
 

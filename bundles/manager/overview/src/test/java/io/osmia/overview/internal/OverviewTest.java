@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
 import io.osmia.api.notification.Problem;
+import io.osmia.model.ProblemGroup;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
 import io.osmia.store.Change;
@@ -253,6 +254,30 @@ class OverviewTest {
         now = NOW.plusSeconds(45);
         assertThat(round().services()).containsExactly("web");
         assertThat(round().problems()).isEmpty();
+    }
+
+    @Test
+    void aCauseCoversOnlyTheEffectsThatNeedNoMoreAttentionThanItself() throws InterruptedException {
+        service("web", 2, "one", UpdateStatus.UpdateState.PAUSED);
+        task("t1", "web", 1, "a", TaskState.FAILED, "exit 3", false);
+        task("t2", "web", 2, "a", TaskState.RUNNING, "", true);
+        reported = Map.of("plugin", Stream.of(Problem.warning("mild", "stack", "", "shop", "").afterFailureOf("web"),
+                Problem.critical("severe", "stack", "", "shop", "").afterFailureOf("web"),
+                Problem.warning("unrelated", "stack", "", "shop", "").afterFailureOf("db"))
+                .map(problem -> ProblemMessages.of(problem).toBuilder().setSource("plugin").build()).toList());
+        lead(5);
+        reported = Map.of(); // a follower reads the records
+
+        List<ProblemGroup> groups = ProblemGroup.open(round().problems());
+        assertThat(groups).extracting(group -> group.cause().getCode()).containsExactly("severe", "tasks-failing",
+                "unrelated");
+        assertThat(groups.get(1).effects()).extracting(Concern::getCode).containsExactly("update-paused", "mild");
+        assertThat(round().cluster().getConcernsTotal()).isEqualTo(3);
+
+        Concern.Builder cause = groups.get(1).cause().toBuilder();
+        cause.getAcknowledgementBuilder().setBy("administrator");
+        store.batch(TERM, List.of(tx -> ProblemMessages.STORED.put(tx, cause.getKey(), cause.build())));
+        assertThat(round().cluster().getConcernsTotal()).isEqualTo(4);
     }
 
     @Test

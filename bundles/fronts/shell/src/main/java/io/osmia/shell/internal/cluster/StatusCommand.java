@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.model.Ownership;
+import io.osmia.model.ProblemGroup;
 import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
@@ -11,7 +12,6 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.service.progress.ServiceTroubles;
-import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
@@ -31,7 +31,6 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -69,7 +68,7 @@ public final class StatusCommand extends SessionCommand {
     }
 
     private void check() {
-        List<Concern> open;
+        List<ProblemGroup> open;
         try {
             open = open(session.problems().listProblems(ListProblemsRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
@@ -79,26 +78,14 @@ public final class StatusCommand extends SessionCommand {
             session.out().println("OK: nothing needs attention");
             return;
         }
-        Concern worst = open.getFirst();
-        session.out().println(VisibleText.line(worst.getSeverity() + ": " + text(worst)
+        Concern worst = open.getFirst().cause();
+        session.out().println(VisibleText.line(worst.getSeverity() + ": " + ProblemLines.text(worst)
                 + (open.size() > 1 ? " (and " + (open.size() - 1) + " more)" : "")));
         exitWith(worst.getSeverity() == Concern.Severity.CRITICAL ? CRITICAL : WARNING);
     }
 
-    private static List<Concern> open(ListProblemsResponse list) {
-        return list.getProblemsList().stream().filter(problem -> !problem.hasAcknowledgement()).toList();
-    }
-
-    private static String text(Concern problem) {
-        return problem.getKind() + " " + problem.getName() + ": " + problem.getReason();
-    }
-
-    private List<String> lines(Concern problem) {
-        return List.of(
-                text(problem) + " (" + problem.getSeverity().name().toLowerCase(Locale.ROOT) + ", " + problem.getCode()
-                        + (problem.hasSince() ? ", began " + Age.of(problem.getSince(), session.now()) : "") + ")",
-                (problem.getNextStep() + (problem.getCommand().isEmpty() ? "" : " '" + problem.getCommand() + "'"))
-                        .strip());
+    private static List<ProblemGroup> open(ListProblemsResponse list) {
+        return ProblemGroup.open(list.getProblemsList());
     }
 
     /** A manager that has had no leader since its start refuses reads, but knows the missing managers. */
@@ -108,7 +95,7 @@ public final class StatusCommand extends SessionCommand {
         } catch (StatusRuntimeException e) {
             Optional<Concern> cause =
                     e.getStatus().getCode() == Status.Code.UNAVAILABLE ? noLeader() : Optional.empty();
-            print(List.of(lines(cause.orElseThrow(() -> e))));
+            print(List.of(ProblemLines.of(new ProblemGroup(cause.orElseThrow(() -> e), List.of()), session.now())));
             throw Failure.unreachable("this manager shows nodes and services once it has a leader; try again");
         }
     }
@@ -178,12 +165,12 @@ public final class StatusCommand extends SessionCommand {
     }
 
     private void print(ListProblemsResponse list) {
-        List<Concern> open = open(list);
-        print(open.stream().map(this::lines).toList());
+        print(open(list).stream().map(group -> ProblemLines.of(group, session.now())).toList());
+        long acknowledged = list.getProblemsList().stream().filter(Concern::hasAcknowledgement).count();
         if (list.getTotal() > list.getProblemsCount()) {
             print("", list.getTotal() + " problems in all.");
-        } else if (list.getTotal() > open.size()) {
-            print("", "Acknowledged: " + (list.getTotal() - open.size()) + "; 'osmia problem ls' lists all problems.");
+        } else if (acknowledged > 0) {
+            print("", "Acknowledged: " + acknowledged + "; 'osmia problem ls' lists all problems.");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.ImageText;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.swarmkit.Task;
@@ -70,6 +71,9 @@ public final class TaskTable {
         TaskRoles roles = TaskRoles.ask(session, tasks.stream().map(Task::getServiceAnnotations));
         table = withOptional(table, "Ready", tasks.stream().map(probes::ready).toList());
         table = withOptional(table, "Roles", tasks.stream().map(probes::roles).toList());
+        if (AtTerminal.is(session.out())) { // scripts take the last word of a row for the node
+            table = withOptional(table, "Restarts", tasks.stream().map(TaskTexts::restarts).toList());
+        }
         table = withOptional(table, "Error", tasks.stream().map(TaskTexts::why).toList());
         withOptional(table, "Role", tasks.stream().map(roles::text).toList()).print(session.out());
     }

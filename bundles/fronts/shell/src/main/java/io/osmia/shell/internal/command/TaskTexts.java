@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.command;
 
 import io.osmia.model.Displacement;
+import io.osmia.model.Restarts;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Task;
@@ -17,6 +18,18 @@ public final class TaskTexts {
         return task.getStatus().hasTimestamp()
                 ? state + " " + Age.of(task.getStatus().getTimestamp(), now)
                 : state;
+    }
+
+    /** The observed state with its age, the node and the error. */
+    public static String state(Task task, NodeNames names, Instant now) {
+        String why = why(task.getStatus().getErr());
+        String node = task.getNodeId().isEmpty() ? "" : " on " + names.get(task.getNodeId());
+        return lastState(task, now) + node + (why.isEmpty() ? "" : ", " + why);
+    }
+
+    /** The number of restarts up to this task; empty for none. */
+    public static String restarts(Task task) {
+        return Restarts.of(task) == 0 ? "" : Integer.toString(Restarts.of(task));
     }
 
     /** The error of the task's status, or else to whom it gives way; empty without either. */

@@ -1,5 +1,7 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.model.Restarts;
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskListCommand;
@@ -12,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -45,6 +48,9 @@ final class ServicePs extends TaskListCommand {
     @Override
     protected void print(List<Task> tasks) {
         super.print(tasks);
+        if (!AtTerminal.is(session.out())) {
+            noteRestarts(tasks);
+        }
         if (tasks.isEmpty() && ended > 0) {
             session.err().println(
                     "osmia: " + (services.size() == 1 ? "its" : "their") + " tasks have ended; --all shows them");
@@ -59,4 +65,15 @@ final class ServicePs extends TaskListCommand {
         }
     }
 
+    /** Only the table for a terminal has their column. */
+    private void noteRestarts(List<Task> tasks) {
+        Slots slots = new Slots(session);
+        String counts = tasks.stream().filter(task -> TaskFacts.isWanted(task) && Restarts.of(task) > 0)
+                .map(task -> Restarts.of(task) + " of " + slots.name(task, task.getNodeId()))
+                .collect(Collectors.joining(", "));
+        if (!counts.isEmpty()) {
+            session.out().flush();
+            session.err().println("osmia: restarts: " + counts);
+        }
+    }
 }

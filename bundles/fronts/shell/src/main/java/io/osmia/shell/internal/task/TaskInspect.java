@@ -11,7 +11,6 @@ import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.wire.Times;
-import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -82,6 +81,7 @@ final class TaskInspect extends InspectCommand<Task> {
         ProbeTexts probes = ProbeTexts.ask(session, List.of(task));
         summary.optional("Ready", probes.ready(task));
         summary.optional("Roles", probes.roles(task));
+        summary.optional("Restarts", TaskTexts.restarts(task));
         summary.optional("Error", TaskTexts.why(task));
         if (task.getStatus().hasContainer()) {
             summary.optional("ContainerID", task.getStatus().getContainer().getContainerId());
@@ -100,15 +100,8 @@ final class TaskInspect extends InspectCommand<Task> {
     }
 
     private List<Task> sameSlot(Task found) {
-        ListTasksRequest request = ListTasksRequest.newBuilder()
-                .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(found.getServiceId()))
-                .build();
-        boolean hasSlot = new Slots(session).has(found);
-        return session.control().listTasks(request).getTasksList().stream()
-                .filter(other -> other.getSlot() == found.getSlot())
-                .filter(other -> hasSlot || other.getNodeId().equals(found.getNodeId()))
+        return new Slots(session).tasksBeside(found).stream()
                 .filter(other -> all || TaskFacts.isWanted(other) || other.getId().equals(found.getId()))
-                .sorted(TaskFacts.BY_SLOT)
                 .toList();
     }
 }

@@ -24,7 +24,7 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "why", description = "Tell for each node why a task does not run there, or how its strategies rank the node.")
+@Command(name = "why", description = "Tell why a task waits or has failed, or how its strategies rank the nodes.")
 public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
     public static final Entry ENTRY = Entry.command("why", TaskWhy::new).calling("Placements/ListObjections");
@@ -49,15 +49,19 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
     @Override
     protected void print(ListObjectionsResponse found) {
         NodeNames names = NodeNames.ask(session);
-        Words.print(session.out(), new Slots(session).name(task, task.getNodeId()) + ": ", state(names));
+        Words.print(session.out(), new Slots(session).name(task, task.getNodeId()) + ": ",
+                TaskTexts.state(task, names, session.now()));
         Displacement.describe(task)
                 .ifPresent(text -> Words.print(session.out(), "Priority: ", VisibleText.line("it " + text)));
-        if (isPlaced()) {
-            if (found.hasRanks()) {
-                printRanks(found, names);
-            }
-            return;
+        if (!isPlaced()) {
+            printObjections(found, names);
+        } else if (found.hasRanks()) {
+            printRanks(found, names);
         }
+        new LastFailure(session, names).print(task);
+    }
+
+    private void printObjections(ListObjectionsResponse found, NodeNames names) {
         session.out().println();
         TextTable table = new TextTable("Node", "Why Not");
         found.getNodesList().stream()
@@ -107,12 +111,6 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
         middle.forEach(cell -> cells.add(cell.toString()));
         cells.add(last);
         return cells.toArray(String[]::new);
-    }
-
-    private String state(NodeNames names) {
-        String why = TaskTexts.why(task.getStatus().getErr());
-        String node = task.getNodeId().isEmpty() ? "" : " on " + names.get(task.getNodeId());
-        return TaskTexts.lastState(task, session.now()) + node + (why.isEmpty() ? "" : ", " + why);
     }
 
     private static String reasons(NodeObjections node) {

@@ -36,7 +36,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -82,9 +84,13 @@ public final class AlertService extends UnaryService {
         if (request.hasDuration()) {
             note.setUntil(Times.of(clock.now().plus(checked("the duration", request.getDuration()))));
         }
-        List<Concern> changed = overview.problems(TeamScope.of(store.view(), Caller.currentRole())).stream()
+        List<Concern> present = overview.problems(TeamScope.of(store.view(), Caller.currentRole()));
+        Set<String> named = present.stream()
                 .filter(problem -> List.of(problem.getKey(), problem.getName(), problem.getCode())
                         .contains(request.getName()))
+                .map(Concern::getKey).collect(Collectors.toSet());
+        List<Concern> changed = present.stream()
+                .filter(problem -> named.contains(problem.getKey()) || named.contains(problem.getCausedBy()))
                 .map(problem -> problem.toBuilder()
                         .setSince(problem.hasSince() ? problem.getSince() : Times.of(clock.now())))
                 .map(problem -> (request.getUndo() ? problem.clearAcknowledgement() : problem.setAcknowledgement(note))
