@@ -39,6 +39,7 @@
     <module>bundles/state/ca</module>
     <module>bundles/state/raft</module>
     <module>bundles/state/store</module>
+    <module>bundles/state/data</module>
     <module>bundles/manager/allocator</module>
     <module>bundles/manager/autoscaler</module>
     <module>bundles/manager/backups</module>

@@ -86,6 +86,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-console</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-data</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>

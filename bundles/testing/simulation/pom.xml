@@ -34,6 +34,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-data</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-leastloaded</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-spread</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId></dependency>

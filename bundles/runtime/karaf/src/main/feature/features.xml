@@ -75,6 +75,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-shell/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-stack/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-store/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-data/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-templates/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-text/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-transport/${project.version}</bundle>

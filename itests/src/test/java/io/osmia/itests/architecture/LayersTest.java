@@ -38,7 +38,7 @@ class LayersTest {
             uses("base", "wire"),
             uses("client", "api", "base"),
             uses("state", "base", "store"),
-            uses("manager", "api", "base", "store"),
+            uses("manager", "api", "base", "store", "data"),
             uses("worker", "api", "base", "agent"),
             uses("runtime", "api", "base", "state"),
             uses("fronts", "base", "client"),
@@ -253,7 +253,7 @@ class LayersTest {
     @Test
     void theLoopsOfTheLeaderKnowNoNetworkAndNoDisk() {
         noClasses().that().resideInAnyPackage(
-                "io.osmia.store..", "io.osmia.orchestrator..", "io.osmia.allocator..", "io.osmia.scheduler..",
+                "io.osmia.store..", "io.osmia.data..", "io.osmia.orchestrator..", "io.osmia.allocator..", "io.osmia.scheduler..",
                 "io.osmia.containers.internal.tasks")
                 .should().dependOnClassesThat().resideInAnyPackage("io.grpc..", "io.netty..", "java.nio.file..")
                 .check(OsmiaClasses.ALL);

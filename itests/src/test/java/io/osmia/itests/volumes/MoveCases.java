@@ -2,13 +2,13 @@ package io.osmia.itests.volumes;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.data.ReportedVolumes;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
-import io.osmia.store.ReportedVolumes;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.osmia.SlotVolumesRequest;

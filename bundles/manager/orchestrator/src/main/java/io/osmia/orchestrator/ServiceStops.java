@@ -1,5 +1,7 @@
 package io.osmia.orchestrator;
 
+import io.osmia.data.DataScheduling;
+import io.osmia.data.StopGate;
 import io.osmia.model.Rebalance;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.internal.task.TaskStates;
@@ -8,9 +10,7 @@ import io.osmia.orchestrator.internal.update.Updates;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.RecordKind;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;

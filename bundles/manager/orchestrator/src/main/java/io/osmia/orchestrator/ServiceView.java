@@ -1,5 +1,7 @@
 package io.osmia.orchestrator;
 
+import io.osmia.data.DataScheduling;
+import io.osmia.data.PinnedTasks;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.internal.task.TaskStates;
@@ -9,8 +11,6 @@ import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.OneShots;
 import io.osmia.store.By;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.PinnedTasks;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;

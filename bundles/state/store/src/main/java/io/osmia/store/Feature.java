@@ -259,7 +259,7 @@ public record Feature(int level, String text) {
         if (!view.find(Table.RESOURCES, new By.Kind(GIT_KIND)).isEmpty()) {
             used.add(GIT);
         }
-        if (DataSlots.anyStopped(view)) {
+        if (!RecordKind.DATA_SLOTS.withTerm(view, RecordKind.STOPPED).isEmpty()) {
             used.add(STOPPED_SLOT);
         }
         if (!StoredAlerts.all(view).isEmpty()) {

@@ -9,6 +9,7 @@ import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.osmia.ServiceRevisions;
+import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.TrustedIssuer;
 import io.osmia.wire.swarmkit.Annotations;
@@ -53,6 +54,11 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     /** Its keys are the names of the issuers. */
     public static final RecordKind<TrustedIssuer> ISSUERS =
             new RecordKind<>("osmia.issuer", "issuers of tokens for logins", TrustedIssuer.getDefaultInstance());
+
+    /** Its keys are the id of the service and the slot. The record of a stopped slot has the term {@link #STOPPED}. */
+    public static final RecordKind<SlotVolumes> DATA_SLOTS = new RecordKind<>("osmia.data-slots",
+            "moves, backups and restores of slots", SlotVolumes.getDefaultInstance());
+    public static final String STOPPED = "stopped";
 
     private static final String SEALED = "sealed";
 
@@ -116,7 +122,7 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     }
 
     /** @param terms by which {@link #withTerm} finds the record; they have to follow from it */
-    void put(Tx tx, String key, T record, List<String> terms) {
+    public void put(Tx tx, String key, T record, List<String> terms) {
         Annotations.Builder annotations = Annotations.newBuilder().setName(id(key));
         terms.forEach(term -> annotations.addIndicesBuilder().setKey(kind).setVal(term));
         if (sealed) {
@@ -139,7 +145,7 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     }
 
     /** The records that were stored with this term, by key. */
-    SortedMap<String, T> withTerm(View view, String term) {
+    public SortedMap<String, T> withTerm(View view, String term) {
         return find(view, new By.Custom(kind, term));
     }
 

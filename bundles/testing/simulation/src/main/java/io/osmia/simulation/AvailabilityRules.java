@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+import io.osmia.data.DataScheduling;
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskRole;
@@ -15,7 +16,6 @@ import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;

@@ -2,6 +2,8 @@ package io.osmia.simulation;
 
 import io.osmia.control.Refusal;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataSlots;
 import io.osmia.localdata.internal.DataGroup;
 import io.osmia.localdata.internal.OperationGate;
 import io.osmia.localdata.internal.SlotControl;
@@ -13,8 +15,6 @@ import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataSlots;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.Times;

@@ -1,13 +1,13 @@
 package io.osmia.simulation;
 
+import io.osmia.data.DataSlots;
+import io.osmia.data.DataUse;
 import io.osmia.localdata.internal.DataUpkeep;
 import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
-import io.osmia.store.DataSlots;
-import io.osmia.store.DataUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.SlotVolumes;

@@ -1,6 +1,9 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+import io.osmia.data.DataScheduling;
+import io.osmia.data.DataSlots;
+import io.osmia.data.DataUse;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.NamedVolumes;
@@ -9,9 +12,6 @@ import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.DataSlots;
-import io.osmia.store.DataUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;

@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+import io.osmia.data.DataScheduling;
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
@@ -8,7 +9,6 @@ import io.osmia.orchestrator.JobIteration;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Interruptions;

@@ -1,5 +1,8 @@
 package io.osmia.simulation;
 
+import io.osmia.data.DataScheduling;
+import io.osmia.data.DataUse;
+import io.osmia.data.StopGate;
 import io.osmia.model.Displacement;
 import io.osmia.model.HostPorts;
 import io.osmia.model.Rejections;
@@ -9,9 +12,6 @@ import io.osmia.settings.Priority;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.DataUse;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;

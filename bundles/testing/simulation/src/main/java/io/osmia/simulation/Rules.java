@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.data.DataScheduling;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskRole;
@@ -10,7 +11,6 @@ import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;

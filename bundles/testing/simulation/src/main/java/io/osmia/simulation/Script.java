@@ -1,6 +1,8 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.RecordKind.JOB_RUNS;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataSlots;
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.localdata.internal.SlotGaps;
@@ -9,8 +11,6 @@ import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataSlots;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.wire.Times;

@@ -1,5 +1,7 @@
 package io.osmia.simulation;
 
+import io.osmia.data.DataScheduling;
+import io.osmia.data.DataSlots;
 import io.osmia.model.Displacement;
 import io.osmia.model.Rebalance;
 import io.osmia.model.TaskRole;
@@ -11,8 +13,6 @@ import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.DataSlots;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;

@@ -1,12 +1,12 @@
 package io.osmia.simulation;
 
+import io.osmia.data.DataScheduling;
+import io.osmia.data.DataUse;
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Commit;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.DataUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;

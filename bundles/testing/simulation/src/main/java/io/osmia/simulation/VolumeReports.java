@@ -1,7 +1,7 @@
 package io.osmia.simulation;
 
+import io.osmia.data.DataNodes;
 import io.osmia.localdata.internal.DataUpkeep;
-import io.osmia.store.DataNodes;
 import io.osmia.wire.osmia.LocalData;
 import java.util.List;
 

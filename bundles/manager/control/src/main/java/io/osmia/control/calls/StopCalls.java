@@ -1,6 +1,9 @@
 package io.osmia.control.calls;
 
 import io.osmia.control.Refusal;
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataScheduling;
+import io.osmia.data.StopGate;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.ServiceView;
@@ -11,9 +14,6 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;

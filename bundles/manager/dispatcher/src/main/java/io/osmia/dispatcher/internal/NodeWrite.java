@@ -1,11 +1,11 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.data.StopGate;
 import io.osmia.model.MassSilence;
 import io.osmia.model.NodeCondition;
 import io.osmia.model.NodeMachine;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.Unconfirmed;

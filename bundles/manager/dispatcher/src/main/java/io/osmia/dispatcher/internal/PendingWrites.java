@@ -1,10 +1,10 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.data.PinnedTasks;
 import io.osmia.model.NodeMachine;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NodeLossPolicy;
-import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.Unconfirmed;

@@ -1,12 +1,12 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataUse;
+import io.osmia.data.DataUsers;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataUse;
-import io.osmia.store.DataUsers;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;

@@ -1,6 +1,10 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataUse;
+import io.osmia.data.ReportedVolumes;
 import io.osmia.model.DataClaims;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
@@ -8,10 +12,6 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataUse;
-import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;

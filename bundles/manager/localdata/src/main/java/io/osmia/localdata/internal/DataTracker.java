@@ -1,16 +1,16 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.DataMigration;
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataSlots;
+import io.osmia.data.ReportedVolumes;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataMigration;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataSlots;
-import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;

@@ -1,13 +1,13 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.DataMigration;
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataSlots;
+import io.osmia.data.DataUsers;
+import io.osmia.data.ReportedVolumes;
 import io.osmia.model.DataCopy;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.store.DataMigration;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataSlots;
-import io.osmia.store.DataUsers;
-import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;

@@ -1,10 +1,10 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.control.Refusal;
+import io.osmia.data.StopGate;
+import io.osmia.data.StopGate.Origin;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.store.StopGate;
-import io.osmia.store.StopGate.Origin;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.SlotVolumes;

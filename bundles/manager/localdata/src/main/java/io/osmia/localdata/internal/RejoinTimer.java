@@ -1,8 +1,8 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.DataScheduling;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.TaskReadiness;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.osmia.SlotVolumes;

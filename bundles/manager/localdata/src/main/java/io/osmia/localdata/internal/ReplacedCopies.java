@@ -1,10 +1,10 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataUsers;
+import io.osmia.data.ReportedVolumes;
 import io.osmia.model.FeatureLevel;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataUsers;
-import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;

@@ -1,10 +1,10 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.control.Refusal;
+import io.osmia.data.DataScheduling;
+import io.osmia.data.DataUse;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.DataUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;

@@ -1,14 +1,14 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataSlots;
+import io.osmia.data.DataUse;
+import io.osmia.data.DataUsers;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataSlots;
-import io.osmia.store.DataUse;
-import io.osmia.store.DataUsers;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;

@@ -1,10 +1,10 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.data.DataScheduling;
+import io.osmia.data.StopGate;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;

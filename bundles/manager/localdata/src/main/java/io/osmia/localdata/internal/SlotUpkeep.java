@@ -1,5 +1,10 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.DataAssignment;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataScheduling;
+import io.osmia.data.DataSlots;
+import io.osmia.data.DataUse;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
 import io.osmia.model.Rejections;
@@ -7,11 +12,6 @@ import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
-import io.osmia.store.DataAssignment;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.DataSlots;
-import io.osmia.store.DataUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;

@@ -1,11 +1,11 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataSlots;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataSlots;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;

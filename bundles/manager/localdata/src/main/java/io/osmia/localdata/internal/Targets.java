@@ -1,5 +1,7 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.DataNodes;
+import io.osmia.data.ReportedVolumes;
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
@@ -7,9 +9,7 @@ import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
-import io.osmia.store.DataNodes;
 import io.osmia.store.Feature;
-import io.osmia.store.ReportedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Mount;

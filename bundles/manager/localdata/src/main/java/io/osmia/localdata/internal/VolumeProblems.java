@@ -1,8 +1,8 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.data.DataUse;
 import io.osmia.model.TaskFacts;
-import io.osmia.store.DataUse;
 import io.osmia.store.View;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,16 +1,16 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.control.Refusal;
+import io.osmia.data.DataMigration;
+import io.osmia.data.DataNodes;
+import io.osmia.data.DataRecord;
+import io.osmia.data.DataSlots;
+import io.osmia.data.DataUse;
+import io.osmia.data.StopGate;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
-import io.osmia.store.DataMigration;
-import io.osmia.store.DataNodes;
-import io.osmia.store.DataRecord;
-import io.osmia.store.DataSlots;
-import io.osmia.store.DataUse;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;

@@ -1,14 +1,14 @@
 package io.osmia.overview.internal;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.data.DataNodes;
+import io.osmia.data.StopGate;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
-import io.osmia.store.DataNodes;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.ProbeResults;

@@ -1,8 +1,8 @@
 package io.osmia.plans.internal;
 
+import io.osmia.data.DataScheduling;
 import io.osmia.scheduler.DryRunPlacement;
 import io.osmia.store.By;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.ForkedStore;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;

@@ -1,6 +1,8 @@
 package io.osmia.plans.internal;
 
 import static io.osmia.model.TaskFacts.isAlive;
+import io.osmia.data.DataScheduling;
+import io.osmia.data.PinnedTasks;
 import io.osmia.model.Displacement;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
@@ -8,8 +10,6 @@ import io.osmia.settings.StagingLabels;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.NodeTasks;

@@ -1,12 +1,12 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.containment.CallTracker;
+import io.osmia.data.DataScheduling;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.filter.DiskFilter;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.store.DataScheduling;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.data.DataPlacement.Anywhere;
+import io.osmia.data.DataPlacement.OnNode;
+import io.osmia.data.DataPlacement.Wait;
+import io.osmia.data.DataScheduling;
 import io.osmia.scheduler.internal.filter.DataFilter;
-import io.osmia.store.DataPlacement.Anywhere;
-import io.osmia.store.DataPlacement.OnNode;
-import io.osmia.store.DataPlacement.Wait;
-import io.osmia.store.DataScheduling;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.HashSet;

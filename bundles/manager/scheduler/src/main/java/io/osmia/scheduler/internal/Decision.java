@@ -1,10 +1,10 @@
 package io.osmia.scheduler.internal;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.data.DataScheduling;
 import io.osmia.model.VolumeWait;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
 import io.osmia.scheduler.internal.preemption.Room;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.swarmkit.Node;

@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal;
 
 import io.osmia.containment.Attempts;
 import io.osmia.containment.Containment;
+import io.osmia.data.DataScheduling;
 import io.osmia.model.Rejections;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.Accounting;
@@ -15,7 +16,6 @@ import io.osmia.settings.Priority;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;

@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+import io.osmia.data.PinnedTasks;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
@@ -15,7 +16,6 @@ import io.osmia.settings.StagingLabels;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
-import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.templates.TaskData;

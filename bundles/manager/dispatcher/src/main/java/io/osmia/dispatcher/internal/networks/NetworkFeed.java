@@ -2,13 +2,13 @@ package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.grpc.Status;
+import io.osmia.data.PinnedTasks;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.dispatcher.internal.networks.NetworkFacts.Key;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
+import io.osmia.data.StopGate;
 import io.osmia.model.Displacement;
 import io.osmia.model.Rebalance;
 import io.osmia.orchestrator.DirtyCheck;
@@ -31,7 +32,6 @@ import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;

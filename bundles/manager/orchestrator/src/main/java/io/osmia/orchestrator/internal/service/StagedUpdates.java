@@ -2,6 +2,8 @@ package io.osmia.orchestrator.internal.service;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import com.google.protobuf.Timestamp;
+import io.osmia.data.DataScheduling;
+import io.osmia.data.StopGate;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.internal.task.Slot;
@@ -19,8 +21,6 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.data.DataScheduling;
 import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.internal.task.Jobs;
@@ -12,7 +13,6 @@ import io.osmia.orchestrator.internal.task.TaskSet;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;

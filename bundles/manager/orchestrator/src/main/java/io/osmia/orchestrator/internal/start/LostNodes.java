@@ -1,12 +1,12 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.data.PinnedTasks;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.Rejections;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.By;
 import io.osmia.store.Change;
-import io.osmia.store.PinnedTasks;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.DeadlineQueue;

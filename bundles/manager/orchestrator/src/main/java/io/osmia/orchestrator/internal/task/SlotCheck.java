@@ -1,10 +1,10 @@
 package io.osmia.orchestrator.internal.task;
 
+import io.osmia.data.DataScheduling;
 import io.osmia.model.Rebalance;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.settings.TaskReadiness;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;

@@ -1,5 +1,7 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.data.DataScheduling;
+import io.osmia.data.StopGate;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.internal.start.RestartRules;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
@@ -12,8 +14,6 @@ import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskSet;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.TaskReadiness;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;

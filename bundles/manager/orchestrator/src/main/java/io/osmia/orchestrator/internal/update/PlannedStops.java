@@ -1,10 +1,10 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.data.StopGate;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.Change;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;

@@ -1,5 +1,7 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.data.DataScheduling;
+import io.osmia.data.StopGate;
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
@@ -14,8 +16,6 @@ import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.TaskReadiness;
-import io.osmia.store.DataScheduling;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;

@@ -1,12 +1,12 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.data.DataScheduling;
 import io.osmia.model.HostPorts;
 import io.osmia.model.Rebalance;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.settings.MaxUnavailable;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.store.DataScheduling;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;

@@ -1,11 +1,11 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.data.StopGate;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskStates;
-import io.osmia.store.StopGate;
 import io.osmia.store.View;
 import io.osmia.store.loop.DeadlineQueue;
 import io.osmia.store.loop.Edit;

@@ -1,10 +1,10 @@
 package io.osmia.scheduler.internal.preemption;
 
+import io.osmia.data.StopGate;
 import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.settings.Priority;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.swarmkit.Service;

@@ -1,8 +1,8 @@
 package io.osmia.scheduler.internal.preemption;
 
+import io.osmia.data.DataUse;
+import io.osmia.data.StopGate;
 import io.osmia.settings.TaskReadiness;
-import io.osmia.store.DataUse;
-import io.osmia.store.StopGate;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;

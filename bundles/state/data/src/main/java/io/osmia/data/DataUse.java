@@ -1,4 +1,4 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import io.osmia.model.Ownership;
 import io.osmia.settings.DataSharing;
@@ -6,6 +6,9 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Config;

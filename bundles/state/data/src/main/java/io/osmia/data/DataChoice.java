@@ -1,11 +1,14 @@
-package io.osmia.store;
+package io.osmia.data;
 
+import io.osmia.data.DataPlacement.Anywhere;
+import io.osmia.data.DataPlacement.OnNode;
+import io.osmia.data.DataPlacement.Wait;
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
-import io.osmia.store.DataPlacement.Anywhere;
-import io.osmia.store.DataPlacement.OnNode;
-import io.osmia.store.DataPlacement.Wait;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Node;

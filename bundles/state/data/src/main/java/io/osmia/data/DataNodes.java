@@ -1,6 +1,9 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import io.osmia.model.ContainerTasks;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.NodeVolume;

@@ -1,8 +1,11 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;

@@ -1,7 +1,10 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import com.google.common.primitives.Longs;
 import io.osmia.model.TaskFacts;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.swarmkit.Service;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import io.osmia.model.DataClaims;
 import io.osmia.model.ExecutorClaims;
@@ -10,6 +10,10 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
+import io.osmia.store.RecordKind;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;

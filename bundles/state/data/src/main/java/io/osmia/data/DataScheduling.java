@@ -1,11 +1,15 @@
-package io.osmia.store;
+package io.osmia.data;
 
+import io.osmia.data.DataPlacement.Wait;
 import io.osmia.model.DataClaims;
 import io.osmia.model.Displacement;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
-import io.osmia.store.DataPlacement.Wait;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;

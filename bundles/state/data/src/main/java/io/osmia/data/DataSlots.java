@@ -1,6 +1,11 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import io.osmia.model.TaskFacts;
+import io.osmia.store.By;
+import io.osmia.store.RecordKind;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
@@ -23,13 +28,9 @@ import java.util.function.Consumer;
  */
 public final class DataSlots {
 
-    /** The keys are the id of the service and the slot. */
-    public static final RecordKind<SlotVolumes> RECORDS =
-            new RecordKind<>("osmia.data-slots", "moves, backups and restores of slots",
-                    SlotVolumes.getDefaultInstance());
+    public static final RecordKind<SlotVolumes> RECORDS = RecordKind.DATA_SLOTS;
 
     private static final String BUSY = "busy";
-    private static final String STOPPED = "stopped";
     static final String EVICTING = "evicting";
 
     private DataSlots() {}
@@ -109,10 +110,6 @@ public final class DataSlots {
         return RECORDS.withTerm(view, EVICTING).values();
     }
 
-    static boolean anyStopped(View view) {
-        return !RECORDS.withTerm(view, STOPPED).isEmpty();
-    }
-
     public static List<SlotVolumes> all(View view) {
         return RECORDS.keys(view).stream().map(key -> RECORDS.get(view, key)).toList();
     }
@@ -137,7 +134,7 @@ public final class DataSlots {
             terms.add(EVICTING);
         }
         if (slot.getStopped()) {
-            terms.add(STOPPED);
+            terms.add(RecordKind.STOPPED);
         }
         return terms;
     }

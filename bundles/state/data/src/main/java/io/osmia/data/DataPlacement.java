@@ -1,4 +1,4 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,6 @@
-package io.osmia.store;
+package io.osmia.data;
 
+import io.osmia.store.Tx;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 

@@ -1,5 +1,9 @@
-package io.osmia.store;
+package io.osmia.data;
 
+import io.osmia.store.RecordKind;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import java.util.List;

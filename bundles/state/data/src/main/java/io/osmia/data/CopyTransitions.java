@@ -1,4 +1,4 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import io.osmia.wire.osmia.LocalData.State;
 

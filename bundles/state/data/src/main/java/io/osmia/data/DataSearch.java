@@ -1,7 +1,10 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;

@@ -1,11 +1,14 @@
-package io.osmia.store;
+package io.osmia.data;
 
+import io.osmia.data.DataPlacement.Wait;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.DataSharing;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumeWriters;
-import io.osmia.store.DataPlacement.Wait;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation.Step;

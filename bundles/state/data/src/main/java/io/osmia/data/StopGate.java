@@ -1,10 +1,14 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.TaskReadiness;
+import io.osmia.store.By;
+import io.osmia.store.RecordKind;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.Unobserved;

@@ -1,10 +1,13 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.data.CopyTransitions.Event;
 import io.osmia.model.DataClaims;
 import io.osmia.model.Rejections;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.store.CopyTransitions.Event;
+import io.osmia.store.RecordKind;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;

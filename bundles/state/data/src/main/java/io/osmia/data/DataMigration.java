@@ -1,4 +1,4 @@
-package io.osmia.store;
+package io.osmia.data;
 
 import com.google.protobuf.Message;
 import io.osmia.model.DataCopy;
@@ -6,6 +6,11 @@ import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.store.By;
+import io.osmia.store.RecordKind;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LocalData;
