@@ -253,7 +253,8 @@ class LayersTest {
     @Test
     void theLoopsOfTheLeaderKnowNoNetworkAndNoDisk() {
         noClasses().that().resideInAnyPackage(
-                "io.osmia.store..", "io.osmia.data..", "io.osmia.orchestrator..", "io.osmia.allocator..", "io.osmia.scheduler..",
+                "io.osmia.store..", "io.osmia.data..", "io.osmia.orchestrator..", "io.osmia.allocator..",
+                "io.osmia.scheduler..",
                 "io.osmia.containers.internal.tasks")
                 .should().dependOnClassesThat().resideInAnyPackage("io.grpc..", "io.netty..", "java.nio.file..")
                 .check(OsmiaClasses.ALL);

@@ -13,9 +13,9 @@ import io.osmia.settings.VolumeWriters;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
-import io.osmia.store.View;
 import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.VolumeOperation.Step;
@@ -42,31 +42,27 @@ public final class DataAssignment {
         this.nodeId = task.getNodeId();
     }
 
-    /** Covers what a decision has read; never 0. Replicas are placed in one round, so they ignore each other's current copies. */
+    /** A hash of the copies that a decision has read; never 0. Replicas are placed in one round, so it skips each other's homes. */
     static long digest(DataUse use, List<DataRecord> records) {
         long digest = 0;
         for (DataRecord record : records) {
-            for (LocalData copy : record.copies()) {
-                if (!use.spreads() || copy.getUsersList().contains(use.user()) || copy.getState() == State.STALE) {
-                    digest = 31 * digest + Objects.hash(copy.getNodeId(), copy.getEngine(), copy.getStateValue(),
-                            copy.getGeneration(), copy.getWritten(), copy.getMissedByList().contains(use.user()),
-                            use.spreads() ? List.of() : List.copyOf(copy.getUsersList()));
+            for (Copy copy : record.copies()) {
+                if (!use.spreads() || copy.slots().contains(use.slotName()) || copy.state() == State.STALE) {
+                    digest = 31 * digest + Objects.hash(copy.nodeId(), copy.engine(), copy.stored().getStateValue(),
+                            copy.generation(), copy.isWritten(), copy.divergedSlots().contains(use.slotName()),
+                            use.spreads() ? List.of() : List.copyOf(copy.slots()));
                 }
             }
         }
         return 2 * digest + 1;
     }
 
-    static List<LocalData> named(List<LocalData> copies, String name) {
-        return copies.stream().filter(copy -> copy.getName().equals(name)).toList();
+    /** Whether the records are still those on which the scheduler has based its decision about the task. */
+    public static boolean holds(Tx tx, Task decided) {
+        return !DataScheduling.binds(tx, decided) || new DataAssignment(tx, decided).holds(DataClaims.of(decided));
     }
 
-    /** The other users of a copy stay with one that has the policy. */
-    static boolean anyUserStays(View view, List<LocalData> copies) {
-        return copies.stream().flatMap(copy -> new DataUsers(view, copy).present().stream()).anyMatch(DataUse::stays);
-    }
-
-    boolean holds(DataClaim findings) {
+    private boolean holds(DataClaim findings) {
         if (!isAssigned() && findings.getCopiesCount() == 0) {
             return true;
         }
@@ -74,20 +70,27 @@ public final class DataAssignment {
                 use.names().stream().map(name -> new DataRecord(tx, name)).toList())) {
             return false;
         }
-        List<String> nodes = new ArrayList<>(DataChoice.nodeIds(use.homes(tx)));
+        List<String> nodes = new ArrayList<>(Copy.distinctNodes(use.homes(tx)));
         nodes.add(nodeId);
-        return !isAssigned() || new DataWaits(tx, use, List.of()).forOperation(nodes).isEmpty();
+        return !isAssigned()
+                || (!use.slot(tx).getStopped() && new DataWaits(tx, use, List.of()).forOperation(nodes).isEmpty());
     }
 
     private boolean isAssigned() {
         return use.task().getStatus().getState() == TaskState.ASSIGNED;
     }
 
-    /** A task that waits joins its copies too, so that the question about them outlives their nodes. */
-    Task write(DataClaim findings) {
-        if (use.isUser() && findings.getCopiesCount() > 0) {
-            use.written().forEach(
-                    name -> DataRecord.change(tx, name, record -> join(record, named(findings.getCopiesList(), name))));
+    /** Writes the decision into the records. Returns the changed task, with the claim that its node has to check. */
+    public static Task record(Tx tx, Task decided, Task changed) {
+        return NamedVolumes.anyMounted(changed.getSpec()) ? new DataAssignment(tx, changed).write(decided) : changed;
+    }
+
+    /** A task that waits joins its copies too, so that a conflict between them outlives their nodes. */
+    private Task write(Task decided) {
+        DataClaim findings = DataClaims.of(decided);
+        if (use.isRecorded() && findings.getCopiesCount() > 0) {
+            use.written()
+                    .forEach(name -> DataRecord.change(tx, name, record -> join(record, record.claimedBy(decided))));
             DataSlots.change(tx, use.task().getServiceId(), use.number(), _ -> {});
         }
         if (!isAssigned()) {
@@ -98,55 +101,54 @@ public final class DataAssignment {
             return others.isEmpty() ? use.task()
                     : DataClaims.with(use.task(), DataClaim.newBuilder().addAllCopies(others).build());
         }
-        if (use.isUser()) {
+        if (use.isRecorded()) {
             // A removed service of the same name may have left backups, which those of an empty volume must not displace.
-            boolean anew = use.slot(tx).getVolumesCount() == 0
+            boolean startedEmpty = use.slot(tx).getVolumesCount() == 0
                     && use.written().stream().anyMatch(name -> ReportedVolumes.find(tx, nodeId, name).isEmpty());
             new Rejoins(tx, use).assigned(nodeId);
             use.written().forEach(name -> DataRecord.change(tx, name, this::start));
-            noteSlot(anew);
+            noteSlot(startedEmpty);
         }
         return DataClaims.with(use.task(), claim(findings));
     }
 
-    /** For a task that runs already when its data begin to count, as after a change of its policy. */
+    /** Records the copies of a task that has its node already when its data begin to count, as after a change of its policy. */
     public void adopt(List<String> names) {
         for (String name : names) {
             DataRecord.change(tx, name, record -> {
                 start(record);
-                record.put(record.onOrNew(nodeId).toBuilder().setWritten(true));
+                record.put(record.onOrNew(nodeId).written());
             });
         }
         noteSlot(false);
     }
 
-    /** The new user has inherited all that the names of removed services stood for. */
-    private void join(DataRecord record, List<LocalData> found) {
-        record.join(use, found);
+    /** Adds the slot to the found copies, where it takes the place of the slots of removed services. */
+    private void join(DataRecord record, List<Copy> found) {
+        CopySearch.join(tx, use, record, found);
         if (!found.isEmpty()) {
-            record.forget(new DataUsers(tx, record.usedBy(use.user()).orElseThrow()).removed());
+            record.forget(new CopySlots(tx, record.homeOf(use.slotName()).orElseThrow()).removed());
         }
     }
 
     private void start(DataRecord record) {
-        LocalData target = record.onOrNew(nodeId);
+        Copy target = record.onOrNew(nodeId);
         if (record.on(nodeId).isEmpty() && runsWithoutEngine()) {
-            target = target.toBuilder().clearEngine().build();
+            target = target.foundInEngine("");
         }
         record.start(sharing(record), target);
-        LocalData copy = demanded(record.present(target));
-        record.put(copy.toBuilder().setUsed(tx.now()).setAssignments(Math.min(2, copy.getAssignments() + 1)));
+        record.put(demanded(record.present(target)).writerAssigned(tx.now()));
     }
 
-    /** The slots that go to a copy with this one. If their common copy is gone, they are those that miss the same one. */
+    /** The slots that change their home together with this one. Without a home, they are those with the same conflicting copy. */
     private List<String> sharing(DataRecord record) {
-        if (record.usedBy(use.user()).orElse(null) instanceof LocalData own) {
-            return new DataUsers(tx, own).sharingWith(use);
+        if (record.homeOf(use.slotName()).orElse(null) instanceof Copy own) {
+            return new CopySlots(tx, own).sharingWith(use);
         }
-        List<String> withoutCopy = record.missedBy(use.user()).stream().flatMap(copy -> copy.getMissedByList().stream())
-                .filter(user -> record.usedBy(user).isEmpty()).distinct().toList();
-        return new DataUsers(tx, LocalData.newBuilder().setName(record.name()).addAllUsers(withoutCopy).build())
-                .sharingWith(use);
+        List<String> withoutCopy =
+                record.conflictsOf(use.slotName()).stream().flatMap(copy -> copy.divergedSlots().stream())
+                        .filter(slot -> record.homeOf(slot).isEmpty()).distinct().toList();
+        return new CopySlots(tx, record.onOrNew(nodeId)).sharingWith(use, withoutCopy);
     }
 
     private boolean runsWithoutEngine() {
@@ -155,17 +157,17 @@ public final class DataAssignment {
                 .filter(image -> ExecutorClaims.isClaimed(node.getDescription().getEngine(), image)).isPresent();
     }
 
-    /** To remove the services and then their volume is the usual way to begin anew, and no loss. */
-    private LocalData demanded(LocalData copy) {
-        return copy.getState() == State.LOST || new DataUsers(tx, copy).isInUse() ? copy
-                : copy.toBuilder().clearEvidence().build();
+    /** The copy as its node has to find it. One that is not in use may be missing: to delete it is the usual way to start empty. */
+    private Copy demanded(Copy copy) {
+        return copy.state() == State.LOST || new CopySlots(tx, copy).isInUse() ? copy
+                : copy.observedAs(Evidence.NOTHING);
     }
 
-    private void noteSlot(boolean anew) {
+    private void noteSlot(boolean startedEmpty) {
         DataSlots.change(tx, use.task().getServiceId(), use.number(), slot -> {
             SortedSet<String> names = new TreeSet<>(slot.getVolumesList());
             names.addAll(use.written());
-            slot.clearVolumes().addAllVolumes(names).clearReleased().setBeganAnew(slot.getBeganAnew() || anew);
+            slot.clearVolumes().addAllVolumes(names).clearReleased().setBeganAnew(slot.getBeganAnew() || startedEmpty);
             if (slot.getOperation().getStep() == Step.STARTING) {
                 slot.getOperationBuilder().setTaskId(use.task().getId());
             }
@@ -173,21 +175,22 @@ public final class DataAssignment {
     }
 
     private DataClaim claim(DataClaim findings) {
-        List<LocalData> mounted = use.names().stream().flatMap(name -> new DataRecord(tx, name).on(nodeId).stream())
-                .filter(copy -> copy.getState() != State.STALE).toList();
+        List<Copy> mounted = use.names().stream().flatMap(name -> new DataRecord(tx, name).on(nodeId).stream())
+                .filter(copy -> copy.state() != State.STALE).toList();
         DataClaim.Builder claim =
                 DataClaim.newBuilder().setExclusive(use.isExclusive()).addAllAfterTaskIds(predecessors())
-                        .setStay(use.stays() || anyUserStays(tx, mounted));
+                        .setStay(use.stays() || CopySlots.anyStays(tx, mounted));
         claim.addAllShared(use.sharedWithContainers(tx)).setRejoins(use.slot(tx).getRejoins());
         if (claim.getSharedCount() > 0) {
             claim.setProjectFolder(use.sharing(tx).folders().root());
         }
-        for (LocalData copy : mounted) {
-            boolean own = copy.getUsersList().contains(use.user()) && use.isUser();
-            claim.addCopies((own ? copy : demanded(copy)).toBuilder().clearUsers().clearMissedBy());
+        for (Copy copy : mounted) {
+            boolean own = copy.slots().contains(use.slotName()) && use.isRecorded();
+            claim.addCopies((own ? copy : demanded(copy)).toClaim());
         }
-        List<LocalData> wanted = use.isUser() ? use.missed(tx) : findings.getCopiesList();
-        DataChoice.nodeIds(wanted).stream().filter(node -> !node.equals(nodeId)).findFirst()
+        List<Copy> wanted =
+                use.isRecorded() ? use.conflicts(tx) : findings.getCopiesList().stream().map(Copy::new).toList();
+        Copy.distinctNodes(wanted).stream().filter(node -> !node.equals(nodeId)).findFirst()
                 .ifPresent(claim::setMissedNodeId);
         return claim.build();
     }
@@ -196,15 +199,15 @@ public final class DataAssignment {
     private List<LocalData> copiesOfOthers() {
         List<LocalData> copies = new ArrayList<>();
         for (String name : NamedVolumes.written(use.task())) {
-            new DataRecord(tx, name).on(nodeId).filter(DataRecord::hasSlots)
-                    .ifPresent(copy -> copies.add(demanded(copy).toBuilder().clearUsers().clearMissedBy().build()));
+            new DataRecord(tx, name).on(nodeId).filter(copy -> !copy.allSlots().isEmpty())
+                    .ifPresent(copy -> copies.add(demanded(copy).toClaim()));
         }
         return copies;
     }
 
-    /** The tasks of removed services, and the slot's own task if its drain was taken back. */
+    /** The tasks that have to stop first: those of removed services, and the slot's own task if its drain was taken back. */
     private List<String> predecessors() {
-        return DataUse.tasks(tx, nodeId, NamedVolumes.names(NamedVolumes.mounts(use.task(), true).stream()))
+        return DataNodes.tasksMounting(tx, nodeId, NamedVolumes.names(NamedVolumes.mounts(use.task(), true).stream()))
                 .filter(other -> Rejections.isOnNode(other) && isPredecessor(other)).map(Task::getId).toList();
     }
 

@@ -59,7 +59,7 @@ public final class DataMigration {
         return kind.keys(view).stream().filter(key -> !mirrored.contains(key)).toList();
     }
 
-    /** Each edit is complete in itself, so another leader can go on after any of them. */
+    /** The edits that convert the old records. Each is complete in itself, so another leader can go on after any of them. */
     public static List<Edit> conversions(View view) {
         List<Edit> edits = new ArrayList<>();
         unconverted(view, COPIES)
@@ -77,28 +77,29 @@ public final class DataMigration {
     private static void convertCopy(Tx tx, String key) {
         LocalData old = COPIES.get(tx, key);
         DataRecord.change(tx, old.getName(), record -> {
-            LocalData known = record.on(old.getNodeId()).orElse(LocalData.getDefaultInstance());
-            boolean same = known.getId().equals(old.getId()) && known.getGeneration() == old.getGeneration();
-            LocalData copy = record.put(old.toBuilder().setEngine(known.getEngine())
-                    .setState(same ? known.getState() : State.CURRENT).setKeepsReplaced(known.getKeepsReplaced())
-                    .setUnfinishedRestore(same ? known.getUnfinishedRestore() : "")
-                    .addAllUsers(known.getUsersList()).addAllMissedBy(known.getMissedByList()));
+            LocalData before = record.on(old.getNodeId()).map(Copy::stored).orElse(LocalData.getDefaultInstance());
+            boolean same = before.getId().equals(old.getId()) && before.getGeneration() == old.getGeneration();
+            Copy copy = Copy.of(old.toBuilder().setEngine(before.getEngine())
+                    .setState(same ? before.getState() : State.CURRENT).setKeepsReplaced(before.getKeepsReplaced())
+                    .setUnfinishedRestore(same ? before.getUnfinishedRestore() : "")
+                    .addAllUsers(before.getUsersList()).addAllMissedBy(before.getMissedByList()));
+            record.put(copy);
             if (old.getFormer()) {
-                record.replace(copy, old.getGeneration());
+                record.put(copy.replaced(old.getGeneration()));
             } else if (ReportedVolumes.find(tx, old.getNodeId(), old.getName())
                     .filter(seen -> DataCopy.showsLoss(seen.getMark(), old)).isPresent()) {
-                record.vanished(copy);
+                record.put(copy.vanished());
             }
         });
         mirror(tx, key, old);
     }
 
-    /** Has to precede the node's next report, which replaces the flags. */
+    /** Turns the flags {@code outdated} of a node into stale copies. Call it before the next report replaces them. */
     public static void convertReport(Tx tx, String nodeId) {
         NodeVolumeList.Builder report = ReportedVolumes.REPORTS.get(tx, nodeId).toBuilder();
         for (NodeVolume.Builder volume : report.getVolumesBuilderList()) {
             if (volume.getOutdated() && new DataRecord(tx, volume.getName()).on(nodeId).isEmpty()) {
-                DataRecord.change(tx, volume.getName(), record -> record.replace(record.onOrNew(nodeId), 0));
+                DataRecord.change(tx, volume.getName(), record -> record.put(record.onOrNew(nodeId).replaced(0)));
             }
             volume.clearOutdated();
         }
@@ -107,15 +108,15 @@ public final class DataMigration {
 
     private static void convertSlot(Tx tx, String key) {
         SlotVolumes old = SLOTS.get(tx, key);
-        List<String> user = List.of(DataSlots.name(tx, old.getServiceId(), old.getSlot()));
+        List<String> slots = List.of(DataSlots.name(tx, old.getServiceId(), old.getSlot()));
         List<String> left = leftBehind(tx, old);
         for (String name : old.getVolumesList()) {
-            DataRecord.change(tx, name, record -> convertHome(record, old, user, left.contains(name)));
+            DataRecord.change(tx, name, record -> convertHome(record, old, slots, left.contains(name)));
         }
         if (leavingTask(tx, old).orElse(null) instanceof Task task) {
             DataUse.of(tx, task).written()
                     .forEach(name -> DataRecord.change(tx, name,
-                            record -> record.start(user, written(record, task.getNodeId()))));
+                            record -> record.start(slots, written(record, task.getNodeId()))));
         }
         DataSlots.change(tx, old.getServiceId(), old.getSlot(), slot -> {
             slot.clear().mergeFrom(old).clearNodeId().clearLeftOnNodeId().clearSourceNodeId().clearReplacedOnNodeIds();
@@ -128,19 +129,19 @@ public final class DataMigration {
     }
 
     /**
-     * The old record names one node for all volumes, also for those that the slot has got since it left. If nothing is known of
+     * The volumes that the slot has left on its former node. The old record also lists those that it has got since. If nothing is known of
      * that node, as after its removal, any of them may have been there.
      */
     private static List<String> leftBehind(View view, SlotVolumes old) {
         String nodeId = old.getLeftOnNodeId();
-        List<String> recorded = DataRecord.copiesOn(view, nodeId).stream().map(LocalData::getName).toList();
+        List<String> recorded = DataRecord.copiesOn(view, nodeId).stream().map(Copy::name).toList();
         List<String> known = old.getVolumesList().stream()
                 .filter(name -> recorded.contains(name) || ReportedVolumes.find(view, nodeId, name).isPresent())
                 .toList();
         return known.isEmpty() ? old.getVolumesList() : known;
     }
 
-    /** An old leader changed the home only when the task ran on its new node. */
+    /** The slot's newest task, if it is off the recorded home. An old leader changed the home only once that task ran. */
     private static Optional<Task> leavingTask(View view, SlotVolumes old) {
         List<String> evicted = SLOTS.withTerm(view, DataSlots.EVICTING).values().stream()
                 .flatMap(slot -> slot.getEvictedTaskIdsList().stream()).toList();
@@ -150,31 +151,32 @@ public final class DataMigration {
                 .filter(task -> !task.getNodeId().equals(old.getNodeId()));
     }
 
-    /** The old record has room for one missed copy. The others are kept while it has that one. */
-    private static void convertHome(DataRecord record, SlotVolumes old, List<String> user, boolean leftBehind) {
+    /** Converts the slot's home and its conflicting copy. The old record has room for one; further ones stay while it has that. */
+    private static void convertHome(DataRecord record, SlotVolumes old, List<String> slots, boolean leftBehind) {
         if (old.getLeftOnNodeId().isEmpty()) {
-            record.forget(user);
+            record.forget(slots);
         } else if (leftBehind) {
-            LocalData left = written(record, old.getLeftOnNodeId());
-            record.miss(
-                    left.getState() == State.STALE ? left.toBuilder().setState(State.CURRENT).clearId().build() : left,
-                    user);
+            Copy left = written(record, old.getLeftOnNodeId());
+            if (left.state() == State.STALE) {
+                left = Copy.of(left.stored().toBuilder().setState(State.CURRENT).clearId());
+            }
+            record.put(left.leftBy(slots));
         }
         if (!old.getNodeId().isEmpty()) {
-            record.start(user, written(record, old.getNodeId()));
+            record.start(slots, written(record, old.getNodeId()));
         }
         for (String node : old.getReplacedOnNodeIdsList()) {
-            record.on(node).ifPresent(copy -> record.put(copy.toBuilder().setKeepsReplaced(true)));
+            record.on(node).ifPresent(copy -> record.put(copy.replacedFilesKept(true)));
         }
     }
 
-    /** Releases before 1.0.0 had no records of copies, and none knew of engines. */
-    private static LocalData written(DataRecord record, String nodeId) {
-        return record.copies().stream().filter(copy -> copy.getNodeId().equals(nodeId) && !copy.getFormer()).findFirst()
+    /** The node's copy, or a new written one without an engine: releases before 1.0.0 recorded no copies. */
+    private static Copy written(DataRecord record, String nodeId) {
+        return record.copies().stream().filter(copy -> copy.nodeId().equals(nodeId) && !copy.stored().getFormer())
+                .findFirst()
                 .or(() -> record.on(nodeId))
-                .orElseGet(() -> record.onOrNew(nodeId).toBuilder().clearEngine().setWritten(true)
-                        .setEvidence(NamedVolumes.isFolder(record.name()) ? Evidence.NOTHING : Evidence.EXISTS)
-                        .build());
+                .orElseGet(() -> record.onOrNew(nodeId).foundInEngine("").written()
+                        .observedAs(NamedVolumes.isFolder(record.name()) ? Evidence.NOTHING : Evidence.EXISTS));
     }
 
     public static boolean hasOldManager(View view) {
@@ -187,16 +189,15 @@ public final class DataMigration {
         SortedMap<String, LocalData> copies = new TreeMap<>();
         SortedMap<String, SlotVolumes> slots = new TreeMap<>();
         if (needed) {
-            for (LocalData copy : DataRecord.allCopies(view)) {
-                copies.merge(copy.getNodeId() + DataRecord.term(copy.getName()),
-                        copy.toBuilder().clearState().clearEngine().clearUsers().clearMissedBy().clearKeepsReplaced()
-                                .build(),
+            for (Copy copy : DataRecord.allCopies(view)) {
+                copies.merge(copy.nodeId() + DataRecord.term(copy.name()),
+                        copy.toClaim().toBuilder().clearState().clearEngine().clearKeepsReplaced().build(),
                         (one, other) -> one.getFormer() ? other : one);
             }
             for (SlotVolumes slot : DataSlots.all(view)) {
                 if (slot.getSlot() != 0) {
                     slots.put(DataSlots.key(slot.getServiceId(), slot.getSlot()),
-                            DataSlots.describe(view, slot.getServiceId(), slot.getSlot()).toBuilder()
+                            SlotDescriptions.describe(view, slot.getServiceId(), slot.getSlot()).toBuilder()
                                     .clearFormerNodeIds().build());
                 }
             }
@@ -224,8 +225,8 @@ public final class DataMigration {
 
     /** Stores the record with the terms by which 1.0.0 looks for it. */
     private static void mirror(Tx tx, String key, Message record) {
-        if (record instanceof LocalData copy) {
-            COPIES.put(tx, key, copy, List.of(MIRROR, copy.getNodeId(), DataRecord.term(copy.getName())));
+        if (record instanceof LocalData old) {
+            COPIES.put(tx, key, old, List.of(MIRROR, old.getNodeId(), DataRecord.term(old.getName())));
         } else if (record instanceof SlotVolumes slot) {
             SortedSet<String> terms = new TreeSet<>(DataSlots.terms(slot));
             terms.add(MIRROR);

@@ -1,18 +1,21 @@
 package io.osmia.data;
 
-import io.osmia.model.ContainerTasks;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The facts about nodes that matter to their local data, and the words for places in messages. */
 public final class DataNodes {
@@ -31,20 +34,21 @@ public final class DataNodes {
                 && node.getSpec().getAvailability() != NodeSpec.Availability.ACTIVE);
     }
 
-    /** The engine that runs the node's containers, or has done so last; empty if there is none. */
-    public static String engine(View view, String nodeId) {
-        String described = view.get(Table.NODES, nodeId) instanceof Node node
-                ? node.getDescription().getEngine().getLabelsOrDefault(ContainerTasks.ENGINE_LABEL, "")
-                : "";
-        return described.isEmpty() ? ReportedVolumes.REPORTS.get(view, nodeId).getEngine() : described;
+    /** Whether the copy is in the engine that its node uses now, or one of the two engines is unknown. */
+    public static boolean isInEngine(View view, Copy copy) {
+        return copy.engine().isEmpty()
+                || List.of("", copy.engine()).contains(ReportedVolumes.engine(view, copy.nodeId()));
     }
 
-    /** False if the copy's node has changed to another engine. */
-    public static boolean isInEngine(View view, LocalData copy) {
-        return copy.getEngine().isEmpty() || List.of("", copy.getEngine()).contains(engine(view, copy.getNodeId()));
+    /** The tasks of the node that mount one of the names under any policy, including the ended ones. */
+    public static Stream<Task> tasksMounting(View view, String nodeId, Collection<String> names) {
+        return nodeId.isEmpty() ? Stream.empty()
+                : view.find(Table.TASKS, By.node(nodeId)).stream().filter(task -> NamedVolumes.mayMount(task.getSpec(),
+                        names)
+                        && !Collections.disjoint(names, NamedVolumes.names(NamedVolumes.mounts(task, true).stream())));
     }
 
-    /** Such as {@code node alpha}. */
+    /** The node in a message, such as {@code node alpha}. */
     public static String name(View view, String nodeId) {
         return (view.get(Table.NODES, nodeId) == null ? "the removed node " : "node ") + argument(view, nodeId, false);
     }
@@ -62,23 +66,24 @@ public final class DataNodes {
         return unique && view.find(Table.NODES, By.name(hostname)).size() != 1 ? nodeId : hostname;
     }
 
-    /** Such as {@code node alpha (12 KiB, last write 2026-01-31T08:00:00Z)}. */
-    public static String describe(View view, LocalData copy) {
-        String backup = copy.hasRestoredBackup()
-                ? "; the restored backup is from " + Instant.ofEpochSecond(copy.getRestoredBackup().getSeconds())
+    /** The copy in a message, such as {@code node alpha (12 KiB, last write 2026-01-31T08:00:00Z)}. */
+    public static String describe(View view, Copy copy) {
+        String backup = copy.stored().hasRestoredBackup()
+                ? "; the restored backup is from "
+                        + Instant.ofEpochSecond(copy.stored().getRestoredBackup().getSeconds())
                 : "";
-        return name(view, copy.getNodeId()) + " (" + facts(view, copy) + backup + ")";
+        return name(view, copy.nodeId()) + " (" + facts(view, copy) + backup + ")";
     }
 
-    private static String facts(View view, LocalData copy) {
-        if (copy.getState() == State.LOST) {
+    private static String facts(View view, Copy copy) {
+        if (copy.state() == State.LOST) {
             return "lost";
         }
         if (!isInEngine(view, copy)) {
-            return "in " + copy.getEngine();
+            return "in " + copy.engine();
         }
         NodeVolume seen =
-                ReportedVolumes.find(view, copy.getNodeId(), copy.getName()).orElse(NodeVolume.getDefaultInstance());
+                ReportedVolumes.find(view, copy.nodeId(), copy.name()).orElse(NodeVolume.getDefaultInstance());
         if (!seen.hasBytes()) {
             return "not measured yet";
         }

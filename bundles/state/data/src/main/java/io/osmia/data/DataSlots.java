@@ -1,25 +1,17 @@
 package io.osmia.data;
 
-import io.osmia.model.TaskFacts;
-import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
-import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
-import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Service;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -37,55 +29,6 @@ public final class DataSlots {
 
     public static SlotVolumes stored(View view, String serviceId, long slot) {
         return RECORDS.get(view, key(serviceId, slot)).toBuilder().setServiceId(serviceId).setSlot(slot).build();
-    }
-
-    /** The slot as the API shows it, with the volumes of its running task or else of its next one. */
-    public static SlotVolumes describe(View view, String serviceId, long slot) {
-        SlotVolumes stored = stored(view, serviceId, slot);
-        if (!(view.get(Table.SERVICES, serviceId) instanceof Service service)) {
-            return stored;
-        }
-        DataUse use = view.find(Table.TASKS, By.slot(serviceId, slot)).stream().filter(TaskFacts::isAlive)
-                .map(task -> DataUse.of(view, task)).filter(DataUse::isUser)
-                .max(Comparator.comparing(one -> TaskFacts.isRunning(one.task())))
-                .orElseGet(() -> DataUse.of(view, service, slot));
-        SlotVolumes.Builder answer = stored.toBuilder().clearVolumes().addAllVolumes(use.written());
-        use.homes(view).stream().findFirst().ifPresent(home -> answer.setNodeId(home.getNodeId()));
-        use.missed(view).stream().findFirst().ifPresent(missed -> answer.setLeftOnNodeId(missed.getNodeId()));
-        SortedSet<String> stale = new TreeSet<>();
-        SortedSet<String> replaced = new TreeSet<>();
-        for (LocalData copy : ownCopies(view, use.user(), answer.build())) {
-            if (copy.getState() == State.STALE) {
-                stale.add(copy.getNodeId());
-            }
-            if (copy.getKeepsReplaced()) {
-                replaced.add(copy.getNodeId());
-            }
-        }
-        VolumeOperation last = stored.getOperation();
-        if (last.getKind() == Kind.MOVE && stale.contains(last.getSourceNodeId())) {
-            answer.setSourceNodeId(last.getSourceNodeId());
-        }
-        return answer.addAllFormerNodeIds(stale).addAllReplacedOnNodeIds(replaced).build();
-    }
-
-    /** The slot's current and stale copies. Replicas with one name for their volumes have different data, and each its own. */
-    public static List<LocalData> ownCopies(View view, String user, SlotVolumes slot) {
-        SortedSet<String> names = new TreeSet<>(slot.getVolumesList());
-        names.addAll(slot.getOperation().getVolumesList());
-        List<LocalData> own = new ArrayList<>();
-        for (String name : names) {
-            DataRecord record = new DataRecord(view, name);
-            LocalData current = record.usedBy(user).orElseGet(() -> record.onOrNew(slot.getNodeId()));
-            boolean alone =
-                    record.copies().stream().allMatch(copy -> copy.equals(current) || copy.getState() == State.STALE);
-            for (LocalData copy : record.copies()) {
-                if (alone || copy.getId().equals(current.getId()) || copy.getGivenUpBy().equals(user)) {
-                    own.add(copy);
-                }
-            }
-        }
-        return own;
     }
 
     /** The slots with a move, backup or restore of some of these data, from or to one of the nodes. */
@@ -143,7 +86,7 @@ public final class DataSlots {
         return serviceId + "." + slot;
     }
 
-    /** Such as {@code db.1}. */
+    /** The slot's name, such as {@code db.1}. */
     public static String name(View view, String serviceId, long slot) {
         return key(view.get(Table.SERVICES, serviceId) instanceof Service service
                 ? service.getSpec().getAnnotations().getName()

@@ -9,7 +9,6 @@ import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Mount;
@@ -17,12 +16,9 @@ import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The local data of a task (rule 4.9.1). Folders only count with the policy stay.
@@ -46,26 +42,18 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
                 NamedVolumes.names(mounts.stream().filter(mount -> !mount.getReadonly())));
     }
 
-    /** Of the task that the slot would get now. */
+    /** The local data of the task that the slot would get now. */
     public static DataUse of(View view, Service service, long slot) {
         return of(view,
                 Task.newBuilder().setServiceId(service.getId()).setSlot(slot).setSpec(service.getSpec().getTask())
                         .setServiceAnnotations(service.getSpec().getAnnotations()).build());
     }
 
-    /** DISPOSABLE for a service that is gone. */
+    /** The service's policy; DISPOSABLE if it is removed. */
     public static VolumePolicy policy(View view, String serviceId) {
         return view.get(Table.SERVICES, serviceId) instanceof Service service
                 ? VolumePolicy.of(service.getSpec(), () -> view.find(Table.CLUSTERS, By.ALL))
                 : VolumePolicy.DISPOSABLE;
-    }
-
-    /** The tasks of the node that mount one of the names under any policy, including the ended ones. */
-    public static Stream<Task> tasks(View view, String nodeId, Collection<String> names) {
-        return nodeId.isEmpty() ? Stream.empty()
-                : view.find(Table.TASKS, By.node(nodeId)).stream().filter(task -> NamedVolumes.mayMount(task.getSpec(),
-                        names)
-                        && !Collections.disjoint(names, NamedVolumes.names(NamedVolumes.mounts(task, true).stream())));
     }
 
     /** Whether data decide where the task runs. */
@@ -78,17 +66,17 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
     }
 
     /** Whether the records list the task's slot. Readers and parallel jobs look for their data each time. */
-    public boolean isUser() {
+    public boolean isRecorded() {
         return !written.isEmpty() && (service.hasReplicated() || !spreads());
     }
 
-    /** All tasks of a job count as its slot 0. */
+    /** The number of the slot. All tasks of a job count as its slot 0. */
     public long number() {
         return service.hasReplicated() ? task.getSlot() : 0;
     }
 
     /** The slot's name in the records. */
-    public String user() {
+    public String slotName() {
         return service.getAnnotations().getName() + "." + number();
     }
 
@@ -102,14 +90,14 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
     }
 
     /** The copies that the slot writes; those on working nodes first. */
-    public List<LocalData> homes(View view) {
-        return written.stream().flatMap(name -> new DataRecord(view, name).usedBy(user()).stream())
-                .sorted(Comparator.comparing(copy -> DataNodes.isDown(view, copy.getNodeId()))).toList();
+    public List<Copy> homes(View view) {
+        return written.stream().flatMap(name -> new DataRecord(view, name).homeOf(slotName()).stream())
+                .sorted(Comparator.comparing(copy -> DataNodes.isDown(view, copy.nodeId()))).toList();
     }
 
-    /** The other copies that may have writes of its data. */
-    public List<LocalData> missed(View view) {
-        return written.stream().flatMap(name -> new DataRecord(view, name).missedBy(user()).stream()).toList();
+    /** The copies from which the slot has diverged. */
+    public List<Copy> conflicts(View view) {
+        return written.stream().flatMap(name -> new DataRecord(view, name).conflictsOf(slotName()).stream()).toList();
     }
 
     /** The node on which a deployment has found the service's bind mounts, until the slot has had a task or a release. */
@@ -118,7 +106,7 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
                 && slot(view).getVolumesCount() == 0 && !slot(view).getReleased());
     }
 
-    /** Under Compose all replicas see the same files. */
+    /** Whether all replicas have to see the same files, as they do under Compose. */
     boolean replicasShare() {
         return stays() && ServiceSettings.COMPOSE.isSet(service) && task.getSpec().getPlacement().getMaxReplicas() == 0;
     }

@@ -9,7 +9,7 @@ import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Task;
@@ -26,14 +26,19 @@ import java.util.stream.Stream;
  *
  * @param homes the copies on which it should start
  */
-record DataWaits(View view, DataUse use, List<LocalData> homes) {
+record DataWaits(View view, DataUse use, List<Copy> homes) {
 
-    /** Rules 4.9.5 and 4.9.14. While the successor starts, the slot gets no second task. */
+    /** The wait of a stopped slot (rule 4.9.14). */
+    Optional<Wait> forStart() {
+        return use.slot(view).getStopped()
+                ? Optional
+                        .of(everywhere("%s is stopped; 'osmia service start %1$s' starts it".formatted(use.slotName())))
+                : Optional.empty();
+    }
+
+    /** The wait for a move, backup or restore (rule 4.9.5). While its successor starts, the slot gets no second task. */
     Optional<Wait> forOperation(List<String> nodeIds) {
         SlotVolumes own = use.slot(view);
-        if (own.getStopped()) {
-            return Optional.of(everywhere("%s is stopped; 'osmia service start %1$s' starts it".formatted(use.user())));
-        }
         boolean second = own.getOperation().getStep() == Step.STARTING
                 && !List.of("", use.task().getId()).contains(own.getOperation().getTaskId());
         for (SlotVolumes slot : Stream.concat(Stream.of(own), DataSlots.operations(view, nodeIds, use.names()).stream())
@@ -48,15 +53,15 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         return Optional.empty();
     }
 
-    /** Rule 4.9.11. */
+    /** The wait after a restore has broken off (rule 4.9.11). */
     Optional<Wait> forRestore() {
-        for (LocalData home : homes) {
-            if (!home.getUnfinishedRestore().isEmpty()) {
+        for (Copy home : homes) {
+            if (!home.stored().getUnfinishedRestore().isEmpty()) {
                 String node =
-                        DataNodes.isDown(view, home.getNodeId()) ? "NODE" : DataNodes.argument(view, home.getNodeId());
+                        DataNodes.isDown(view, home.nodeId()) ? "NODE" : DataNodes.argument(view, home.nodeId());
                 // A restore only covers the volumes that a replicated service still writes.
                 String repeat = movable(home).isEmpty() ? ""
-                        : "repeat it with 'osmia volume restore --overwrite " + home.getUnfinishedRestore()
+                        : "repeat it with 'osmia volume restore --overwrite " + home.stored().getUnfinishedRestore()
                                 + "' and the same --from, or ";
                 String accept = writer(home).map(slot -> "'osmia volume release " + slot + " " + node + "'")
                         .orElse("the label osmia.volumes=disposable");
@@ -67,14 +72,14 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         return Optional.empty();
     }
 
-    /** Under any policy, since the files are at hand. */
+    /** The wait for a home in the node's other engine. It applies under any policy, since the files are at hand. */
     Optional<Wait> forEngine() {
-        for (LocalData home : homes) {
-            String node = home.getNodeId();
+        for (Copy home : homes) {
+            String node = home.nodeId();
             if (!DataNodes.isInEngine(view, home) && !DataNodes.isAway(view, node)) {
-                return Optional.of(everywhere("its " + text(home) + " is in " + home.getEngine() + " on "
-                        + DataNodes.name(view, node) + ", which now uses " + DataNodes.engine(view, node)
-                        + "; start that node with --executor " + home.getEngine()
+                return Optional.of(everywhere("its " + text(home) + " is in " + home.engine() + " on "
+                        + DataNodes.name(view, node) + ", which now uses " + ReportedVolumes.engine(view, node)
+                        + "; start that node with --executor " + home.engine()
                         + movable(home).map(slot -> ", or copy the files with 'osmia volume move " + slot + " "
                                 + DataNodes.argument(view, node) + "'").orElse("")
                         + withoutFiles(home)));
@@ -83,13 +88,13 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         return Optional.empty();
     }
 
-    /** A release may have chosen a place that never got files, and no move can start from there. */
-    private String withoutFiles(LocalData home) {
-        return writer(home).filter(_ -> home.getEvidence() != LocalData.Evidence.MARKED)
+    /** The advice for a home that may never have got files, as after a release. No move can start from there. */
+    private String withoutFiles(Copy home) {
+        return writer(home).filter(_ -> home.observed() != Evidence.MARKED)
                 .map(slot -> "; if there are none, 'osmia volume release " + slot + "' lets it start").orElse("");
     }
 
-    /** Rule 4.9.8. */
+    /** The wait of a slot in Compose mode for a writer outside its project (rule 4.9.8). */
     Optional<Wait> forUnknownWriter(String nodeId) {
         if (!ServiceSettings.COMPOSE.isSet(use.service()) || !use.isExclusive()) {
             return Optional.empty();
@@ -108,21 +113,21 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         return Optional.empty();
     }
 
-    /** Also for a new replica, and for a job whose last run was under release 1.0.0, which kept no records of jobs. */
+    /** Whether the service has mounted the volume before. Its tasks tell that for a new replica, and for a job of release 1.0.0. */
     private boolean sharesAlready(String name, String nodeId) {
-        return use.hasUsed(view, name) || DataUse.tasks(view, nodeId, List.of(name))
+        return use.hasUsed(view, name) || DataNodes.tasksMounting(view, nodeId, List.of(name))
                 .filter(task -> task.getServiceId().equals(use.task().getServiceId()))
                 .anyMatch(task -> TaskFacts.isRunning(task) || task.getStatus().getState() == TaskState.COMPLETE);
     }
 
-    /** Also those that are between two tasks. */
+    /** The slots that write the volume on the node, also those that are between two tasks. */
     private List<DataUse> activeWriters(String name, String nodeId) {
         List<DataUse> writers =
-                new ArrayList<>(new DataUsers(view, new DataRecord(view, name).onOrNew(nodeId)).present());
+                new ArrayList<>(new CopySlots(view, new DataRecord(view, name).onOrNew(nodeId)).present());
         writers.removeIf(other -> !other.hasUsed(view, name)
                 || view.find(Table.TASKS, By.service(other.task().getServiceId())).stream()
                         .noneMatch(TaskFacts::isAlive));
-        for (Task task : DataUse.tasks(view, nodeId, List.of(name)).toList()) {
+        for (Task task : DataNodes.tasksMounting(view, nodeId, List.of(name)).toList()) {
             if (TaskFacts.isAlive(task) && view.get(Table.SERVICES, task.getServiceId()) != null
                     && VolumeWriters.written(task.getSpec().getContainer(), true).contains(name)) {
                 writers.add(DataUse.of(view, task));
@@ -131,9 +136,9 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
         return writers;
     }
 
-    Wait forChoice(List<LocalData> missed) {
-        String name = missed.getFirst().getName();
-        List<LocalData> copies = DataAssignment.named(Stream.concat(homes.stream(), missed.stream()).toList(), name);
+    Wait forChoice(List<Copy> conflicts) {
+        String name = conflicts.getFirst().name();
+        List<Copy> copies = Copy.named(Stream.concat(homes.stream(), conflicts.stream()).toList(), name);
         String places =
                 copies.stream().map(copy -> DataNodes.describe(view, copy)).collect(Collectors.joining(" and "));
         return everywhere("its " + text(copies.getFirst()) + " has different copies on " + places + "; "
@@ -142,27 +147,27 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
     }
 
     Wait forScatteredData() {
-        for (LocalData home : homes) {
-            if (DataNodes.isDown(view, home.getNodeId())) {
-                return forNode(home.getNodeId(), "the node is down, and its other data are elsewhere");
+        for (Copy home : homes) {
+            if (DataNodes.isDown(view, home.nodeId())) {
+                return forNode(home.nodeId(), "the node is down, and its other data are elsewhere");
             }
         }
-        LocalData first = homes.getFirst();
-        LocalData apart =
-                homes.stream().filter(home -> !home.getNodeId().equals(first.getNodeId())).findFirst().orElseThrow();
-        return everywhere("its " + text(apart) + " is on " + DataNodes.name(view, apart.getNodeId())
-                + ", and its other data are on " + DataNodes.name(view, first.getNodeId()) + "; "
-                + joiningMove(first, apart.getNodeId()).or(() -> joiningMove(apart, first.getNodeId()))
+        Copy first = homes.getFirst();
+        Copy apart =
+                homes.stream().filter(home -> !home.nodeId().equals(first.nodeId())).findFirst().orElseThrow();
+        return everywhere("its " + text(apart) + " is on " + DataNodes.name(view, apart.nodeId())
+                + ", and its other data are on " + DataNodes.name(view, first.nodeId()) + "; "
+                + joiningMove(first, apart.nodeId()).or(() -> joiningMove(apart, first.nodeId()))
                         .orElse("")
-                + (use.isUser()
-                        ? "'osmia volume release " + use.user() + " NODE' starts it on the files of one node"
+                + (use.isRecorded()
+                        ? "'osmia volume release " + use.slotName() + " NODE' starts it on the files of one node"
                         : "the label osmia.volumes=disposable lets it start without them"));
     }
 
-    /** Empty if the move would be refused, because others use a volume of the same name on the target. */
-    private Optional<String> joiningMove(LocalData source, String target) {
-        for (LocalData home : homes) {
-            if (!home.getNodeId().equals(target) && isOccupied(target, home.getName())) {
+    /** The advice to move the source to the target. Empty if the move would be refused, because others use such a volume there. */
+    private Optional<String> joiningMove(Copy source, String target) {
+        for (Copy home : homes) {
+            if (!home.nodeId().equals(target) && isOccupied(target, home.name())) {
                 return Optional.empty();
             }
         }
@@ -172,55 +177,63 @@ record DataWaits(View view, DataUse use, List<LocalData> homes) {
     }
 
     private boolean isOccupied(String nodeId, String name) {
-        return DataRecord.hasSlots(new DataRecord(view, name).onOrNew(nodeId))
-                || DataUse.tasks(view, nodeId, List.of(name)).anyMatch(TaskFacts::isAlive);
+        return !new DataRecord(view, name).onOrNew(nodeId).allSlots().isEmpty()
+                || DataNodes.tasksMounting(view, nodeId, List.of(name)).anyMatch(TaskFacts::isAlive);
     }
 
-    Wait forNode(String nodeId, String obstacle) {
+    Wait forRemovedNode(String nodeId) {
+        return forNode(nodeId, use.isMember() ? "the other replicas may have its data"
+                : "restore a backup, or name a node with its files in a release");
+    }
+
+    Wait forNode(String nodeId, String veto) {
         String move = DataNodes.isAway(view, nodeId) || !canMoveFrom(nodeId) ? ""
-                : "; 'osmia volume move " + use.user() + "' takes the data elsewhere";
+                : "; 'osmia volume move " + use.slotName() + "' takes the data elsewhere";
         String release =
-                use.isUser() ? "'osmia volume release " + use.user() + "'" : "the label osmia.volumes=disposable";
+                use.isRecorded() ? "'osmia volume release " + use.slotName() + "'"
+                        : "the label osmia.volumes=disposable";
         return new Wait(
                 "it waits for its " + NamedVolumes.text(use.names()) + " on " + DataNodes.name(view, nodeId) + ": "
-                        + obstacle + move + "; " + release + " lets it start elsewhere without its data",
+                        + veto + move + "; " + release + " lets it start elsewhere without its data",
                 List.of(nodeId));
     }
 
     /** Whether a move of the task's own slot takes a copy that it waits for off the node. */
     private boolean canMoveFrom(String nodeId) {
-        return homes.stream().anyMatch(home -> home.getNodeId().equals(nodeId) && canMove(use, home));
+        return homes.stream().anyMatch(home -> home.nodeId().equals(nodeId) && canMove(use, home));
     }
 
     /** The slot that a command about the copy has to name. */
-    private Optional<String> writer(LocalData copy) {
-        return use.isUser() && use.written().contains(copy.getName()) ? Optional.of(use.user())
-                : new DataUsers(view, copy).present().stream().filter(DataUse::isUser).map(DataUse::user).findFirst();
+    private Optional<String> writer(Copy copy) {
+        return use.isRecorded() && use.written().contains(copy.name()) ? Optional.of(use.slotName())
+                : new CopySlots(view, copy).present().stream().filter(DataUse::isRecorded).map(DataUse::slotName)
+                        .findFirst();
     }
 
-    /** As {@link #writer}, for a move or a restore. */
-    private Optional<String> movable(LocalData copy) {
-        List<DataUse> users = new ArrayList<>(new DataUsers(view, copy).present());
-        users.addFirst(use);
-        for (DataUse user : users) {
-            if (canMove(user, copy)) {
-                return Optional.of(user.user());
+    /** The slot that a move or a restore of the copy has to name. */
+    private Optional<String> movable(Copy copy) {
+        List<DataUse> writers = new ArrayList<>(new CopySlots(view, copy).present());
+        writers.addFirst(use);
+        for (DataUse writer : writers) {
+            if (canMove(writer, copy)) {
+                return Optional.of(writer.slotName());
             }
         }
         return Optional.empty();
     }
 
-    /** A move or a restore takes no job, and no volume that only a waiting update adds. */
-    private boolean canMove(DataUse user, LocalData copy) {
-        return user.hasHome() && DataSlots.describe(view, user.task().getServiceId(), user.number()).getVolumesList()
-                .contains(copy.getName());
+    /** Whether a move or a restore of the slot covers the copy: not for a job, nor for a volume that only a waiting update adds. */
+    private boolean canMove(DataUse writer, Copy copy) {
+        return writer.hasHome()
+                && SlotDescriptions.describe(view, writer.task().getServiceId(), writer.number()).getVolumesList()
+                        .contains(copy.name());
     }
 
     private static Wait everywhere(String reason) {
         return new Wait(reason, List.of());
     }
 
-    private static String text(LocalData copy) {
-        return NamedVolumes.text(List.of(copy.getName()));
+    private static String text(Copy copy) {
+        return NamedVolumes.text(List.of(copy.name()));
     }
 }

@@ -48,7 +48,7 @@ public final class PinnedTasks {
     public static String advice(View view, Task task) {
         DataUse use = DataUse.of(view, task);
         return use.isMember()
-                ? "'osmia volume release " + use.user() + "' starts that replica elsewhere with empty volumes."
+                ? "'osmia volume release " + use.slotName() + "' starts that replica elsewhere with empty volumes."
                         + " Use a backup only if it cannot get its data from the others."
                 : "use 'osmia volume restore' or 'osmia volume release'.";
     }
@@ -58,7 +58,7 @@ public final class PinnedTasks {
                 && node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN;
     }
 
-    /** An update may have given the service other volumes, with which its next task can start anywhere. */
+    /** Whether the slot's next task would wait for this node. An update may have given it other volumes, which do not pin it. */
     private static boolean isPinned(View view, Task task) {
         DataUse use = DataUse.of(view, task);
         return use.stays() && use.hasHome() && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
@@ -66,11 +66,11 @@ public final class PinnedTasks {
                 && waitsForNode(view, use);
     }
 
-    /** With stay, no successor starts elsewhere while the slot uses or misses a copy on the task's node (rule 4.9.4). */
+    /** Whether the slot has a home or a conflicting copy on the task's node, or no home yet (rule 4.9.4). */
     private static boolean waitsForNode(View view, DataUse use) {
-        List<String> homes = DataChoice.nodeIds(use.homes(view));
+        List<String> homes = Copy.distinctNodes(use.homes(view));
         String nodeId = use.task().getNodeId();
-        return homes.isEmpty() || homes.contains(nodeId) || DataChoice.nodeIds(use.missed(view)).contains(nodeId);
+        return homes.isEmpty() || homes.contains(nodeId) || Copy.distinctNodes(use.conflicts(view)).contains(nodeId);
     }
 
     private static boolean hasSuccessor(View view, Task task) {

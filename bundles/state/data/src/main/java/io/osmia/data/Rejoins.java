@@ -1,7 +1,7 @@
 package io.osmia.data;
 
 import io.osmia.store.Tx;
-import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
 
 /**
@@ -23,7 +23,7 @@ public record Rejoins(Tx tx, DataUse use) {
         }
     }
 
-    /** A slot of the first deployment may get its node long after the others have run. */
+    /** Decides for a slot's first node. The slots of the first deployment never rejoin, however late they get a node. */
     private void firstAssigned(String nodeId) {
         if (use.number() <= DataSlots.stored(tx, serviceId(), 1).getFirstReplicas()) {
             return;
@@ -43,7 +43,7 @@ public record Rejoins(Tx tx, DataUse use) {
 
     public boolean isEmptyOn(String nodeId) {
         return use.own().stream().map(name -> new DataRecord(tx, name).onOrNew(nodeId))
-                .allMatch(copy -> !copy.getWritten() || copy.getState() == LocalData.State.LOST);
+                .allMatch(copy -> !copy.isWritten() || copy.state() == State.LOST);
     }
 
     private boolean serviceHasRun() {
@@ -51,11 +51,11 @@ public record Rejoins(Tx tx, DataUse use) {
     }
 
     private boolean hasWritten(SlotVolumes slot) {
-        String user = DataSlots.name(tx, serviceId(), slot.getSlot());
+        String slotName = DataSlots.name(tx, serviceId(), slot.getSlot());
         // A shared volume may have had files before the service began.
         return slot.getVolumesList().stream()
                 .filter(name -> use.own().contains(name) || !use.written().contains(name))
-                .flatMap(name -> new DataRecord(tx, name).usedBy(user).stream()).anyMatch(LocalData::getWritten);
+                .flatMap(name -> new DataRecord(tx, name).homeOf(slotName).stream()).anyMatch(Copy::isWritten);
     }
 
     private void set(boolean rejoins) {

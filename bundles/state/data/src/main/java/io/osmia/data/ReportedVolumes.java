@@ -1,11 +1,13 @@
 package io.osmia.data;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
+import io.osmia.wire.swarmkit.Node;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,11 +20,11 @@ public final class ReportedVolumes {
 
     private ReportedVolumes() {}
 
-    /** Empty also if the report is of an engine that the node no longer uses. */
+    /** The volume in the node's last report. Empty also if the report is of an engine that the node no longer uses. */
     public static Optional<NodeVolume> find(View view, String nodeId, String name) {
         NodeVolumeList report = REPORTS.get(view, nodeId);
         if (view.get(Table.NODES, nodeId) == null
-                || !List.of("", DataNodes.engine(view, nodeId)).contains(report.getEngine())) {
+                || !List.of("", engine(view, nodeId)).contains(report.getEngine())) {
             return Optional.empty();
         }
         return report.getVolumesList().stream().filter(volume -> volume.getName().equals(name)).findFirst();
@@ -43,5 +45,13 @@ public final class ReportedVolumes {
 
     public static boolean isBlank(NodeVolumeList list) {
         return list.getVolumesCount() == 0 && list.getUnnamedCount() == 0;
+    }
+
+    /** The engine that runs the node's containers, or has done so last; empty if there is none. */
+    public static String engine(View view, String nodeId) {
+        String described = view.get(Table.NODES, nodeId) instanceof Node node
+                ? node.getDescription().getEngine().getLabelsOrDefault(ContainerTasks.ENGINE_LABEL, "")
+                : "";
+        return described.isEmpty() ? REPORTS.get(view, nodeId).getEngine() : described;
     }
 }

@@ -4,6 +4,7 @@ import io.osmia.control.Refusal;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataSlots;
+import io.osmia.data.ReportedVolumes;
 import io.osmia.localdata.internal.DataGroup;
 import io.osmia.localdata.internal.OperationGate;
 import io.osmia.localdata.internal.SlotControl;
@@ -313,13 +314,13 @@ final class DataCommands {
         Map<String, Disk> sources = new TreeMap<>();
         begun.getOperation().getVolumesList().forEach(volume -> sources.put(volume, disk));
         DataGroup.of(cluster.view(), begun).copies()
-                .forEach(copy -> sources.replace(copy.getName(), disk.in(copy.getEngine())));
+                .forEach(copy -> sources.replace(copy.name(), disk.in(copy.engine())));
         return sources;
     }
 
     /** The engine that the leader knows as that of the node. */
     private Disk disk(String node) {
-        return cluster.agent(node).disk.in(DataNodes.engine(cluster.view(), node));
+        return cluster.agent(node).disk.in(ReportedVolumes.engine(cluster.view(), node));
     }
 
     private void move(SlotVolumes begun) {

@@ -2,7 +2,7 @@ package io.osmia.simulation;
 
 import io.osmia.data.DataSlots;
 import io.osmia.data.DataUse;
-import io.osmia.localdata.internal.DataUpkeep;
+import io.osmia.localdata.internal.ReportSync;
 import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
@@ -141,7 +141,7 @@ final class DataOperator {
             String volume = chance.of(volumes);
             cluster.history().add("a container on %s mounts %s", machine.id(), volume);
             cluster.store().update(cluster.term(), tx -> {
-                new DataUpkeep(tx).mountedByContainer(machine.id(), volume);
+                new ReportSync(tx).mountedByContainer(machine.id(), volume);
                 return true;
             });
         }
@@ -256,7 +256,7 @@ final class DataOperator {
             List<String> messages = Stream.concat(cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> TaskFacts.isAlive(task) && !TaskFacts.isRunning(task))
                     .map(task -> task.getServiceAnnotations().getName() + " "
-                            + task.getStatus().getErr().replace("SLOT", DataUse.of(cluster.view(), task).user())),
+                            + task.getStatus().getErr().replace("SLOT", DataUse.of(cluster.view(), task).slotName())),
                     problems().stream()).toList();
             followAdvice(messages, rounds >= 10);
             quiet = messages.isEmpty() ? quiet + 1 : 0;

@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+import io.osmia.data.Copy;
 import io.osmia.data.DataScheduling;
 import io.osmia.data.DataSlots;
 import io.osmia.data.DataUse;
@@ -126,7 +127,7 @@ final class DataRules {
         require(!DataScheduling.isStopped(view, task) || !DataScheduling.binds(view, task),
                 "a stopped slot gets no node", what(task));
         // The slot's last task may have written a copy that its node has not reported yet.
-        List<String> homes = DataUse.of(view, task).homes(commit.before()).stream()
+        List<String> homes = DataUse.of(view, task).homes(commit.before()).stream().map(Copy::stored)
                 .filter(copy -> copy.getWritten()
                         || (copy.getNodeId().equals(task.getNodeId()) && copy.getAssignments() > 0))
                 .map(LocalData::getNodeId).toList();

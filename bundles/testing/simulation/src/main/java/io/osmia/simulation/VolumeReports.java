@@ -1,7 +1,7 @@
 package io.osmia.simulation;
 
-import io.osmia.data.DataNodes;
-import io.osmia.localdata.internal.DataUpkeep;
+import io.osmia.data.ReportedVolumes;
+import io.osmia.localdata.internal.ReportSync;
 import io.osmia.wire.osmia.LocalData;
 import java.util.List;
 
@@ -34,13 +34,13 @@ final class VolumeReports {
     }
 
     private void exchange(String nodeId, Disk disk) {
-        List<LocalData> told = DataUpkeep.toTell(cluster.view(), nodeId).stream().filter(disk::holds).toList();
+        List<LocalData> told = ReportSync.toTell(cluster.view(), nodeId).stream().filter(disk::holds).toList();
         disk.checks.told(told, disk);
         cluster.store().update(cluster.term(), tx -> {
-            new DataUpkeep(tx).report(nodeId, disk.list(told));
+            new ReportSync(tx).report(nodeId, disk.list(told));
             return true;
         });
-        if (DataNodes.engine(cluster.view(), nodeId).equals(disk.engine)) {
+        if (ReportedVolumes.engine(cluster.view(), nodeId).equals(disk.engine)) {
             cluster.rules().data.oracle.reported(cluster, machine);
         } else {
             disk.reported.clear(); // it has overtaken the session that names the engine, which brings another report

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import io.osmia.api.notification.Problem;
 import io.osmia.containers.internal.tasks.ContainerSync;
+import io.osmia.data.Copy;
 import io.osmia.data.DataMigration;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataScheduling;
 import io.osmia.data.DataSlots;
 import io.osmia.data.ReportedVolumes;
 import io.osmia.localdata.internal.DataProblems;
-import io.osmia.localdata.internal.DataUpkeep;
+import io.osmia.localdata.internal.ReportSync;
 import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
@@ -76,7 +77,7 @@ class LocalDataTest {
         assertThat(cluster.workloads("b")).extracting(Task::getId).containsExactly(before);
         assertThat(DataMigration.SLOTS.keys(cluster.view())).isEmpty();
         assertThat(DataRecord.allCopies(cluster.view()))
-                .extracting(LocalData::getNodeId, LocalData::getFormer, LocalData::getEvidence)
+                .extracting(Copy::nodeId, copy -> copy.stored().getFormer(), Copy::observed)
                 .containsExactly(tuple("a", true, Evidence.MARKED), tuple("b", false, Evidence.MARKED));
     }
 
@@ -107,7 +108,7 @@ class LocalDataTest {
             removeAll(tx, DataRecord.COPIES);
             removeAll(tx, ReportedVolumes.REPORTS);
             DataRecord.allCopies(backup)
-                    .forEach(copy -> DataRecord.change(tx, "data", record -> record.put(copy.toBuilder())));
+                    .forEach(copy -> DataRecord.change(tx, "data", record -> record.put(copy)));
         });
         users.set("db", "replicas=1");
         settle();
@@ -162,7 +163,7 @@ class LocalDataTest {
         cluster.leaderFails();
         write(tx -> DataMigration.SLOTS.put(tx, "db.1", oldSlot().setNodeId("a").setLeftOnNodeId("b").build()));
         settle();
-        assertThat(DataRecord.allCopies(cluster.view())).extracting(LocalData::getState).containsExactly(State.CURRENT,
+        assertThat(DataRecord.allCopies(cluster.view())).extracting(Copy::state).containsExactly(State.CURRENT,
                 State.UNRESOLVED);
 
         users.role("b", NodeRole.WORKER);
@@ -181,7 +182,7 @@ class LocalDataTest {
         write(tx -> DataMigration.SLOTS.put(tx, "db.1",
                 oldSlot().addVolumes("later").setNodeId("a").setLeftOnNodeId(former).build()));
         settle();
-        assertThat(DataRecord.copiesOn(cluster.view(), former)).extracting(LocalData::getName)
+        assertThat(DataRecord.copiesOn(cluster.view(), former)).extracting(Copy::name)
                 .containsExactly(missed.split(" "));
     }
 
@@ -236,9 +237,9 @@ class LocalDataTest {
         cluster.agent("a").useEngine("podman");
         settle();
         run("move db.1 a");
-        assertThat(DataUpkeep.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(false);
+        assertThat(ReportSync.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(false);
         run("move other.1 a");
-        assertThat(DataUpkeep.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(true,
+        assertThat(ReportSync.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(true,
                 true);
     }
 
@@ -309,7 +310,7 @@ class LocalDataTest {
         cluster.run(Duration.ofMillis(20));
         users.set("db", "volume-policy=stay");
         settle();
-        assertThat(DataRecord.allCopies(cluster.view())).extracting(LocalData::getState)
+        assertThat(DataRecord.allCopies(cluster.view())).extracting(Copy::state)
                 .containsExactly(State.UNRESOLVED, State.CURRENT);
     }
 
@@ -319,7 +320,7 @@ class LocalDataTest {
         users.create("tool", "local-volume=data", "volume-policy=disposable", "constraint=node.id==a");
         cluster.run(Duration.ofSeconds(1));
         new DataCommands(cluster, users).run("release db.1 b");
-        cluster.agent("a").disk.checks.told(DataUpkeep.toTell(cluster.view(), "a"), cluster.agent("a").disk);
+        cluster.agent("a").disk.checks.told(ReportSync.toTell(cluster.view(), "a"), cluster.agent("a").disk);
         cluster.agent("a").start();
         settle();
         assertThat(cluster.workloads("a")).extracting(Task::getServiceId).containsExactly("tool");

@@ -26,7 +26,7 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
     /** A volume below this share of its last good size makes a backup suspect. */
     private static final double SHRUNK = 0.5;
 
-    /** The share after a suspect backup. It is higher, so that an emptied volume does not soon grow out of the suspicion. */
+    /** Share of the last good size from which backups are good again. It exceeds SHRUNK, so an emptied volume stays suspect while it refills. */
     private static final double RECOVERED = 0.9;
 
     List<VolumeBackup> complete() {
@@ -38,7 +38,7 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
         return backup.containsSnapshots(BackupTags.END_MARKER);
     }
 
-    /** The backups of a restored cluster come after those of the original, which may still write some. */
+    /** The slot's backups by this cluster and its originals. Those of an original come first, although it may still write some. */
     private List<VolumeBackup> inherited(String slot) {
         return complete().stream().filter(backup -> backup.getSlot().equals(slot) && !backup.getForeign())
                 .sorted(Comparator.comparingInt(backup -> backup.getOrigin().length())).toList();
@@ -94,7 +94,7 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
                 .findFirst();
     }
 
-    /** The backups of a run have its id, a dot and a number. */
+    /** The id of a backup's run: the part of its own id before the dot. */
     private static String runOf(String id) {
         return id.split("\\.", 2)[0];
     }
@@ -130,17 +130,17 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
     /**
      * Why a new backup is suspect; empty if it is good.
      *
-     * @param beganAnew whether the slot has lost its data; a new database can be as large as a small one with rows
+     * @param startedEmpty whether the slot has lost its data; a new database can be as large as a small one with rows
      * @param withSizes adds missing sizes to a backup
      */
-    String doubt(VolumeBackup made, boolean beganAnew, UnaryOperator<VolumeBackup> withSizes) {
+    String doubt(VolumeBackup made, boolean startedEmpty, UnaryOperator<VolumeBackup> withSizes) {
         VolumeBackup good = lastGood(made.getSlot()).map(withSizes).orElse(null);
         if (good == null) {
             return bytes(made) == 0 ? "it is empty" : "";
         }
         double share = inherited(made.getSlot()).getLast().getSuspect() ? RECOVERED : SHRUNK;
         return (bytes(made) == 0 && bytes(good) > 0 ? Optional.of("it is empty") : loss(good, made, share))
-                .or(() -> beganAnew ? Optional.of("the task has started without its former data") : Optional.empty())
+                .or(() -> startedEmpty ? Optional.of("the task has started without its former data") : Optional.empty())
                 .map(why -> why + "; the good backup " + good.getId() + " is kept").orElse("");
     }
 

@@ -16,7 +16,7 @@ import java.util.Set;
 /** The steps of the backup of one slot, in their order. */
 final class BackupRun {
 
-    /** A shell without the option would exit, so a subshell tries it. */
+    /** Turns pipefail on if the shell has it. A shell without it would exit, so a subshell tries it first. */
     private static final String PIPEFAIL = "(set -o pipefail) 2>/dev/null && set -o pipefail\n";
 
     private final VolumeNodes orders;

@@ -50,7 +50,7 @@ final class BackupTimer {
     /** @param noted when this leader learnt the time, which may have passed long before */
     private record Due(Instant last, Instant time, Instant noted) {
 
-        /** A last attempt in the future comes from a wrong clock. */
+        /** Whether the backup is due. It also is if a wrong clock has put the last attempt into the future. */
         boolean isReached(Instant now) {
             return !now.isBefore(time) || now.plus(RETRY).isBefore(last);
         }

@@ -1,14 +1,14 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.Copy;
+import io.osmia.data.CopySlots;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataUse;
-import io.osmia.data.DataUsers;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
@@ -20,21 +20,21 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.stream.Stream;
 
-/** Some copies of local data, and their users. */
-public record DataGroup(View view, List<LocalData> copies) {
+/** Some copies of local data, with the slots and tasks that mount them. */
+public record DataGroup(View view, List<Copy> copies) {
 
     /** The slot's copies on the node, and all that have to be on one node with them because some slot or task uses both. */
     static DataGroup around(View view, VolumeSlot slot, String nodeId) {
-        SequencedSet<LocalData> copies = new LinkedHashSet<>(slot.homes(view, slot.read(view).getVolumesList()));
-        copies.removeIf(copy -> !copy.getNodeId().equals(nodeId));
+        SequencedSet<Copy> copies = new LinkedHashSet<>(slot.homes(view, slot.read(view).getVolumesList()));
+        copies.removeIf(copy -> !copy.nodeId().equals(nodeId));
         while (true) {
             DataGroup group = new DataGroup(view, List.copyOf(copies));
             for (Task task : group.samples()) {
                 DataUse use = DataUse.of(view, task);
                 for (String name : use.names()) {
                     DataRecord record = new DataRecord(view, name);
-                    record.usedBy(use.user()).or(() -> record.on(nodeId))
-                            .filter(copy -> copy.getNodeId().equals(nodeId) && isCurrent(copy)).ifPresent(copies::add);
+                    record.homeOf(use.slotName()).or(() -> record.on(nodeId))
+                            .filter(copy -> copy.nodeId().equals(nodeId) && isCurrent(copy)).ifPresent(copies::add);
                 }
             }
             if (copies.size() == group.copies.size()) {
@@ -43,8 +43,8 @@ public record DataGroup(View view, List<LocalData> copies) {
         }
     }
 
-    private static boolean isCurrent(LocalData copy) {
-        return copy.getState() == State.CURRENT || copy.getUsersCount() > 0;
+    private static boolean isCurrent(Copy copy) {
+        return copy.state() == State.CURRENT || !copy.slots().isEmpty();
     }
 
     /** The copies that the slot's operation reads or replaces. */
@@ -59,26 +59,26 @@ public record DataGroup(View view, List<LocalData> copies) {
     }
 
     /** Whether a new task on the node would mount the copy. */
-    static boolean isAt(View view, LocalData copy, String nodeId) {
-        return copy.getNodeId().equals(nodeId) && DataNodes.isInEngine(view, copy);
+    static boolean isAt(View view, Copy copy, String nodeId) {
+        return copy.nodeId().equals(nodeId) && DataNodes.isInEngine(view, copy);
     }
 
     boolean isHalfRestored() {
-        return copies.stream().anyMatch(copy -> !copy.getUnfinishedRestore().isEmpty());
+        return copies.stream().anyMatch(copy -> !copy.stored().getUnfinishedRestore().isEmpty());
     }
 
     List<String> names() {
-        return copies.stream().map(LocalData::getName).distinct().sorted().toList();
+        return copies.stream().map(Copy::name).distinct().sorted().toList();
     }
 
     List<VolumeSlot> slots() {
-        return copies.stream().flatMap(copy -> new DataUsers(view, copy).present().stream())
+        return copies.stream().flatMap(copy -> new CopySlots(view, copy).present().stream())
                 .map(use -> new VolumeSlot(use.task().getServiceId(), use.number())).distinct().toList();
     }
 
     /** The tasks that may be using the copies now. */
     Stream<Task> tasks() {
-        return copies.stream().flatMap(copy -> DataUse.tasks(view, copy.getNodeId(), List.of(copy.getName())))
+        return copies.stream().flatMap(copy -> DataNodes.tasksMounting(view, copy.nodeId(), List.of(copy.name())))
                 .filter(Rejections::isOnNode).distinct();
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.data.Copy;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataUse;
@@ -14,7 +15,6 @@ import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.UnnamedVolume;
 import io.osmia.wire.swarmkit.Service;
@@ -48,9 +48,9 @@ public record DataProblems(View view) {
                         .forEach(name -> byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(use)));
         List<Problem> problems = new ArrayList<>();
         for (DataUse use : uses) {
-            (use.isUser() ? unresolved(use).or(() -> lost(use)) : readsElsewhere(use)).ifPresent(problems::add);
+            (use.isRecorded() ? unresolved(use).or(() -> lost(use)) : readsElsewhere(use)).ifPresent(problems::add);
         }
-        byName.forEach((name, users) -> split(name, users).ifPresent(problems::add));
+        byName.forEach((name, mounting) -> split(name, mounting).ifPresent(problems::add));
         for (String node : ReportedVolumes.REPORTS.keys(view)) {
             ReportedVolumes.REPORTS.get(view, node).getUnnamedList()
                     .forEach(volume -> unnamed(volume).ifPresent(problems::add));
@@ -60,60 +60,60 @@ public record DataProblems(View view) {
 
     private Optional<Problem> readsElsewhere(DataUse use) {
         String nodeId = use.task().getNodeId();
-        String missed = DataClaims.of(use.task()).getMissedNodeId();
-        if (missed.isEmpty() || !use.binds() || !Rejections.isOnNode(use.task())
+        String dataNode = DataClaims.of(use.task()).getMissedNodeId();
+        if (dataNode.isEmpty() || !use.binds() || !Rejections.isOnNode(use.task())
                 || use.names().stream()
-                        .anyMatch(name -> new DataRecord(view, name).onOrNew(nodeId).getUsersCount() > 0)) {
+                        .anyMatch(name -> !new DataRecord(view, name).onOrNew(nodeId).slots().isEmpty())) {
             return Optional.empty();
         }
         return Optional.of(critical(TASK_WITHOUT_DATA, use, " runs on " + DataNodes.name(view, nodeId)
                 + " without its data, which are in " + NamedVolumes.text(use.names()) + " on "
-                + DataNodes.name(view, missed) + ".")
+                + DataNodes.name(view, dataNode) + ".")
                 .next("Restart it when that node can take it, or accept this with the label osmia.volumes=disposable.",
                         restart(use)));
     }
 
     private Optional<Problem> unresolved(DataUse use) {
-        List<LocalData> missed = use.missed(view);
-        if (missed.isEmpty()) {
+        List<Copy> conflicts = use.conflicts(view);
+        if (conflicts.isEmpty()) {
             return Optional.empty();
         }
-        String home = use.homes(view).stream().filter(copy -> copy.getName().equals(missed.getFirst().getName()))
+        String home = use.homes(view).stream().filter(copy -> copy.name().equals(conflicts.getFirst().name()))
                 .map(copy -> DataNodes.describe(view, copy)).findFirst().orElse("no node");
-        String others = missed.stream()
-                .map(copy -> NamedVolumes.text(List.of(copy.getName())) + " on " + DataNodes.describe(view, copy))
+        String others = conflicts.stream()
+                .map(copy -> NamedVolumes.text(List.of(copy.name())) + " on " + DataNodes.describe(view, copy))
                 .collect(Collectors.joining(" and "));
         boolean runs = !VolumeSlot.of(use.task()).tasks(view, Rejections::isOnNode).isEmpty();
         Problem problem = critical(TASK_WITHOUT_DATA, use,
                 (runs ? " runs on " : " would start on ") + home + " without its data, which are in " + others + ".");
-        String choice = "Choose the copy to keep with 'osmia volume release " + use.user() + " NODE'";
-        String back = missed.getFirst().getNodeId();
+        String choice = "Choose the copy to keep with 'osmia volume release " + use.slotName() + " NODE'";
+        String back = conflicts.getFirst().nodeId();
         boolean oneWayBack = SlotRelease.leftBehind(view, use, back).isEmpty()
-                && missed.stream().allMatch(copy -> copy.getState() != State.LOST && DataGroup.isAt(view, copy, back));
+                && conflicts.stream().allMatch(copy -> copy.state() != State.LOST && DataGroup.isAt(view, copy, back));
         return Optional.of(oneWayBack
                 ? problem.next(choice + ", or bring the task back when that node can take it.",
-                        "osmia volume return " + use.user())
+                        "osmia volume return " + use.slotName())
                 : problem.next(choice + "; no file is deleted.", "osmia volume local"));
     }
 
     private Optional<Problem> lost(DataUse use) {
-        List<LocalData> lost = use.homes(view).stream().filter(copy -> copy.getState() == State.LOST).toList();
+        List<Copy> lost = use.homes(view).stream().filter(copy -> copy.state() == State.LOST).toList();
         if (lost.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(critical(TASK_WITHOUT_DATA, use,
-                " is without its data: " + DataNodes.name(view, lost.getFirst().getNodeId())
-                        + " had lost the files of " + NamedVolumes.text(lost.stream().map(LocalData::getName).toList())
+                " is without its data: " + DataNodes.name(view, lost.getFirst().nodeId())
+                        + " had lost the files of " + NamedVolumes.text(lost.stream().map(Copy::name).toList())
                         + ".")
                 .next(use.isMember() ? "Release it, if it can get its data from the other replicas."
-                        : "Restore a backup, or accept that.", "osmia volume release " + use.user()));
+                        : "Restore a backup, or accept that.", "osmia volume release " + use.slotName()));
     }
 
-    /** Replicas without stay ask for several nodes, and so do two services with different constraints. */
+    /** Finds services that run on different copies. Replicas without stay, and services with different constraints, do so on purpose. */
     private Optional<Problem> split(String name, List<DataUse> all) {
-        List<DataUse> users = all.stream().filter(use -> use.stays() || !use.spreads()).toList();
-        for (DataUse writer : users.stream().filter(use -> use.written().contains(name)).toList()) {
-            for (DataUse other : users) {
+        List<DataUse> uses = all.stream().filter(use -> use.stays() || !use.spreads()).toList();
+        for (DataUse writer : uses.stream().filter(use -> use.written().contains(name)).toList()) {
+            for (DataUse other : uses) {
                 if (!other.task().getServiceId().equals(writer.task().getServiceId())
                         && !other.task().getNodeId().equals(writer.task().getNodeId())
                         && !arePinnedApart(writer, other)) {
@@ -141,7 +141,7 @@ public record DataProblems(View view) {
                 : problem.next("Restart the service; with several replicas, constrain it to one node.", restart(other));
     }
 
-    /** A mount without a name in the spec declares the files as scratch. */
+    /** The problem of an unnamed volume with files, unless a mount in the spec declares them as scratch. */
     private Optional<Problem> unnamed(UnnamedVolume volume) {
         return Optional.ofNullable(view.get(Table.SERVICES, volume.getServiceId())).map(Service::getSpec)
                 .filter(spec -> DataUse.policy(view, volume.getServiceId()) == VolumePolicy.STAY

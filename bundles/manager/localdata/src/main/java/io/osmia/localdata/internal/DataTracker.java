@@ -1,5 +1,6 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.Copy;
 import io.osmia.data.DataMigration;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
@@ -16,7 +17,6 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Step;
@@ -85,7 +85,7 @@ public final class DataTracker implements Reconciler {
         touch(DataSlots.all(view));
         view.find(Table.SERVICES, By.ALL).forEach(service -> touchTasks(view, service));
         Stream.concat(ReportedVolumes.REPORTS.keys(view).stream(),
-                DataRecord.allCopies(view).stream().map(LocalData::getNodeId))
+                DataRecord.allCopies(view).stream().map(Copy::nodeId))
                 .filter(id -> view.get(Table.NODES, id) == null)
                 .forEach(removedNodes::add);
     }
@@ -116,7 +116,7 @@ public final class DataTracker implements Reconciler {
                     }
                 }
                 case Resource resource when DataRecord.COPIES.key(resource).orElse(null) instanceof String key ->
-                    copyChanged(view, DataRecord.COPIES.get(view, key));
+                    copyChanged(view, new Copy(DataRecord.COPIES.get(view, key)));
                 case Resource resource when List.of(DataMigration.SLOTS.kind(), DataMigration.COPIES.kind())
                         .contains(resource.getKind()) ->
                     converting = true;
@@ -128,14 +128,14 @@ public final class DataTracker implements Reconciler {
         }
     }
 
-    /** The nodes of all copies in a question have to measure them. */
-    private void copyChanged(View view, LocalData copy) {
+    /** Notes the nodes that need their records again. In a conflict that includes the nodes of the homes, which have to measure them. */
+    private void copyChanged(View view, Copy copy) {
         mirrorDue |= hasOldManager;
-        if (!copy.getNodeId().isEmpty()) {
-            (view.get(Table.NODES, copy.getNodeId()) == null ? removedNodes : nodesToTell).add(copy.getNodeId());
+        if (!copy.nodeId().isEmpty()) {
+            (view.get(Table.NODES, copy.nodeId()) == null ? removedNodes : nodesToTell).add(copy.nodeId());
         }
-        for (String user : copy.getMissedByList()) {
-            new DataRecord(view, copy.getName()).usedBy(user).ifPresent(home -> nodesToTell.add(home.getNodeId()));
+        for (String slotName : copy.divergedSlots()) {
+            new DataRecord(view, copy.name()).homeOf(slotName).ifPresent(home -> nodesToTell.add(home.nodeId()));
         }
     }
 
@@ -145,7 +145,7 @@ public final class DataTracker implements Reconciler {
         }
     }
 
-    /** Its volumes exist once the engine has created it. */
+    /** Queues a single container once the engine has created it, and with it its volumes. */
     private void touchContainer(Task task) {
         if (!ContainerTasks.containerId(task).isEmpty() && ContainerTasks.record(task).getVolumesCount() > 0) {
             tasks.put(task.getId(), task);
@@ -187,10 +187,10 @@ public final class DataTracker implements Reconciler {
         for (VolumeSlot slot : touched) {
             slot.tasks(view, TaskFacts::isRunning).forEach(task -> tasks.putIfAbsent(task.getId(), task));
         }
-        tasks.values().forEach(task -> edits.addAll(SlotUpkeep.of(view, task)));
+        tasks.values().forEach(task -> edits.addAll(SlotSync.of(view, task)));
         for (VolumeSlot slot : touched) {
             SlotVolumes record = slot.stored(view);
-            edits.addAll(SlotUpkeep.of(view, slot));
+            edits.addAll(SlotSync.of(view, slot));
             rejoins.review(view, slot, now).ifPresent(edits::add);
             outcome(view, slot, record.getOperation(), now).ifPresent(error -> edits.add(
                     Edit.of("end of the operation of slot", slot.name(view),
@@ -199,7 +199,7 @@ public final class DataTracker implements Reconciler {
         for (String node : removedNodes) {
             edits.add(Edit.of("volumes of node", node, tx -> ReportedVolumes.REPORTS.remove(tx, node)));
             DataRecord.copiesOn(view, node).forEach(
-                    copy -> edits.add(Edit.of("copy on node", node, tx -> new DataUpkeep(tx).nodeRemoved(copy))));
+                    copy -> edits.add(Edit.of("copy on node", node, tx -> new ReportSync(tx).nodeRemoved(copy))));
         }
         nodesToTell.forEach(marker);
         nodesToTell.clear();

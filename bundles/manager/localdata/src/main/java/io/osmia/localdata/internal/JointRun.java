@@ -15,14 +15,14 @@ import java.util.concurrent.locks.LockSupport;
 record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
 
     private static final Duration GATE_POLL = Duration.ofMillis(500);
-    /** The slots get no scheduled backup meanwhile. */
+    /** The longest wait at the gate. It is limited because the slots get no scheduled backup meanwhile. */
     private static final Duration GATE_TIMEOUT = Duration.ofHours(3);
 
     static JointRun of(VolumeNodes orders, GateWaits waits, List<SlotVolumes> begun) {
         return new JointRun(orders, waits, begun.stream().map(slot -> new OperationRun(orders, slot)).toList());
     }
 
-    /** The dumps come first, so that the other volumes have every file to which a dump refers. */
+    /** Saves the slots. The dumps come first, so that the other volumes have every file to which a dump refers. */
     void backUp(boolean accepted, Runnable duringCommand) {
         guarded(() -> {
             List<BackupRun> backups = runs.stream().map(run -> new BackupRun(orders, run)).toList();

@@ -7,6 +7,7 @@ import io.osmia.api.notification.ProblemReports;
 import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.data.Copy;
 import io.osmia.data.DataMigration;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
@@ -30,7 +31,6 @@ import io.osmia.wire.PolicyWarnings;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.ListVolumeBackupsResponse;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.osmia.SlotRequest;
@@ -78,7 +78,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     private final Ticker survey;
     private final Ticker overdue;
     private final BackupTimer timer;
-    /** Of the operations that have begun. */
+    /** The waits of the operations that have begun; the timer has those of backups that are only due. */
     private final GateWaits waits;
 
     /** The store's version at the start. The term would not do: a restored cluster counts its terms anew. */
@@ -109,7 +109,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
             slot.start();
             return Optional.empty();
         }));
-        VolumeProblems problems = new VolumeProblems();
+        SlotBackupProblems problems = new SlotBackupProblems();
         waits = new GateWaits(access.clock());
         timer = new BackupTimer(access.clock(), threads, access.store()::view,
                 (slot, duringCommand) -> JointRun.of(orders, waits, beginUnattendedBackup(slot)).backUp(false,
@@ -193,7 +193,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         if (all && !scope.limited()) {
             view.find(Table.NODES, By.ALL).stream().map(Node::getId).filter(node -> holdsData(view, node))
                     .forEach(answer::addNodeIdsWithData);
-            answer.addAllData(DataRecord.allCopies(view));
+            DataRecord.allCopies(view).forEach(copy -> answer.addData(copy.stored()));
         }
         return answer.build();
     }
@@ -202,12 +202,12 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     private static boolean holdsData(View view, String nodeId) {
         Set<String> others = new HashSet<>();
         ReportedVolumes.REPORTS.get(view, nodeId).getVolumesList().forEach(volume -> others.add(volume.getName()));
-        for (LocalData copy : DataRecord.copiesOn(view, nodeId)) {
-            if (DataRecord.hasSlots(copy)) {
+        for (Copy copy : DataRecord.copiesOn(view, nodeId)) {
+            if (!copy.allSlots().isEmpty()) {
                 return true;
             }
-            if (copy.getState() == State.STALE && copy.getGivenUpBy().isEmpty()) {
-                others.remove(copy.getName());
+            if (copy.state() == State.STALE && copy.stored().getGivenUpBy().isEmpty()) {
+                others.remove(copy.name());
             }
         }
         for (Task task : view.find(Table.TASKS, By.node(nodeId))) {
@@ -278,7 +278,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         return first;
     }
 
-    /** A team gets the backups of its present services. */
+    /** Lists the complete backups. A team only gets those of its present services. */
     private ListVolumeBackupsResponse listBackups() {
         View visible = access.view();
         boolean all = !access.scope().limited();
@@ -291,7 +291,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                 .build();
     }
 
-    /** The view of a deployer lacks the secret of the repository, and other users of a volume. */
+    /** Runs the work with the cluster's rights. A deployer sees neither the repository's secret nor other teams' slots on a volume. */
     private static <T> T asCluster(Supplier<T> work) {
         Context ofCaller = Context.ROOT.attach();
         try {

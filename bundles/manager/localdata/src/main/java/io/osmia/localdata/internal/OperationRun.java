@@ -3,6 +3,7 @@ package io.osmia.localdata.internal;
 import static io.osmia.localdata.internal.VolumeNodes.order;
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.data.Copy;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataScheduling;
@@ -13,7 +14,6 @@ import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeBackup;
@@ -42,7 +42,7 @@ final class OperationRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperationRun.class);
 
-    /** The second pass takes the changes made during the long first one. */
+    /** Passes of a copy while the task runs. The second takes the changes made during the long first one. */
     private static final int LIVE_PASSES = 2;
 
     /** From this feature level on, nodes measure volumes and keep replaced files. */
@@ -56,7 +56,7 @@ final class OperationRun {
     private final VolumeSlot slot;
     private final String source;
     private final String target;
-    private final List<LocalData> copies;
+    private final List<Copy> copies;
 
     /** The volumes with incoming files on the target, and whether their present files may be replaced. */
     private final Map<String, Boolean> prepared = new TreeMap<>();
@@ -86,7 +86,7 @@ final class OperationRun {
         prepared.keySet().forEach(volume -> attempt(incoming(Action.CLEAN, volume)));
     }
 
-    /** The task may be stopped, so this is repeated until it is stored or the leadership ends. */
+    /** Ends the operation with the error. The task may be stopped, so the write is repeated until it succeeds or the leadership ends. */
     void fail(String error) {
         LOG.warn("{} of the volumes of {} has failed: {}", begun.getOperation().getKind(), slot.name(access.view()),
                 error);
@@ -137,7 +137,7 @@ final class OperationRun {
         List<String> names = begun.getOperation().getVolumesList();
         if (!isOld(source) && DataGroup.of(access.view(), begun).tasks().noneMatch(TaskFacts::isRunning)) {
             // A move or a backup would pass lost or stale files off as the current ones.
-            copies.forEach(copy -> onSource(order(Action.PROBE, copy.getName()).addCopies(copy)));
+            copies.forEach(copy -> onSource(order(Action.PROBE, copy.name()).addCopies(copy.stored())));
         }
         boolean binds = begun.getOperation().getKind() != Kind.BACKUP || !isOld(target);
         return names.stream().filter(
@@ -175,14 +175,14 @@ final class OperationRun {
                 && FeatureLevel.isBelow(node, MEASURING_LEVEL);
     }
 
-    /** 0 for a node that is too old to tell. */
+    /** The bytes of the volumes on the source; 0 if that node is too old to tell. */
     private long size(List<String> volumes) {
         return isOld(source) ? 0
                 : volumes.stream().mapToLong(volume -> Long.parseLong(onSource(order(Action.MEASURE, volume)))).sum();
     }
 
     /**
-     * A volume that was added after the backup keeps the files that it has on the target.
+     * Has the target fetch the backup. A volume that was added after the backup keeps the files that it has there.
      *
      * @param earlier the runs that may have fetched a shared volume already
      */
@@ -240,15 +240,15 @@ final class OperationRun {
     /** Whether the node has the source of an earlier move, or the target of a failed one. Other stale copies have writes of their own. */
     static boolean isExpendable(View view, String nodeId, String name) {
         return !NamedVolumes.isFolder(name) && new DataRecord(view, name).on(nodeId)
-                .filter(copy -> copy.getState() == State.STALE && copy.getGivenUpBy().isEmpty()).isPresent();
+                .filter(copy -> copy.state() == State.STALE && copy.stored().getGivenUpBy().isEmpty()).isPresent();
     }
 
     /** Records the new volume as stale, so that no task takes it for data if the operation fails. */
     private boolean reserve(Tx tx, String volume) {
         DataRecord.change(tx, volume, record -> {
             if (record.on(target).isEmpty()) {
-                String id = record.usedBy(slot.name(tx)).map(LocalData::getId).orElse("");
-                record.replace(record.onOrNew(target).toBuilder().setId(id).build(), record.nextGeneration(tx.now()));
+                String id = record.homeOf(slot.name(tx)).map(Copy::id).orElse("");
+                record.put(record.onOrNew(target).historyContinued(id).replaced(record.nextGeneration(tx.now())));
             }
         });
         return true;
@@ -258,21 +258,21 @@ final class OperationRun {
         return order(action, volume).setOperationId(begun.getOperation().getId());
     }
 
-    /** The wait ends with the task's grace period, or when its node is down. */
+    /** Waits for the end of the tasks that mount the copies: for their grace period at most, or until their node is down. */
     void awaitStop() {
-        while (!users().isEmpty()) {
+        while (!mountingTasks().isEmpty()) {
             check();
-            users().stream().filter(task -> !DataScheduling.isGivenUp(access.view(), task))
+            mountingTasks().stream().filter(task -> !DataScheduling.isGivenUp(access.view(), task))
                     .forEach(task -> orders.requireUp(task.getNodeId()));
             LockSupport.parkNanos(POLL.toNanos());
         }
     }
 
-    private List<Task> users() {
+    private List<Task> mountingTasks() {
         return DataGroup.of(access.view(), begun).tasksAgainst(begun.getOperation().getKind());
     }
 
-    /** Each commit checks this too, but the volumes before it would be replaced by then. */
+    /** Refuses if a container uses a volume on the target. A commit checks that too, but only after earlier volumes are replaced. */
     void requireUnused() {
         if (!isOld(target)) {
             prepared.keySet().forEach(volume -> onTarget(order(Action.PROBE, volume).setUnused(true)));
@@ -293,12 +293,12 @@ final class OperationRun {
         new SlotEdits(tx, slot).arrive(begun, arriving);
         for (String name : kept) {
             DataRecord.change(tx, name,
-                    record -> record.put(record.onOrNew(target).toBuilder().setKeepsReplaced(true)));
+                    record -> record.put(record.onOrNew(target).replacedFilesKept(true)));
         }
     }
 
     String engineOf(String volume) {
-        return copies.stream().filter(copy -> copy.getName().equals(volume)).map(LocalData::getEngine).findFirst()
+        return copies.stream().filter(copy -> copy.name().equals(volume)).map(Copy::engine).findFirst()
                 .orElse("");
     }
 
@@ -312,7 +312,7 @@ final class OperationRun {
         return orders.run(target, order, this::check);
     }
 
-    /** For a step without which the operation still succeeds. */
+    /** Runs an order on the target, and only logs its failure. */
     private void attempt(VolumeOrder.Builder order) {
         try {
             orders.run(target, order, () -> {});

@@ -40,7 +40,7 @@ final class RejoinTimer {
                 tx -> readyTask(tx, slot).ifPresent(_ -> slot.change(tx, SlotVolumes.Builder::clearRejoins))));
     }
 
-    /** The task from before a release or a failover can still count as running. */
+    /** The ready task on the home of a slot that rejoins. The task from before a release or a failover may still count as running. */
     private static Optional<Task> readyTask(View view, VolumeSlot slot) {
         if (!slot.stored(view).getRejoins()) {
             return Optional.empty();

@@ -1,14 +1,14 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.Copy;
+import io.osmia.data.CopySlots;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
-import io.osmia.data.DataUsers;
 import io.osmia.data.ReportedVolumes;
 import io.osmia.model.FeatureLevel;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.VolumeOperation;
@@ -22,16 +22,16 @@ record ReplacedCopies(View view, DataRecord record) {
     /** From this feature level on, nodes report the last write of a disputed copy. */
     private static final int MEASURING_LEVEL = 6;
 
-    static boolean awaitsComparison(LocalData copy) {
-        return copy.getState() == State.STALE && copy.hasRestoredBackup();
+    static boolean awaitsComparison(Copy copy) {
+        return copy.state() == State.STALE && copy.stored().hasRestoredBackup();
     }
 
     /** @param before the copies before the restore */
-    void note(List<LocalData> before, VolumeOperation restore) {
-        for (LocalData copy : before) {
-            boolean hadFiles = copy.getState() == State.CURRENT || copy.getState() == State.UNRESOLVED;
-            if (hadFiles && record.present(copy).getState() == State.STALE && wasDown(copy.getNodeId(), restore)) {
-                record.put(record.present(copy).toBuilder().setRestoredBackup(restore.getBackupTime()));
+    void note(List<Copy> before, VolumeOperation restore) {
+        for (Copy copy : before) {
+            boolean hadFiles = copy.state() == State.CURRENT || copy.state() == State.UNRESOLVED;
+            if (hadFiles && record.present(copy).state() == State.STALE && wasDown(copy.nodeId(), restore)) {
+                record.put(record.present(copy).comparisonDue(restore.getBackupTime()));
             }
         }
     }
@@ -42,27 +42,28 @@ record ReplacedCopies(View view, DataRecord record) {
                         || (restore.getSourceDown() && nodeId.equals(restore.getSourceNodeId())));
     }
 
-    /** Called after each report of the copy's node. A copy that the node cannot measure may be newer. */
-    void compare(LocalData copy) {
+    /** Compares the copy's last write with the backup, after each report of its node. One that cannot be measured counts as newer. */
+    void compare(Copy copy) {
         if (!DataNodes.isInEngine(view, copy)) {
             reopen(copy);
-        } else if (ReportedVolumes.find(view, copy.getNodeId(), copy.getName())
+        } else if (ReportedVolumes.find(view, copy.nodeId(), copy.name())
                 .orElse(null) instanceof NodeVolume seen) {
             // Without the size, the time is only that of a sample.
             if (!seen.hasUsed()
-                    || (seen.hasBytes() && Times.of(seen.getUsed()).isAfter(Times.of(copy.getRestoredBackup())))) {
+                    || (seen.hasBytes()
+                            && Times.of(seen.getUsed()).isAfter(Times.of(copy.stored().getRestoredBackup())))) {
                 reopen(copy);
             } else if (seen.hasBytes()) {
-                record.put(copy.toBuilder().clearRestoredBackup());
+                record.put(copy.foundNoNewer());
             }
         }
     }
 
-    private void reopen(LocalData copy) {
-        if (record.usedBy(copy.getGivenUpBy()).orElse(null) instanceof LocalData current) {
-            DataUsers users = new DataUsers(view, current);
-            record.foundNewer(copy,
-                    users.find(copy.getGivenUpBy()).map(users::sharingWith).orElse(current.getUsersList()));
+    private void reopen(Copy copy) {
+        if (record.homeOf(copy.stored().getGivenUpBy()).orElse(null) instanceof Copy current) {
+            CopySlots slots = new CopySlots(view, current);
+            String slot = copy.stored().getGivenUpBy();
+            record.put(copy.foundNewer(slots.find(slot).map(slots::sharingWith).orElse(current.slots())));
         }
     }
 }

@@ -1,13 +1,17 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.data.DataUse;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.SlotVolumes;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The problems of the backups of volumes. */
+/** Keeps the problems of the backups of volumes. Thread-safe. */
 final class SlotBackupProblems {
 
     /** Problem: the last backup of a slot's volumes has failed. */
@@ -17,9 +21,20 @@ final class SlotBackupProblems {
     /** Problem: a backup of volumes has been due for six hours, and has not begun. */
     private static final String VOLUME_BACKUP_OVERDUE = "volume-backup-overdue";
 
-    private SlotBackupProblems() {}
+    private final SortedMap<VolumeSlot, Problem> problems = new TreeMap<>();
 
-    static @Nullable Problem of(View view, VolumeSlot slot) {
+    synchronized void review(View view, List<VolumeSlot> slots) {
+        slots.forEach(slot -> problems.compute(slot, (_, _) -> of(view, slot)));
+    }
+
+    synchronized List<Problem> all() {
+        return List.copyOf(problems.values());
+    }
+
+    private static @Nullable Problem of(View view, VolumeSlot slot) {
+        if (slot.tasks(view, task -> TaskFacts.isWanted(task) && DataUse.of(view, task).hasHome()).isEmpty()) {
+            return null;
+        }
         SlotVolumes record = slot.stored(view);
         String name = slot.name(view);
         if (!record.getBackupError().isEmpty() && ServiceSettings.BACKUP.isSet(slot.spec(view))) {

@@ -48,7 +48,7 @@ public record SlotControl(Tx tx, VolumeSlot slot) {
         }
     }
 
-    /** The scheduler only reads the records of tasks with local data. */
+    /** Whether a stop can hold the slot. It needs local data, since the scheduler reads the records of no other slots. */
     static boolean canStayStopped(View view, VolumeSlot slot) {
         return view.get(Table.SERVICES, slot.serviceId()) instanceof Service service
                 && DataUse.of(view, service, slot.number()).hasHome();
@@ -67,7 +67,7 @@ public record SlotControl(Tx tx, VolumeSlot slot) {
         return slot.tasks(tx, task -> TaskFacts.isAlive(task) && Rejections.isOnNode(task));
     }
 
-    /** Unlike a release, this gives no task on a lost node up: it may still write. */
+    /** Has the tasks replaced, if the gate allows it. Unlike a release, it gives up no task on a lost node, which may still write. */
     private Optional<String> evict(List<Task> tasks, boolean allowUnavailable) {
         Optional<String> warning = allowUnavailable ? Optional.empty() : new OperationGate(tx).admitStop(tasks);
         slot.change(tx, stored -> stored.addAllEvictedTaskIds(tasks.stream().map(Task::getId).toList()));

@@ -1,10 +1,11 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.Copy;
+import io.osmia.data.CopySlots;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataSlots;
 import io.osmia.data.DataUse;
-import io.osmia.data.DataUsers;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
@@ -12,7 +13,6 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
@@ -47,11 +47,11 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         SlotVolumes record = slot.require(tx);
         slot.refuseIf(tx, !slot.spec(tx).hasReplicated(), "is no slot of a replicated service");
         String target = operation.getNodeId();
-        List<LocalData> homes = slot.homes(tx, record.getVolumesList());
-        Optional<LocalData> apart = homes.stream().filter(home -> !DataGroup.isAt(tx, home, target)).findFirst();
+        List<Copy> homes = slot.homes(tx, record.getVolumesList());
+        Optional<Copy> apart = homes.stream().filter(home -> !DataGroup.isAt(tx, home, target)).findFirst();
         slot.refuseIf(tx, operation.getKind() != Kind.RESTORE && homes.isEmpty(), "has no volumes on any node yet");
         slot.refuseIf(tx, operation.getKind() == Kind.MOVE && apart.isEmpty(), "is on that node already");
-        operation.setSourceNodeId(apart.map(LocalData::getNodeId).orElse(target)).addAllHomeNodeIds(nodeIds(homes));
+        operation.setSourceNodeId(apart.map(Copy::nodeId).orElse(target)).addAllHomeNodeIds(nodeIds(homes));
         operation.setSourceDown(DataNodes.isDown(tx, operation.getSourceNodeId()));
         operation.addAllVolumes(operation.getKind() == Kind.MOVE
                 ? DataGroup.of(tx, record.toBuilder().setOperation(operation).build()).names()
@@ -61,8 +61,8 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         return slot.change(tx, stored -> stored.setOperation(operation.setStep(Step.COPYING).setBegan(tx.now())));
     }
 
-    private static List<String> nodeIds(List<LocalData> copies) {
-        return copies.stream().map(LocalData::getNodeId).toList();
+    private static List<String> nodeIds(List<Copy> copies) {
+        return copies.stream().map(Copy::nodeId).toList();
     }
 
     /** @param runId the operations of this run may share data; empty for none */
@@ -85,7 +85,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                 "is only partly restored; restore it again, or release it");
         if (operation.getKind() == Kind.MOVE) {
             slot.refuseIf(tx, !group.names().equals(operation.getVolumesList()), "has got other volumes meanwhile");
-            slot.refuseIf(tx, group.copies().stream().anyMatch(copy -> copy.getState() == State.LOST),
+            slot.refuseIf(tx, group.copies().stream().anyMatch(copy -> copy.state() == State.LOST),
                     "has lost files; restore or release them first");
         } else if (operation.getKind() == Kind.RESTORE && !source.equals(operation.getNodeId())
                 && !DataNodes.isDown(tx, source)) {
@@ -99,18 +99,18 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         }
     }
 
-    /** A stopped slot would take the arriving files for its own. */
-    private void requireFree(LocalData target, DataGroup group) {
+    /** Refuses a target that other slots have. Even a stopped one would take the arriving files for its own. */
+    private void requireFree(Copy target, DataGroup group) {
         if (group.copies().contains(target)) {
             return;
         }
         Set<String> arriving = new HashSet<>(Set.of(slot.name(tx)));
-        group.copies().stream().filter(copy -> copy.getName().equals(target.getName()))
-                .forEach(copy -> arriving.addAll(copy.getUsersList()));
+        group.copies().stream().filter(copy -> copy.name().equals(target.name()))
+                .forEach(copy -> arriving.addAll(copy.slots()));
         List<Task> stopping = group.tasks().toList();
         slot.requireNone(tx, new DataGroup(tx, List.of(target)).tasks().filter(task -> !stopping.contains(task)));
-        for (String other : Stream.concat(target.getUsersList().stream(), target.getMissedByList().stream()).toList()) {
-            slot.refuseIf(tx, !arriving.contains(other) && new DataUsers(tx, target).find(other).isPresent(),
+        for (String other : target.allSlots()) {
+            slot.refuseIf(tx, !arriving.contains(other) && new CopySlots(tx, target).find(other).isPresent(),
                     "would replace the data of " + other
                             + " there; choose another node, or give those up with 'osmia volume release "
                             + other + "'");
@@ -132,7 +132,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
     }
 
     /**
-     * Has the orchestrator stop the users of the data of all these operations, or of none. Their successors get no node meanwhile.
+     * Has the orchestrator stop the tasks on the data of all these operations, or of none. Their successors get no node meanwhile.
      *
      * @return the gate's veto. An unattended backup is dropped then, and does not count as an attempt
      */
@@ -141,7 +141,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         Optional<String> veto = new OperationGate(tx).veto(together);
         for (SlotVolumes begun : together) {
             if (veto.isEmpty()) {
-                new SlotEdits(tx, VolumeSlot.of(begun)).stopUsers(begun);
+                new SlotEdits(tx, VolumeSlot.of(begun)).stopTasks(begun);
             } else if (begun.getOperation().getUnattended()) {
                 VolumeSlot.of(begun).change(tx, SlotVolumes.Builder::clearOperation);
             }
@@ -149,19 +149,19 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         return veto;
     }
 
-    private void stopUsers(SlotVolumes begun) {
+    private void stopTasks(SlotVolumes begun) {
         Kind kind = begun.getOperation().getKind();
-        List<Task> users = DataGroup.of(tx, begun).tasksAgainst(kind);
+        List<Task> mounting = DataGroup.of(tx, begun).tasksAgainst(kind);
         slot.requireNone(tx,
-                users.stream().filter(task -> TaskFacts.isWanted(task) && !isLost(task) && (task.hasJobIteration()
+                mounting.stream().filter(task -> TaskFacts.isWanted(task) && !isLost(task) && (task.hasJobIteration()
                         || Collections.disjoint(DataUse.of(tx, task).names(), begun.getOperation().getVolumesList()))));
-        for (Task task : kind == Kind.RESTORE ? List.<Task>of() : users) {
+        for (Task task : kind == Kind.RESTORE ? List.<Task>of() : mounting) {
             slot.refuseIf(tx, isLost(task), "has a task on a node that is down");
             // The new task of an update may never get its image. Only a move may give it the node that it waits for.
-            VolumeSlot user = VolumeSlot.of(task);
+            VolumeSlot other = VolumeSlot.of(task);
             List<Task> alive =
-                    user.tasks(tx, one -> TaskFacts.isAlive(one) && (kind == Kind.BACKUP || Rejections.isOnNode(one)));
-            user.refuseIf(tx, alive.size() > 1, "has two tasks; try again when its update has ended");
+                    other.tasks(tx, one -> TaskFacts.isAlive(one) && (kind == Kind.BACKUP || Rejections.isOnNode(one)));
+            other.refuseIf(tx, alive.size() > 1, "has two tasks; try again when its update has ended");
         }
         evict(new OperationGate(tx).stoppedBy(begun));
         goTo(Step.STOPPED);
@@ -190,12 +190,12 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                 || incoming.values().stream().mapToInt(Set::size).sum() < 2) {
             return;
         }
-        List<LocalData> homes = new ArrayList<>();
-        List<LocalData> barred = new ArrayList<>();
+        List<Copy> homes = new ArrayList<>();
+        List<Copy> barred = new ArrayList<>();
         incoming.forEach((begun, names) -> {
             homes.addAll(VolumeSlot.of(begun).homes(tx, names));
             names.forEach(name -> new DataRecord(tx, name).on(begun.getOperation().getNodeId())
-                    .filter(copy -> copy.getState() != State.STALE).ifPresent(barred::add));
+                    .filter(copy -> copy.state() != State.STALE).ifPresent(barred::add));
         });
         if (!Collections.disjoint(homes, barred)) {
             barred.addAll(homes);
@@ -203,12 +203,12 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         VolumeSlot slot = VolumeSlot.of(first);
         String subject = first.getOperation().getRunId().isEmpty() ? slot.name(tx)
                 : slot.spec(tx).getAnnotations().getLabelsOrDefault(Ownership.STACK_LABEL, slot.name(tx));
-        for (LocalData copy : barred) {
-            DataRecord.change(tx, copy.getName(), record -> record.put(copy.toBuilder().setUnfinishedRestore(subject)));
+        for (Copy copy : barred) {
+            DataRecord.change(tx, copy.name(), record -> record.put(copy.restoreBegun(subject)));
         }
     }
 
-    /** Has to precede {@link #arrive} in its transaction. */
+    /** Refuses unless the operation can go on and its tasks have ended. Call it before {@link #arrive}, in the same transaction. */
     public void requireStopped(SlotVolumes begun) {
         requireUnderWay(tx, begun);
         requirePossible(begun);
@@ -216,17 +216,17 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
     }
 
     /**
-     * The target's copies become the current ones, for all their users.
+     * Makes the target's copies the homes of all their slots.
      *
      * @param arrived for a restore, the data that the backup has
      */
     public SlotVolumes arrive(SlotVolumes begun, Collection<String> arrived) {
         String target = begun.getOperation().getNodeId();
         DataGroup group = DataGroup.of(tx, begun);
-        evict(group.slots().stream().flatMap(user -> user.tasks(tx, TaskFacts::isAlive).stream()));
+        evict(group.slots().stream().flatMap(other -> other.tasks(tx, TaskFacts::isAlive).stream()));
         if (begun.getOperation().getKind() == Kind.MOVE) {
-            for (LocalData source : group.copies()) {
-                DataRecord.change(tx, source.getName(),
+            for (Copy source : group.copies()) {
+                DataRecord.change(tx, source.name(),
                         record -> record.transfer(source, record.onOrNew(target), record.nextGeneration(tx.now())));
             }
         } else {
@@ -238,25 +238,25 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         return goTo(Step.STARTING);
     }
 
-    /** A volume that the slot has got after its backup keeps the files that it has there, or begins empty. */
+    /** Records the restore of one volume. One that the backup lacks keeps the files that it has on the target, or starts empty. */
     private void restored(DataRecord record, VolumeOperation restore, Collection<String> arrived) {
         String target = restore.getNodeId();
-        SequencedSet<String> users = new LinkedHashSet<>(List.of(slot.name(tx)));
-        Optional<LocalData> home = record.usedBy(slot.name(tx));
-        home.ifPresent(copy -> users.addAll(new DataUsers(tx, copy).sharingWith(slot.use(tx))));
+        SequencedSet<String> mounting = new LinkedHashSet<>(List.of(slot.name(tx)));
+        Optional<Copy> home = record.homeOf(slot.name(tx));
+        home.ifPresent(copy -> mounting.addAll(new CopySlots(tx, copy).sharingWith(slot.use(tx))));
         if (arrived.contains(record.name())) {
-            List<LocalData> before = record.copies();
-            record.choose(List.copyOf(users), record.onOrNew(target), Evidence.EXISTS, tx.now());
+            List<Copy> before = record.copies();
+            record.choose(List.copyOf(mounting), record.onOrNew(target), Evidence.EXISTS, tx.now());
             new ReplacedCopies(tx, record).note(before, restore);
             // By this id a cluster whose state went back to a backup recognizes the successor of its copy.
-            home.filter(old -> record.present(old).getState() == LocalData.State.STALE)
-                    .ifPresent(old -> record.put(record.onOrNew(target).toBuilder().setId(old.getId())));
+            home.filter(old -> record.present(old).state() == State.STALE)
+                    .ifPresent(old -> record.put(record.onOrNew(target).historyContinued(old.id())));
         } else if (home.filter(copy -> DataGroup.isAt(tx, copy, target)).isEmpty()) {
             record.choose(List.of(slot.name(tx)), record.onOrNew(target), Evidence.NOTHING, tx.now());
         }
-        // A reader may still run on a copy that the slot has missed until now.
+        // A reader may still run on a conflicting copy that has just become stale.
         evict(new DataGroup(tx, record.copies()).tasks().filter(
-                task -> DataUse.of(tx, task).binds() && record.mountedBy(task).getState() == LocalData.State.STALE));
+                task -> DataUse.of(tx, task).binds() && record.mountedBy(task).state() == State.STALE));
     }
 
     /**
@@ -290,7 +290,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         boolean rejected = tx.get(Table.TASKS, move.getTaskId()) instanceof Task task && Rejections.byNode(task);
         for (String name : move.getVolumesList()) {
             int harmless = rejected && moved.getVolumesList().contains(name) ? 1 : 0;
-            if (new DataRecord(tx, name).onOrNew(move.getNodeId()).getAssignments() > harmless) {
+            if (new DataRecord(tx, name).onOrNew(move.getNodeId()).stored().getAssignments() > harmless) {
                 return false;
             }
         }
@@ -301,20 +301,20 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
     boolean undoMove(VolumeOperation move) {
         List<DataRecord> records = move.getVolumesList().stream().map(name -> new DataRecord(tx, name)).toList();
         for (DataRecord record : records) {
-            LocalData target = record.onOrNew(move.getNodeId());
+            Copy target = record.onOrNew(move.getNodeId());
             // The other engine of that node may have an older copy with the same id. Release 1.0.0 left the source one generation behind.
-            Optional<LocalData> source = record.copies().stream().filter(copy -> copy.getState() == State.STALE
-                    && copy.getNodeId().equals(move.getSourceNodeId()) && copy.getId().equals(target.getId())
-                    && copy.getGeneration() >= target.getGeneration() - 1)
-                    .max(Comparator.comparingLong(LocalData::getGeneration));
-            if (source.isEmpty() || target.getState() == State.STALE
+            Optional<Copy> source = record.copies().stream().filter(copy -> copy.state() == State.STALE
+                    && copy.nodeId().equals(move.getSourceNodeId()) && copy.id().equals(target.id())
+                    && copy.generation() >= target.generation() - 1)
+                    .max(Comparator.comparingLong(Copy::generation));
+            if (source.isEmpty() || target.state() == State.STALE
                     || tx.get(Table.NODES, move.getSourceNodeId()) == null) {
                 return false;
             }
             record.transfer(target, source.get(), record.nextGeneration(tx.now()));
         }
         records.forEach(record -> record.save(tx));
-        evict(DataUse.tasks(tx, move.getNodeId(), move.getVolumesList()));
+        evict(DataNodes.tasksMounting(tx, move.getNodeId(), move.getVolumesList()));
         return true;
     }
 

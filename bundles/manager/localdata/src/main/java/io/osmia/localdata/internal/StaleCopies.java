@@ -1,14 +1,15 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.data.Copy;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataSlots;
+import io.osmia.data.SlotDescriptions;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation.Step;
@@ -34,58 +35,60 @@ public record StaleCopies(StoreAccess access, Orders orders, VolumeSlot slot) {
                 slot.tasks(view, TaskFacts::isRunning).isEmpty() || record.getOperation().getStep() != Step.ENDED
                         || DataNodes.isAway(view, record.getNodeId()),
                 "has to run on an active node before its stale copies are deleted");
-        List<LocalData> copies = new ArrayList<>(DataSlots.ownCopies(view, slot.name(view), record));
+        List<Copy> copies = new ArrayList<>(SlotDescriptions.ownCopies(view, slot.name(view), record));
         record.getVolumesList().forEach(name -> copies.addAll(new DataRecord(view, name).unrecorded()));
         requireNoneNewer(view, copies);
-        for (LocalData copy : copies) {
-            if (copy.getKeepsReplaced() && view.get(Table.NODES, copy.getNodeId()) != null) {
-                run(copy, VolumeNodes.order(Action.PURGE, copy.getName()));
-                change(copy, data -> data.put(data.present(copy).toBuilder().clearKeepsReplaced()));
+        for (Copy copy : copies) {
+            if (copy.stored().getKeepsReplaced() && view.get(Table.NODES, copy.nodeId()) != null) {
+                run(copy, VolumeNodes.order(Action.PURGE, copy.name()));
+                change(copy, data -> data.put(data.present(copy).replacedFilesKept(false)));
             }
-            if (new DataRecord(view, copy.getName()).on(record.getNodeId())
-                    .filter(home -> home.getState() == State.CURRENT).isPresent()) {
+            if (new DataRecord(view, copy.name()).on(record.getNodeId())
+                    .filter(home -> home.state() == State.CURRENT).isPresent()) {
                 delete(copy);
             }
         }
         return slot.read(access.view());
     }
 
-    /** Rule 4.9.17. */
-    private void requireNoneNewer(View view, List<LocalData> own) {
-        for (LocalData copy : slot.use(view).missed(view)) {
-            slot.refuseIf(view, copy.hasRestoredBackup(), "has newer writes on " + DataNodes.describe(view, copy)
-                    + "; first choose the copy to keep with 'osmia volume release " + slot.name(view) + " NODE'");
+    /** Refuses while a copy may have writes after the backup that replaced it (rule 4.9.17). */
+    private void requireNoneNewer(View view, List<Copy> own) {
+        for (Copy copy : slot.use(view).conflicts(view)) {
+            slot.refuseIf(view, copy.stored().hasRestoredBackup(),
+                    "has newer writes on " + DataNodes.describe(view, copy)
+                            + "; first choose the copy to keep with 'osmia volume release " + slot.name(view)
+                            + " NODE'");
         }
-        for (LocalData copy : own) {
-            slot.refuseIf(view, ReplacedCopies.awaitsComparison(copy) && !NamedVolumes.isFolder(copy.getName()),
+        for (Copy copy : own) {
+            slot.refuseIf(view, ReplacedCopies.awaitsComparison(copy) && !NamedVolumes.isFolder(copy.name()),
                     "may have newer writes on " + DataNodes.describe(view, copy)
                             + "; try again when that node has measured them, or remove the node");
         }
     }
 
-    /** A folder may be shared storage, so its user has to delete it; the record goes once that is done. */
-    private void delete(LocalData copy) {
+    /** Deletes a stale volume. A folder may be shared storage, so the operator has to delete it; its record goes after that. */
+    private void delete(Copy copy) {
         View view = access.view();
-        if (new DataRecord(view, copy.getName()).present(copy).getState() != State.STALE
-                || !DataSlots.operations(view, List.of(copy.getNodeId()), List.of(copy.getName())).isEmpty()) {
+        if (new DataRecord(view, copy.name()).present(copy).state() != State.STALE
+                || !DataSlots.operations(view, List.of(copy.nodeId()), List.of(copy.name())).isEmpty()) {
             return;
         }
-        String left = run(copy, NamedVolumes.isFolder(copy.getName()) ? VolumeNodes.order(Action.PROBE, copy.getName())
-                : VolumeNodes.order(Action.REMOVE, copy.getName()).setUnused(true));
+        String left = run(copy, NamedVolumes.isFolder(copy.name()) ? VolumeNodes.order(Action.PROBE, copy.name())
+                : VolumeNodes.order(Action.REMOVE, copy.name()).setUnused(true));
         change(copy, data -> {
-            if (left.isEmpty() && data.present(copy).getState() == State.STALE) {
+            if (left.isEmpty() && data.present(copy).state() == State.STALE) {
                 data.remove(copy);
             }
         });
     }
 
-    private String run(LocalData copy, VolumeOrder.Builder order) {
-        return orders.run(copy.getNodeId(), order.setEngine(copy.getEngine()));
+    private String run(Copy copy, VolumeOrder.Builder order) {
+        return orders.run(copy.nodeId(), order.setEngine(copy.engine()));
     }
 
-    private void change(LocalData copy, Consumer<DataRecord> change) {
+    private void change(Copy copy, Consumer<DataRecord> change) {
         access.write(tx -> {
-            DataRecord.change(tx, copy.getName(), change);
+            DataRecord.change(tx, copy.name(), change);
             return true;
         });
     }

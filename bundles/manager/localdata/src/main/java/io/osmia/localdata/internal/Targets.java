@@ -30,16 +30,14 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
     /** The wanted node; if that is empty, the one among the allowed that has no such volumes and the fewest tasks. */
     String choose(String wanted, Predicate<String> allowed) {
         DataGroup group = DataGroup.around(view, slot, slot.require(view).getNodeId());
-        Map<String, String> obstacles = obstacles(group);
+        Map<String, String> vetoes = vetoes(group);
         if (!wanted.isEmpty()) {
-            String obstacle =
-                    view.get(Table.NODES, wanted) == null ? "it is not in the cluster" : obstacles.get(wanted);
-            slot.refuseIf(view, obstacle != null,
-                    "cannot run on " + DataNodes.name(view, wanted) + ": " + obstacle);
+            String veto = view.get(Table.NODES, wanted) == null ? "it is not in the cluster" : vetoes.get(wanted);
+            slot.refuseIf(view, veto != null, "cannot run on " + DataNodes.name(view, wanted) + ": " + veto);
             return wanted;
         }
         List<Node> fitting = view.find(Table.NODES, By.ALL).stream()
-                .filter(node -> allowed.test(node.getId()) && !obstacles.containsKey(node.getId())).toList();
+                .filter(node -> allowed.test(node.getId()) && !vetoes.containsKey(node.getId())).toList();
         slot.refuseIf(view, fitting.isEmpty(), "fits no other node; name a node to learn why");
         return Collections.min(fitting, Comparator.comparing((Node node) -> wouldRefuse(group, node))
                 .thenComparingLong(node -> view.find(Table.TASKS, By.node(node.getId())).stream()
@@ -47,12 +45,12 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
                 .getId();
     }
 
-    /** For a release, which leaves the other users of the data where they are. A slot may always accept its present copy. */
+    /** Refuses a release to a node that cannot take the slot, unless that is its home. Other slots on the data stay where they are. */
     void requireFit(String nodeId) {
         slot.refuseIf(view, view.get(Table.NODES, nodeId) == null, "cannot run on " + DataNodes.name(view, nodeId));
         if (!slot.require(view).getNodeId().equals(nodeId)) {
-            String obstacle = obstacles(new DataGroup(view, List.of())).get(nodeId);
-            slot.refuseIf(view, obstacle != null, "cannot run on " + DataNodes.name(view, nodeId) + ": " + obstacle);
+            String veto = vetoes(new DataGroup(view, List.of())).get(nodeId);
+            slot.refuseIf(view, veto != null, "cannot run on " + DataNodes.name(view, nodeId) + ": " + veto);
         }
     }
 
@@ -62,19 +60,19 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
                         && !OperationRun.isExpendable(view, node.getId(), name));
     }
 
-    /** By node, the first reason against the slot or another user of its data. */
-    private Map<String, String> obstacles(DataGroup group) {
-        Map<String, String> obstacles = new HashMap<>();
+    /** By node, the first veto against the slot or one that shares its data. */
+    private Map<String, String> vetoes(DataGroup group) {
+        Map<String, String> vetoes = new HashMap<>();
         Stream.concat(Stream.of(slot.sample(view)), group.samples().stream().filter(task -> !task.getId().isEmpty()))
                 .distinct()
                 .forEach(task -> objections.byNode(view, task)
-                        .forEach((node, found) -> obstacle(group, task, node, found)
-                                .ifPresent(text -> obstacles.putIfAbsent(node, slot.equals(VolumeSlot.of(task)) ? text
+                        .forEach((node, found) -> veto(group, task, node, found)
+                                .ifPresent(text -> vetoes.putIfAbsent(node, slot.equals(VolumeSlot.of(task)) ? text
                                         : "for " + TaskFacts.name(task, "") + ", which shares its data, " + text))));
-        return obstacles;
+        return vetoes;
     }
 
-    private Optional<String> obstacle(DataGroup group, Task task, String nodeId, List<Objection> found) {
+    private Optional<String> veto(DataGroup group, Task task, String nodeId, List<Objection> found) {
         return Stream.concat(
                 found.stream().filter(objection -> !objection.filter().equals(Objection.LOCAL_VOLUMES))
                         .map(Objection::text),

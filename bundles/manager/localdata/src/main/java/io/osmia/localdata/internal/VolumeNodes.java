@@ -58,7 +58,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeNodes.class);
 
-    /** Nodes need a moment to call a new leader. */
+    /** How long an order waits for its node, which needs a moment to call a new leader. */
     private static final Duration CONNECTING = Duration.ofSeconds(20);
 
     private static final Duration LONGEST_ORDER = Duration.ofHours(12);
@@ -127,7 +127,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     /** Sends the node its records, without waiting. Each of its reports repeats that. */
     void tell(String nodeId) {
         View view = access.store().view();
-        Collection<LocalData> records = DataUpkeep.toTell(view, nodeId);
+        Collection<LocalData> records = ReportSync.toTell(view, nodeId);
         if (!records.isEmpty()) {
             nodes.await(nodeId, Duration.ZERO).ifPresent(
                     node -> node.send(order(Action.MARK, "").setId(access.ids().next()).addAllCopies(records).build()));
@@ -162,7 +162,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     private ConnectedNode connected(String nodeId, VolumeOrder.Builder order) {
         requireUp(nodeId);
         if (!knowsEnginesAndFiles(nodeId)
-                && !List.of("", DataNodes.engine(access.view(), nodeId)).contains(order.getEngine())) {
+                && !List.of("", ReportedVolumes.engine(access.view(), nodeId)).contains(order.getEngine())) {
             throw failure(nodeId,
                     "it does not use " + order.getEngine() + " now, and is too old to reach its volumes; upgrade it");
         }
@@ -249,7 +249,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
                 if (!ReportedVolumes.isBlank(list) || !DataRecord.copiesOn(view, nodeId()).isEmpty()
                         || !ReportedVolumes.isBlank(ReportedVolumes.REPORTS.get(view, nodeId()))) {
                     access.store().update(access.term(), tx -> {
-                        new DataUpkeep(tx).report(nodeId(), list);
+                        new ReportSync(tx).report(nodeId(), list);
                         return true;
                     });
                 }

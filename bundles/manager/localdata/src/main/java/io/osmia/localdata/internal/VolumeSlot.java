@@ -1,11 +1,13 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.control.Refusal;
+import io.osmia.data.Copy;
 import io.osmia.data.DataMigration;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataSlots;
 import io.osmia.data.DataUse;
+import io.osmia.data.SlotDescriptions;
 import io.osmia.data.StopGate;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
@@ -14,7 +16,6 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -77,7 +78,7 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
     }
 
     public SlotVolumes read(View view) {
-        return DataSlots.describe(view, serviceId, number);
+        return SlotDescriptions.describe(view, serviceId, number);
     }
 
     SlotVolumes stored(View view) {
@@ -107,7 +108,7 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
     Task sample(View view) {
         TaskSpec wanted = spec(view).getTask();
         // During an update, commands are about the writer that waits, whether for a node or on it.
-        Comparator<Task> waitingFirst = Comparator.comparing((Task task) -> !DataUse.of(view, task).isUser())
+        Comparator<Task> waitingFirst = Comparator.comparing((Task task) -> !DataUse.of(view, task).isRecorded())
                 .thenComparing(Rejections::isOnNode).thenComparing(TaskFacts::isRunning);
         if (tasks(view, TaskFacts::isAlive).stream().min(waitingFirst)
                 .orElse(null) instanceof Task task) {
@@ -122,8 +123,8 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
     }
 
     /** The slot's current copies with these names. */
-    List<LocalData> homes(View view, Collection<String> names) {
-        return names.stream().flatMap(name -> new DataRecord(view, name).usedBy(name(view)).stream()).toList();
+    List<Copy> homes(View view, Collection<String> names) {
+        return names.stream().flatMap(name -> new DataRecord(view, name).homeOf(name(view)).stream()).toList();
     }
 
     /** As {@link #read}, for a command. */
@@ -132,7 +133,7 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
         if (stored(view).getVolumesCount() == 0 && tasks(view, _ -> true).isEmpty()) {
             throw Refusal.notFound("slot", name(view)).exception();
         }
-        refuseIf(view, !use(view).isUser(), spec(view).hasReplicated()
+        refuseIf(view, !use(view).isRecorded(), spec(view).hasReplicated()
                 ? "has no writable named local volume, or a disposable one; a folder needs osmia.volumes=stay"
                 : "is no slot of a replicated service");
         return read(view);

@@ -1,7 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.containment.CallTracker;
-import io.osmia.data.DataScheduling;
+import io.osmia.data.NodeFit;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.NodeState;
@@ -14,18 +14,18 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Answers the questions of {@link DataScheduling} with the scheduler's filters. */
+/** Answers the questions of the placement of local data with the scheduler's filters. */
 record DataFit(ConstraintCompiler plugins, CallTracker tracker, Function<String, Optional<NodeState>> nodes,
-        BiFunction<Task, NodeState, List<Objection>> objections) implements DataScheduling.Nodes {
+        BiFunction<Task, NodeState, List<Objection>> objections) implements NodeFit {
 
     /** The filters that a machine fails while it boots, or until it has made room. */
     private static final Set<String> TEMPORARY = Set.of("executor", "network", DiskFilter.NAME);
 
     @Override
-    public Optional<DataScheduling.Obstacle> obstacle(Task task, String nodeId) {
+    public Optional<NodeFit.Veto> veto(Task task, String nodeId) {
         List<Objection> found = nodes.apply(nodeId).map(node -> objections.apply(task, node)).orElse(List.of());
         boolean temporary = found.stream().anyMatch(objection -> TEMPORARY.contains(objection.filter()));
-        return found.stream().findFirst().map(first -> new DataScheduling.Obstacle(first.text(), temporary));
+        return found.stream().findFirst().map(first -> new NodeFit.Veto(first.text(), temporary));
     }
 
     @Override

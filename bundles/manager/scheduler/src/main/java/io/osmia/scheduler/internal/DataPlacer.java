@@ -3,7 +3,7 @@ package io.osmia.scheduler.internal;
 import io.osmia.data.DataPlacement.Anywhere;
 import io.osmia.data.DataPlacement.OnNode;
 import io.osmia.data.DataPlacement.Wait;
-import io.osmia.data.DataScheduling;
+import io.osmia.data.DataRound;
 import io.osmia.scheduler.internal.filter.DataFilter;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
@@ -21,14 +21,14 @@ import java.util.function.BiFunction;
  * @param confirm places a task on the node with this id
  * @param strategy places tasks on the nodes that pass the filter
  */
-record DataPlacer(DataScheduling data, DataFit fit, BiFunction<Task, String, Optional<Decision>> confirm,
+record DataPlacer(DataRound data, DataFit fit, BiFunction<Task, String, Optional<Decision>> confirm,
         BiFunction<List<Task>, DataFilter, List<Decision>> strategy) {
 
     List<Decision> place(List<Task> tasks) {
         List<Decision> decisions = new ArrayList<>();
         Map<Anywhere, List<Task>> free = new LinkedHashMap<>();
         for (Task task : tasks) {
-            DataScheduling.Answer answer = data.place(task, fit);
+            DataRound.Answer answer = data.place(task, fit);
             switch (answer.placement()) {
                 case Anywhere anywhere -> free.computeIfAbsent(anywhere, _ -> new ArrayList<>()).add(answer.task());
                 case OnNode home -> confirm.apply(answer.task(), home.nodeId()).ifPresent(decisions::add);

@@ -1,7 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import com.google.protobuf.Timestamp;
-import io.osmia.data.DataScheduling;
+import io.osmia.data.DataAssignment;
 import io.osmia.model.VolumeWait;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
 import io.osmia.scheduler.internal.preemption.Room;
@@ -49,7 +49,7 @@ sealed interface Decision {
         if (!makeRoom(tx, changed)) {
             return false;
         }
-        tx.update(Table.TASKS, DataScheduling.record(tx, decided, changed.build()));
+        tx.update(Table.TASKS, DataAssignment.record(tx, decided, changed.build()));
         return true;
     }
 
@@ -90,7 +90,7 @@ sealed interface Decision {
             @Nullable Node node = tx.get(Table.NODES, task.getNodeId());
             return node != null
                     && node.getMeta().getVersion().getIndex() == nodeVersion
-                    && DataScheduling.holds(tx, task)
+                    && DataAssignment.holds(tx, task)
                     && task.getVolumesList().stream()
                             .allMatch(volume -> isUsable(tx.get(Table.VOLUMES, volume.getId())));
         }
@@ -115,7 +115,7 @@ sealed interface Decision {
 
         @Override
         public boolean holds(Tx tx) {
-            return DataScheduling.holds(tx, task);
+            return DataAssignment.holds(tx, task);
         }
 
         @Override

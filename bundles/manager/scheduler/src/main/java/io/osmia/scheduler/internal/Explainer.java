@@ -7,6 +7,7 @@ import io.osmia.data.DataPlacement;
 import io.osmia.data.DataPlacement.Anywhere;
 import io.osmia.data.DataPlacement.OnNode;
 import io.osmia.data.DataPlacement.Wait;
+import io.osmia.data.DataRound;
 import io.osmia.data.DataScheduling;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.Rejections;
@@ -67,7 +68,7 @@ final class Explainer {
         if (task.getNodeId().isEmpty() && DataScheduling.binds(view, task)) {
             DataFit fit = new DataFit(plugins, tracker, id -> Optional.ofNullable(states.get(id)),
                     (_, node) -> objections.getOrDefault(node.id(), List.of()));
-            DataPlacement placement = new DataScheduling(view).place(task, fit).placement();
+            DataPlacement placement = new DataRound(view).place(task, fit).placement();
             objections.replaceAll((node, found) -> Stream.concat(found.stream(),
                     dataReasons(view, placement, Objects.requireNonNull(states.get(node)), found).stream()
                             .map(text -> new Objection(Objection.LOCAL_VOLUMES, text)))

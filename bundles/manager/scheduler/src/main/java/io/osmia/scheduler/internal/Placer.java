@@ -4,6 +4,7 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.data.DataRound;
 import io.osmia.data.DataScheduling;
 import io.osmia.model.Rejections;
 import io.osmia.scheduler.FormerNodes;
@@ -64,7 +65,7 @@ final class Placer {
     private final Shortlists shortlists;
     /** The use of volumes, including the tasks placed in this round; null between rounds. */
     private @Nullable VolumeUse volumes;
-    private @Nullable DataScheduling localData;
+    private @Nullable DataRound localData;
     private @Nullable Preemption preemption;
     private final RefusalCache refusals = new RefusalCache();
 
@@ -82,7 +83,7 @@ final class Placer {
     /** Begins a round, in which each call of {@link #place} or {@link #confirm} knows the decisions of the earlier ones. */
     void begin(View view, TentativePlacement tentative) {
         refusals.clear();
-        localData = new DataScheduling(view);
+        localData = new DataRound(view);
         volumes = VolumeUse.of(view);
         preemption = new Preemption(view, tentative, priorities);
     }

@@ -1,5 +1,6 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.Copy;
 import io.osmia.data.DataAssignment;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataScheduling;
@@ -25,21 +26,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The edits that bring the records up to date with the tasks and the spec of a slot. */
-final class SlotUpkeep {
+final class SlotSync {
 
-    private SlotUpkeep() {}
+    private SlotSync() {}
 
     static List<Edit> of(View view, Task task) {
         if (ContainerTasks.is(task)) {
             return ContainerTasks.record(task).getVolumesList().stream()
                     .map(name -> Edit.of("data of container", task.getId(),
-                            tx -> new DataUpkeep(tx).mountedByContainer(task.getNodeId(), name)))
+                            tx -> new ReportSync(tx).mountedByContainer(task.getNodeId(), name)))
                     .toList();
         }
         List<Edit> edits = new ArrayList<>();
         if (!written(view, task).isEmpty()) {
             edits.add(Edit.of("data of task", task.getId(), tx -> written(tx, task)
-                    .forEach(copy -> DataRecord.change(tx, copy.getName(), record -> record.put(copy.toBuilder())))));
+                    .forEach(copy -> DataRecord.change(tx, copy.name(), record -> record.put(copy)))));
         }
         if (!unrecorded(view, task.getId()).isEmpty()) {
             edits.add(Edit.of("new data of task", task.getId(), tx -> {
@@ -53,23 +54,23 @@ final class SlotUpkeep {
     }
 
     /** The copies that change because of the task. It may have run although its node has only reported its stop. */
-    private static List<LocalData> written(View view, Task task) {
+    private static List<Copy> written(View view, Task task) {
         TaskState state = task.getStatus().getState();
         if (task.getStatus().getStateValue() < TaskState.STARTING_VALUE || Rejections.byNode(task)) {
             return List.of();
         }
         boolean hasRun = state == TaskState.RUNNING || state == TaskState.COMPLETE || state == TaskState.FAILED;
-        List<LocalData> changed = new ArrayList<>();
+        List<Copy> changed = new ArrayList<>();
         for (LocalData claimed : DataClaims.of(task).getCopiesList()) {
-            if (new DataRecord(view, claimed.getName()).on(task.getNodeId()).orElse(null) instanceof LocalData copy) {
-                LocalData.Builder next = copy.toBuilder().setWritten(true);
-                if (hasRun && copy.getEvidence() == Evidence.NOTHING && !NamedVolumes.isFolder(copy.getName())
-                        && claimed.getGeneration() == copy.getGeneration()
+            if (new DataRecord(view, claimed.getName()).on(task.getNodeId()).orElse(null) instanceof Copy copy) {
+                Copy next = copy.written();
+                if (hasRun && copy.observed() == Evidence.NOTHING && !NamedVolumes.isFolder(copy.name())
+                        && claimed.getGeneration() == copy.generation()
                         && view.get(Table.SERVICES, task.getServiceId()) != null) {
-                    next.setEvidence(Evidence.EXISTS);
+                    next = next.observedAs(Evidence.EXISTS);
                 }
-                if (!next.build().equals(copy)) {
-                    changed.add(next.build());
+                if (!next.equals(copy)) {
+                    changed.add(next);
                 }
             }
         }
@@ -85,7 +86,7 @@ final class SlotUpkeep {
         }
         DataUse use = DataUse.of(view, task);
         return use.written().stream()
-                .filter(name -> use.isUser()
+                .filter(name -> use.isRecorded()
                         && (!use.hasUsed(view, name) || isApart(view, use, name) || remainsElsewhere(view, use, name)))
                 .filter(name -> !startsBesideWriter(view, use, name)).toList();
     }
@@ -106,8 +107,8 @@ final class SlotUpkeep {
             return false;
         }
         DataRecord record = new DataRecord(view, name);
-        return Stream.concat(record.usedBy(use.user()).stream(), record.missedBy(use.user()).stream())
-                .noneMatch(copy -> copy.getNodeId().equals(nodeId));
+        return Stream.concat(record.homeOf(use.slotName()).stream(), record.conflictsOf(use.slotName()).stream())
+                .noneMatch(copy -> copy.nodeId().equals(nodeId));
     }
 
     /**
@@ -119,8 +120,8 @@ final class SlotUpkeep {
         if (!TaskFacts.isRunning(task) || !use.hasHome() || view.get(Table.NODES, task.getNodeId()) == null) {
             return false;
         }
-        return new DataRecord(view, name).usedBy(use.user()).orElse(null) instanceof LocalData current
-                && !current.getNodeId().equals(task.getNodeId()) && current.getWritten() && current.getUsersCount() == 1
+        return new DataRecord(view, name).homeOf(use.slotName()).orElse(null) instanceof Copy current
+                && !current.nodeId().equals(task.getNodeId()) && current.isWritten() && current.slots().size() == 1
                 && VolumeSlot.of(task).tasks(view, TaskFacts::isAlive).size() == 1;
     }
 
@@ -152,11 +153,11 @@ final class SlotUpkeep {
         }));
     }
 
-    /** The record may have evicted the tasks of other services, so it outlives its own until they have ended. */
+    /** Whether the slot's record can go. It outlives its service until the tasks that it has evicted have ended. */
     private static boolean isOver(View view, VolumeSlot slot) {
         SlotVolumes stored = slot.stored(view);
         // The restart of a slot without local data has left its record.
-        boolean unused = stored.getVolumesCount() == 0 && !stored.hasOperation() && !slot.use(view).isUser();
+        boolean unused = stored.getVolumesCount() == 0 && !stored.hasOperation() && !slot.use(view).isRecorded();
         return (unused || DataUse.policy(view, slot.serviceId()) == VolumePolicy.DISPOSABLE)
                 && stored.getEvictedTaskIdsCount() == 0;
     }

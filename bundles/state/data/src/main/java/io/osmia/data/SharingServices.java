@@ -4,7 +4,6 @@ import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The services that share local data, and the placements of one round that the view does not show yet. */
-final class DataPartners {
+final class SharingServices {
 
     private record Reservation(String serviceId, String nodeId, String name) {}
 
@@ -33,9 +32,9 @@ final class DataPartners {
     private final Map<String, String> nodeByService = new HashMap<>();
 
     /** The first slots of the services, by the names that one of them writes. Made at the first use. */
-    private @Nullable Map<String, List<DataUse>> users;
+    private @Nullable Map<String, List<DataUse>> byVolume;
 
-    DataPartners(View view) {
+    SharingServices(View view) {
         this.view = view;
     }
 
@@ -44,12 +43,12 @@ final class DataPartners {
     }
 
     /** Keeps the other replicas from the copy. */
-    void reserve(DataUse use, LocalData copy) {
-        reserved.add(new Reservation(use.task().getServiceId(), copy.getNodeId(), copy.getName()));
+    void reserve(DataUse use, Copy copy) {
+        reserved.add(new Reservation(use.task().getServiceId(), copy.nodeId(), copy.name()));
     }
 
-    boolean isReserved(DataUse use, LocalData copy) {
-        return reserved.contains(new Reservation(use.task().getServiceId(), copy.getNodeId(), copy.getName()));
+    boolean isReserved(DataUse use, Copy copy) {
+        return reserved.contains(new Reservation(use.task().getServiceId(), copy.nodeId(), copy.name()));
     }
 
     /** The other services that share data with the task, directly or through each other; the nearest first. */
@@ -58,7 +57,7 @@ final class DataPartners {
         Set<String> services = new HashSet<>(Set.of(use.task().getServiceId()));
         for (int i = 0; i < found.size() && !use.spreads(); i++) {
             for (String name : found.get(i).names()) {
-                for (DataUse other : users().getOrDefault(name, List.of())) {
+                for (DataUse other : byVolume().getOrDefault(name, List.of())) {
                     if (services.add(other.task().getServiceId())) {
                         found.add(other);
                     }
@@ -68,7 +67,7 @@ final class DataPartners {
         return found.subList(1, found.size());
     }
 
-    boolean allFit(DataUse use, DataScheduling.Nodes nodes, String nodeId) {
+    boolean allFit(DataUse use, NodeFit nodes, String nodeId) {
         return of(use).stream().allMatch(other -> nodes.meetsConstraints(other.task(), nodeId));
     }
 
@@ -77,7 +76,7 @@ final class DataPartners {
         return of(use).stream().anyMatch(other -> !other.spreads() && taskNodes(other).contains(nodeId));
     }
 
-    /** The nodes of the partners' tasks, and then those of their further data. */
+    /** The nodes of the sharing services' tasks, and then those of their other data. */
     SequencedSet<String> nodes(DataUse use) {
         SequencedSet<String> nodes = new LinkedHashSet<>();
         SortedSet<String> further = new TreeSet<>();
@@ -89,15 +88,15 @@ final class DataPartners {
         for (String name : further) {
             DataRecord record = new DataRecord(view, name);
             Stream.concat(record.copies().stream(), record.unrecorded().stream())
-                    .filter(copy -> copy.getState() == State.CURRENT && !record.isVoid(copy))
-                    .forEach(copy -> nodes.add(copy.getNodeId()));
+                    .filter(copy -> copy.state() == State.CURRENT && !record.isNeverMounted(copy))
+                    .forEach(copy -> nodes.add(copy.nodeId()));
         }
         return nodes;
     }
 
     /** The nodes on which the service has tasks that are not about to leave. */
-    private List<String> taskNodes(DataUse partner) {
-        String service = partner.task().getServiceId();
+    private List<String> taskNodes(DataUse other) {
+        String service = other.task().getServiceId();
         List<String> nodes = new ArrayList<>(Stream.ofNullable(nodeByService.get(service)).toList());
         for (Task task : view.find(Table.TASKS, By.service(service))) {
             if (TaskFacts.isAlive(task) && !DataScheduling.isEvicted(view, task)
@@ -110,8 +109,8 @@ final class DataPartners {
         return nodes;
     }
 
-    private Map<String, List<DataUse>> users() {
-        if (users == null) {
+    private Map<String, List<DataUse>> byVolume() {
+        if (byVolume == null) {
             Map<String, List<DataUse>> index = new HashMap<>();
             Set<String> written = new HashSet<>();
             for (Service service : view.find(Table.SERVICES, By.ALL)) {
@@ -120,8 +119,8 @@ final class DataPartners {
                 written.addAll(use.written());
             }
             index.keySet().retainAll(written);
-            users = index;
+            byVolume = index;
         }
-        return users;
+        return byVolume;
     }
 }
