@@ -32,6 +32,9 @@
     <module>bundles/base/text</module>
     <module>bundles/base/transport</module>
     <module>bundles/base/csi</module>
+    <module>bundles/base/convergence</module>
+    <module>bundles/base/restic</module>
+    <module>bundles/base/loops</module>
     <module>bundles/base/http</module>
     <module>bundles/base/wire</module>
     <module>bundles/base/model</module>

@@ -59,8 +59,10 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-convergence</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-csi</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-loops</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-metrics</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dashboard</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId></dependency>
@@ -78,6 +80,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugins</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-proxy</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-restic</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>

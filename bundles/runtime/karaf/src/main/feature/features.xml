@@ -47,6 +47,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-localdata/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-containment/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-control/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-convergence/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-csi/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-dashboard/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-dispatcher/${project.version}</bundle>
@@ -58,6 +59,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-lib-okhttp/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-lib-ratis/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-listener/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-loops/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-metrics/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-model/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-network/${project.version}</bundle>
@@ -68,6 +70,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-plugins/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-proxy/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-raft/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-restic/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-roles/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-settings/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-scheduler/${project.version}</bundle>

@@ -2,7 +2,7 @@ package io.osmia.launcher;
 
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.network.Finding;
-import io.osmia.network.NetworkChecks;
+import io.osmia.network.diagnosis.Diagnosis;
 import io.osmia.text.HostPort;
 import io.osmia.text.Terminal;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class Doctor {
                 .isPresent();
         List<Integer> ports = worker ? List.of() : ports();
         String tunnel = setting("io.osmia.network", "wireguard.port", "0");
-        findings.addAll(NetworkChecks.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0));
+        findings.addAll(Diagnosis.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0));
         boolean networks = findings.stream().noneMatch(finding -> finding.subject().equals("networks"));
         Optional<RunningNode> running = RunningNode.of(stateDir);
         if (running.isEmpty()) {
@@ -75,9 +75,9 @@ final class Doctor {
         checkEngine();
         checkJava();
         for (String subject : Stream
-                .concat(NetworkChecks.SUBJECTS.stream(), Stream.of("managers", "clock", "engine", "java"))
+                .concat(Diagnosis.SUBJECTS.stream(), Stream.of("managers", "clock", "engine", "java"))
                 .toList()) {
-            print(subject, networks || !NetworkChecks.SUBJECTS.contains(subject) ? "ok" : "not checked");
+            print(subject, networks || !Diagnosis.SUBJECTS.contains(subject) ? "ok" : "not checked");
         }
         running.ifPresent(node -> findings.addAll(new Protection(Path.of("/"), node.process().pid()).findings()));
         print(Protection.SUBJECT, running.isPresent() ? "ok" : "not checked");

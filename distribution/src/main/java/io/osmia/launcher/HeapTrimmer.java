@@ -1,6 +1,6 @@
 package io.osmia.launcher;
 
-import io.osmia.roles.loops.RunningTime;
+import io.osmia.loops.RunningTime;
 import java.time.Duration;
 
 /**

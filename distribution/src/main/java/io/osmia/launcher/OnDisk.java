@@ -5,7 +5,7 @@ import io.osmia.embed.flags.UsageException;
 import io.osmia.model.UnlockKey;
 import io.osmia.raft.StateException;
 import io.osmia.settings.node.NodeSetting;
-import io.osmia.shell.OfflineCommand;
+import io.osmia.shell.offline.OfflineCommand;
 import io.osmia.text.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;

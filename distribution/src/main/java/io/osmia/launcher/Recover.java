@@ -1,10 +1,10 @@
 package io.osmia.launcher;
 
-import io.osmia.ca.OfflineKeys;
+import io.osmia.ca.node.OfflineKeys;
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.embed.flags.UsageException;
-import io.osmia.raft.OfflineRecovery;
 import io.osmia.raft.OfflineState;
+import io.osmia.raft.node.OfflineRecovery;
 import io.osmia.roles.LogKeys;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
 package io.osmia.launcher;
 
-import io.osmia.ca.RestoredNode;
+import io.osmia.ca.node.RestoredNode;
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.embed.flags.UsageException;
 import io.osmia.model.AgeKey;
 import io.osmia.model.BackupFile;
 import io.osmia.model.ObjectIds;
 import io.osmia.raft.Backup;
-import io.osmia.raft.OfflineRecovery;
-import io.osmia.shell.OfflineCommand;
+import io.osmia.raft.node.OfflineRecovery;
+import io.osmia.restic.ResticSnapshot;
+import io.osmia.shell.offline.OfflineCommand;
 import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import io.osmia.text.VisibleText;
-import io.osmia.transport.ResticSnapshot;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

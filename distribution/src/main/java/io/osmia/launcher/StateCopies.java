@@ -1,10 +1,10 @@
 package io.osmia.launcher;
 
 import io.osmia.embed.flags.UsageException;
+import io.osmia.restic.ResticProcess;
+import io.osmia.restic.ResticSnapshot;
 import io.osmia.settings.ResticVariables;
 import io.osmia.text.FileErrors;
-import io.osmia.transport.ResticProcess;
-import io.osmia.transport.ResticSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

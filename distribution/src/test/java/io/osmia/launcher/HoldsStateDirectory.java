@@ -1,6 +1,6 @@
 package io.osmia.launcher;
 
-import io.osmia.raft.StateDirectory;
+import io.osmia.raft.node.StateDirectory;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 

@@ -2,7 +2,7 @@ package io.osmia.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.osmia.ca.NodeCertificates;
+import io.osmia.ca.node.NodeCertificates;
 import io.osmia.embed.flags.FlagRules;
 import io.osmia.embed.flags.UsageException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.osmia.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.shell.OfflineCommand;
+import io.osmia.shell.offline.OfflineCommand;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;

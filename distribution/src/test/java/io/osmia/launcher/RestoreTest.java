@@ -2,12 +2,12 @@ package io.osmia.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
-import io.osmia.ca.RootCa;
+import io.osmia.ca.root.RootCa;
 import io.osmia.raft.Backup;
 import io.osmia.raft.RaftIdentity;
-import io.osmia.raft.RaftState;
-import io.osmia.raft.StateDirectory;
-import io.osmia.store.StoreMachine;
+import io.osmia.raft.node.RaftState;
+import io.osmia.raft.node.StateDirectory;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.osmia.Transaction;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.StoreAction;

@@ -55,10 +55,12 @@ class LayersTest {
             uses("checks", "api"),
             uses("settings", "api", "model", "templates", "text"),
             uses("templates", "model"),
-            uses("transport", "api", "roles"),
+            uses("convergence", "model", "settings"),
+            uses("loops", "roles"),
+            uses("transport", "api", "loops", "roles"),
             uses("ca", "api"),
             uses("csi", "transport"),
-            uses("containment", "roles"),
+            uses("containment", "loops", "roles"),
             uses("http", "roles", "text", "transport"),
             // The constraint enforcer and global services use the scheduler's placement rules.
             uses("orchestrator", "scheduler"),
@@ -227,7 +229,7 @@ class LayersTest {
                         "io.grpc..", "io.netty..", "com.google.protobuf..", "com.google.gson..",
                         "com.google.common.util.concurrent",
                         "io.osmia.api..", "io.osmia.client..", "io.osmia.model..", "io.osmia.settings..",
-                        "io.osmia.text..",
+                        "io.osmia.convergence..", "io.osmia.text..",
                         "io.osmia.transport..",
                         "io.osmia.wire..")
                 .check(OsmiaClasses.ALL);

@@ -6,7 +6,7 @@ import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.WatchedAttempts;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftIdentity;
-import io.osmia.raft.RaftNode;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.scheduler.internal.Scheduler;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.PluginSet;

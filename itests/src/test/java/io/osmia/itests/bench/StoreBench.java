@@ -2,12 +2,12 @@ package io.osmia.itests.bench;
 
 import io.osmia.model.ObjectIds;
 import io.osmia.store.By;
-import io.osmia.store.LocalStore;
-import io.osmia.store.StoreMachine;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.CountingIds;
+import io.osmia.store.machine.LocalStore;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.osmia.Transaction;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ContainerSpec;

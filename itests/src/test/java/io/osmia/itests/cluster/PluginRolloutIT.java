@@ -20,7 +20,7 @@ import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.VendorProject;
 import io.osmia.shell.Shell;
-import io.osmia.shell.Surroundings;
+import io.osmia.shell.process.Surroundings;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.CreateServiceRequest;

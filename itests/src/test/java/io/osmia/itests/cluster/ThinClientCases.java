@@ -3,7 +3,7 @@ package io.osmia.itests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
-import io.osmia.shell.ExitCode;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.transport.UnixSockets;
 import java.io.IOException;
 import java.nio.file.Files;

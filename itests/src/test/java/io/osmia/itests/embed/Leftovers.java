@@ -25,7 +25,7 @@ record Leftovers(List<String> threads, List<String> objects, long heapKiB, long 
                     + "|ForkJoinPool.*|VirtualThread-unblocker|.*Poller.*|timer\\d+");
 
     private static final Set<String> OF_A_NODE = Set.of("org.apache.felix.framework.Felix",
-            "org.apache.felix.framework.BundleWiringImpl$BundleClassLoader", "io.osmia.raft.RaftNode",
+            "org.apache.felix.framework.BundleWiringImpl$BundleClassLoader", "io.osmia.raft.node.RaftNode",
             "org.apache.ratis.server.impl.RaftServerImpl", "io.osmia.tck.FakeExecutor");
 
     static Leftovers now(Path scratch) throws IOException, JMException {

@@ -6,7 +6,7 @@ import io.osmia.itests.harness.HostProcesses;
 import io.osmia.itests.harness.HostProcesses.Identity;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Services;
-import io.osmia.raft.StateDirectory;
+import io.osmia.raft.node.StateDirectory;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -48,7 +48,7 @@ class ClassPathIT {
                 command.classPath().stream().filter(jar -> !jar.endsWith("osmia-raft.jar")).toList(),
                 command.mainClass());
 
-        assertThat(missing(less)).contains("io.osmia.embed.EmbeddedNode needs io.osmia.raft.StateDirectory");
+        assertThat(missing(less)).contains("io.osmia.embed.EmbeddedNode needs io.osmia.raft.node.StateDirectory");
     }
 
     /**

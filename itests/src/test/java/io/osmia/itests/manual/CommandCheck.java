@@ -2,10 +2,10 @@ package io.osmia.itests.manual;
 
 import io.osmia.client.connect.NotReachableException;
 import io.osmia.itests.harness.Distribution;
-import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.addon.AddedCommands;
 import io.osmia.shell.internal.command.CommandContext;
-import io.osmia.shell.internal.command.CommandTree;
+import io.osmia.shell.internal.tree.CommandTree;
+import io.osmia.shell.process.Surroundings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.InstantSource;

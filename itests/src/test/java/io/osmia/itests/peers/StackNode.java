@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.harness.Distribution.Result;
 import io.osmia.itests.harness.Node;
 import io.osmia.shell.Shell;
-import io.osmia.shell.Surroundings;
+import io.osmia.shell.process.Surroundings;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ConfigSpec;
 import io.osmia.wire.swarmkit.ListConfigsRequest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Prepared;
 import io.osmia.shell.Shell;
-import io.osmia.shell.Surroundings;
+import io.osmia.shell.process.Surroundings;
 import io.osmia.stack.Stack;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;

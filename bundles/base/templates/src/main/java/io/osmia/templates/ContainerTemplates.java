@@ -1,7 +1,6 @@
 package io.osmia.templates;
 
 import io.osmia.model.SecretVariables;
-import io.osmia.templates.internal.Budget;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Mount;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,5 @@
 package io.osmia.templates;
 
-import io.osmia.templates.internal.Budget;
-import io.osmia.templates.internal.Checker;
-import io.osmia.templates.internal.Evaluation;
-import io.osmia.templates.internal.Fault;
-import io.osmia.templates.internal.Parser;
-import io.osmia.templates.internal.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.osmia.dashboard;
 
 import com.google.protobuf.ByteString;
-import io.osmia.stack.FileSource;
-import io.osmia.stack.StackInput;
 import io.osmia.stack.StackOperation;
+import io.osmia.stack.model.FileSource;
+import io.osmia.stack.model.StackInput;
 import io.osmia.transport.memory.MemoryLease;
 import java.io.IOException;
 import java.io.InputStream;

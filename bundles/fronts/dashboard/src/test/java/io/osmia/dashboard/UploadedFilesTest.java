@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.osmia.stack.Stack;
-import io.osmia.stack.StackException;
+import io.osmia.stack.model.StackException;
 import io.osmia.transport.memory.MemoryBudget;
 import io.osmia.transport.memory.MemoryLease;
 import io.osmia.transport.memory.MemoryShare;

@@ -1,10 +1,5 @@
 package io.osmia.importer;
 
-import io.osmia.importer.internal.LogKeys;
-import io.osmia.importer.internal.Replay;
-import io.osmia.importer.internal.SnapshotFiles;
-import io.osmia.importer.internal.StackSelection;
-import io.osmia.importer.internal.WalFiles;
 import io.osmia.wire.swarmkit.StoreSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;

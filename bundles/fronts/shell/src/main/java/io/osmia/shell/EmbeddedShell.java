@@ -5,15 +5,16 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.shell.internal.addon.AddedCommands;
 import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandMemory;
-import io.osmia.shell.internal.command.CommandRunner;
-import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.PluginLookup;
 import io.osmia.shell.internal.completion.Completion;
 import io.osmia.shell.internal.filter.PipeFilters;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.DockerWords;
+import io.osmia.shell.internal.tree.CommandRunner;
+import io.osmia.shell.internal.tree.CommandTree;
+import io.osmia.shell.internal.tree.PluginLookup;
+import io.osmia.shell.process.Surroundings;
 import io.osmia.wire.ClientRole;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -77,7 +78,7 @@ public final class EmbeddedShell {
         return DockerWords.question(typed, commands);
     }
 
-    /** Runs a command and returns its {@link ExitCode}. Interrupting the thread ends the command. */
+    /** Runs a command and returns its {@code ExitCode}. Interrupting the thread ends the command. */
     public int run(PipeStage stage, String... words) {
         PrintStream err = stage.columns().isPresent()
                 ? new AtTerminal.Screen(stage.err(), true)

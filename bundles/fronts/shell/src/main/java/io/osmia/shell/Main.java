@@ -4,6 +4,7 @@ import io.osmia.client.connect.Connections;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.AtTerminal.Screen;
 import io.osmia.shell.internal.thin.ThinClient;
+import io.osmia.shell.process.Surroundings;
 import io.osmia.text.Terminal;
 import java.io.BufferedOutputStream;
 import java.io.File;

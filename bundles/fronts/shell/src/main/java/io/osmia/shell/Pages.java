@@ -1,7 +1,7 @@
 package io.osmia.shell;
 
-import io.osmia.shell.internal.pages.NodeFlags;
-import io.osmia.shell.internal.pages.PageWriter;
+import io.osmia.shell.internal.tree.NodeFlags;
+import io.osmia.shell.internal.tree.PageWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,6 @@
 package io.osmia.shell;
 
-import io.osmia.shell.internal.filter.TableSource;
+import io.osmia.shell.internal.text.TableSource;
 import io.osmia.shell.internal.text.TextTable;
 import java.io.FilterInputStream;
 import java.io.IOException;

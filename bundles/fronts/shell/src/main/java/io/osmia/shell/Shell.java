@@ -2,8 +2,9 @@ package io.osmia.shell;
 
 import io.grpc.Channel;
 import io.osmia.shell.internal.command.CommandContext;
-import io.osmia.shell.internal.command.CommandRunner;
 import io.osmia.shell.internal.thin.ThinCall;
+import io.osmia.shell.internal.tree.CommandRunner;
+import io.osmia.shell.process.Surroundings;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.SslContext;
 import io.osmia.client.connect.Connections;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.process.Surroundings;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.ListPluginsResponse;

@@ -3,6 +3,7 @@ package io.osmia.stack;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.StackException;
 import io.osmia.text.Nearest;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -38,7 +39,7 @@ record ChosenServices(Set<String> left) {
         }
         Set<String> left = new HashSet<>();
         for (String key : choice.keepsInactive() ? keys : services.map().keySet()) {
-            left.add(Stacks.serviceName(namespace.name(), key));
+            left.add(namespace.serviceName(key));
         }
         left.removeAll(names);
         return new ChosenServices(left);

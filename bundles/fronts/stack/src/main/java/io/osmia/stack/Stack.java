@@ -1,6 +1,5 @@
 package io.osmia.stack;
 
-import io.osmia.stack.internal.mounts.StackChecksum;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.model.ImageReference;
@@ -9,6 +8,7 @@ import io.osmia.stack.internal.compose.ComposeFiles;
 import io.osmia.stack.internal.compose.ProjectFiles;
 import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.mounts.ClusterFacts;
+import io.osmia.stack.internal.mounts.StackChecksum;
 import io.osmia.stack.internal.project.NodeFacts;
 import io.osmia.stack.internal.project.Project;
 import io.osmia.stack.internal.project.ProjectDeployment;
@@ -21,6 +21,11 @@ import io.osmia.stack.internal.translate.Translation;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.YamlWriter;
+import io.osmia.stack.model.DeployOptions;
+import io.osmia.stack.model.ImageBuild;
+import io.osmia.stack.model.StackChange;
+import io.osmia.stack.model.StackException;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Map;
@@ -169,14 +174,16 @@ public final class Stack {
         Findings findings = new Findings(warnings);
         OsmiaClient leader = client.linearizable();
         if (!input.compose()) {
-            return new StackDiff(leader, chosen.in(specs), chosen.left(), options, findings).changes();
+            return new StackChanges(
+                    new StackDiff(leader, chosen.in(specs), chosen.left(), options, findings).changes());
         }
         NodeEngines engines = NodeEngines.of(leader);
         ProjectDeployment deployment = deployment(options, ClusterFacts.of(leader, engines, namespace),
                 NodeFacts.of(leader, engines, namespace), ProjectRecord.read(leader, namespace), findings);
-        StackChanges changes = new StackDiff(leader, chosen.in(placed(deployment)), chosen.left(), options, findings)
-                .changes(deployment::complete, deployment::recorded);
-        return new StackChanges(changes.changes(), deployment.report(), deployment.imageSupply(leader));
+        List<StackChange> changes =
+                new StackDiff(leader, chosen.in(placed(deployment)), chosen.left(), options, findings)
+                        .changes(deployment::complete, deployment::recorded);
+        return new StackChanges(changes, deployment.report(), deployment.imageSupply(leader));
     }
 
     /**

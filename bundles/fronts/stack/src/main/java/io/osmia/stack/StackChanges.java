@@ -3,6 +3,7 @@ package io.osmia.stack;
 import io.osmia.client.OsmiaClient;
 import io.osmia.stack.internal.deploy.Submission;
 import io.osmia.stack.internal.deploy.Writer;
+import io.osmia.stack.model.StackChange;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.util.List;

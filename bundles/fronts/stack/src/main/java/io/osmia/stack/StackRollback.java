@@ -7,6 +7,8 @@ import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.stack.model.StackChange;
+import io.osmia.stack.model.StackException;
 import io.osmia.wire.osmia.StackRevision;
 import io.osmia.wire.osmia.StackServiceChange;
 import io.osmia.wire.osmia.TrialRequest;
@@ -96,7 +98,7 @@ public final class StackRollback {
                 ServiceWrites.rollbackOrder(changes.stream().map(StackChange::write).toList(),
                         List.copyOf(wanted.values()),
                         name -> client.services().handle(name).tasks())));
-        return StackDiff.checked(client, changes, new Findings(warnings));
+        return new StackChanges(StackDiff.checked(client, changes, new Findings(warnings)));
     }
 
     private Map<String, Service> services() {

@@ -11,6 +11,9 @@ import io.osmia.stack.internal.project.ProjectRecord;
 import io.osmia.stack.internal.spec.Exporter;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.NormalForm;
+import io.osmia.stack.model.StackChange;
+import io.osmia.stack.model.StackException;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.UpdateCode;
@@ -18,7 +21,6 @@ import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ListConfigsRequest;
 import io.osmia.wire.swarmkit.ListSecretsRequest;
-import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.RemoveNetworkRequest;
 import io.osmia.wire.swarmkit.SecretReference;
@@ -58,8 +60,7 @@ public final class Stacks {
 
     /** The name in the cluster of the service with this key in a Compose file. */
     public static String serviceName(String stack, String key) {
-        Namespace namespace = new Namespace(stack);
-        return namespace.scoped(namespace.serviceKey(key));
+        return new Namespace(stack).serviceName(key);
     }
 
     /**
@@ -109,9 +110,7 @@ public final class Stacks {
 
     /** Includes the tasks of removed services that have not stopped yet. */
     public List<Task> tasks(String stack) {
-        return client.control().listTasks(ListTasksRequest.newBuilder()
-                .setFilters(ListTasksRequest.Filters.newBuilder().putAllLabels(new Namespace(stack).filter()))
-                .build()).getTasksList();
+        return new StoredStack(client, new Namespace(stack)).tasks();
     }
 
     /** Removes services, secrets, configs and networks. Volumes stay, and so do the configs with the places of folders and the {@link ProjectRecord}. */

@@ -3,6 +3,7 @@ package io.osmia.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StartPeriod;
+import io.osmia.stack.model.ImageBuild;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;

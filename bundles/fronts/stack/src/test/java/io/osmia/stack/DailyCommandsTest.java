@@ -6,6 +6,7 @@ import io.osmia.settings.Autoscale;
 import io.osmia.settings.OneOffJobs;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StoppedSpecs;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.InputStream;

@@ -1,5 +1,7 @@
 package io.osmia.stack;
 
+import io.osmia.stack.model.StackException;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package io.osmia.control;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.osmia.control.calls.Redaction;
 import io.osmia.store.StoreException;
 import java.util.function.Function;
 

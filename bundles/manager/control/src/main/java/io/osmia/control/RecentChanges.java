@@ -1,7 +1,7 @@
 package io.osmia.control;
 
 import io.osmia.store.Change;
-import io.osmia.store.TeamScope;
+import io.osmia.store.teams.TeamScope;
 import io.osmia.wire.osmia.ListChangesResponse;
 import io.osmia.wire.swarmkit.WatchRequest;
 import java.util.List;

@@ -4,7 +4,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.EndpointSpecs;
@@ -47,7 +46,7 @@ public final class Revision {
         ServiceSpec spec = Autoscale.bounded(given);
         Service.Builder changed = stored.toBuilder().setSpec(spec).setSpecVersion(read);
         UpdateState state = stored.getUpdateStatus().getState();
-        boolean paused = state == UpdateState.PAUSED || state == UpdateState.ROLLBACK_PAUSED;
+        boolean paused = isPaused(stored);
         boolean neverRan = hasNeverRun(view, stored, check);
         boolean underWay = neverRan || paused || state == UpdateState.UPDATING || state == UpdateState.ROLLBACK_STARTED;
         if (Staging.hasTwoSets(staged)
@@ -115,6 +114,12 @@ public final class Revision {
     /** Whether both specs describe the same tasks; the number of replicas may differ. */
     public static boolean sameTasks(ServiceSpec one, ServiceSpec other) {
         return one.getTask().equals(other.getTask()) && EndpointSpecs.sameForTasks(one, other);
+    }
+
+    /** Whether the update or the rollback of the service is paused. */
+    public static boolean isPaused(Service service) {
+        UpdateState state = service.getUpdateStatus().getState();
+        return state == UpdateState.PAUSED || state == UpdateState.ROLLBACK_PAUSED;
     }
 
     /** Whether a paused update resumes: it does when the same spec is submitted again, or other update settings. */

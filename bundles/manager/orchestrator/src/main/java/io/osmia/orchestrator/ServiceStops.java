@@ -4,9 +4,6 @@ import io.osmia.data.DataScheduling;
 import io.osmia.data.StopGate;
 import io.osmia.model.Rebalance;
 import io.osmia.model.TaskFacts;
-import io.osmia.orchestrator.internal.task.TaskStates;
-import io.osmia.orchestrator.internal.update.Successors;
-import io.osmia.orchestrator.internal.update.Updates;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
@@ -97,11 +94,11 @@ public record ServiceStops(View view, String serviceId) {
     }
 
     private boolean isRolling() {
-        return view.get(Table.SERVICES, serviceId) instanceof Service service && !Updates.isPaused(service)
+        return view.get(Table.SERVICES, serviceId) instanceof Service service && !Revision.isPaused(service)
                 && !Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(view, serviceId));
     }
 
     private boolean isPrepared(Task task) {
-        return TaskStates.isBesidePredecessor(view, task) && Successors.canTakeOver(task);
+        return TaskStates.isBesidePredecessor(view, task) && TaskStates.canTakeOver(task);
     }
 }

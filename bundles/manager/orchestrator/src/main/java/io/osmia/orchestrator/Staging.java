@@ -3,7 +3,6 @@ package io.osmia.orchestrator;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.EndpointSpecs;
 import io.osmia.settings.MaxUnavailable;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
-import io.osmia.ca.RootCa;
+import io.osmia.ca.root.RootCa;
 import io.osmia.listener.services.ListenerKind;
 import io.osmia.roles.Credentials;
 import io.osmia.store.StoreException;

@@ -1,7 +1,7 @@
 package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.ca.NodeCertificates;
+import io.osmia.ca.node.NodeCertificates;
 import io.osmia.listener.services.Services;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.StartFailure;

@@ -12,7 +12,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
-import io.osmia.ca.RootCa;
+import io.osmia.ca.root.RootCa;
 import io.osmia.listener.server.BindFailure;
 import io.osmia.listener.services.KnownService;
 import io.osmia.transport.Caller;

@@ -1,12 +1,12 @@
 package io.osmia.metrics;
 
 import static io.osmia.settings.node.NodeSetting.LISTEN_METRICS;
+import io.osmia.loops.Defects;
 import io.osmia.roles.ClusterHealth;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.NodeUsage;
 import io.osmia.roles.WorkerRole;
-import io.osmia.roles.loops.Defects;
 import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.text.HostPort;

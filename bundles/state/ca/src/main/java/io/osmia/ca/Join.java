@@ -1,11 +1,6 @@
 package io.osmia.ca;
 
-import io.osmia.ca.internal.client.CaClient;
-import io.osmia.ca.internal.client.JoiningNode;
 import io.osmia.model.PastedText;
-import io.osmia.roles.Clock;
-import io.osmia.roles.Remotes;
-import java.security.SecureRandom;
 import java.util.Optional;
 
 /**
@@ -23,14 +18,4 @@ public record Join(String address, Optional<String> token, String availability) 
         token = token.map(PastedText::plain);
     }
 
-    /**
-     * Whether address and token both belong to another cluster than this root. May block for a minute.
-     *
-     * @param remotes an empty list, for the address
-     * @throws CaException if the token has another root, and the manager does not confirm it
-     */
-    public boolean leadsAwayFrom(byte[] rootPem, Remotes remotes, Clock clock) {
-        return new JoiningNode(this, remotes, clock, new CaClient(CaClient.REAL_TIME, new SecureRandom()))
-                .leadsAwayFrom(RootCa.trusting(rootPem));
-    }
 }

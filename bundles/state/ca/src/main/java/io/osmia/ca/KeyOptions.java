@@ -21,5 +21,5 @@ public record KeyOptions(
      * For a node that has just joined: like {@link #PLAIN}, but clients may renew certificates up to a week after their
      * expiry.
      */
-    static final KeyOptions JOINED = new KeyOptions(Optional.empty(), false, false, Duration.ofDays(7));
+    public static final KeyOptions JOINED = new KeyOptions(Optional.empty(), false, false, Duration.ofDays(7));
 }

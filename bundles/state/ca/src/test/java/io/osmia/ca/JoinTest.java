@@ -9,6 +9,9 @@ import io.osmia.ca.internal.client.CaClient;
 import io.osmia.ca.internal.client.FakeCa;
 import io.osmia.ca.internal.client.JoiningNode;
 import io.osmia.ca.internal.client.KnownRemotes;
+import io.osmia.ca.node.NodeCertificates;
+import io.osmia.ca.root.JoinToken;
+import io.osmia.ca.root.RootCa;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.Remotes.Remote;
@@ -107,11 +110,11 @@ class JoinTest {
     void flagsLeadToAnotherClusterOnlyIfItsManagerHasTheRootOfTheToken() {
         byte[] otherRoot = RootCa.create(Instant.now()).certificatePem();
         Join join = new Join(ca.address(), Optional.of(ca.token()), "active");
-        assertThat(join.leadsAwayFrom(ca.root, new KnownRemotes(), Instant::now)).isFalse();
-        assertThat(join.leadsAwayFrom(otherRoot, new KnownRemotes(), Instant::now)).isTrue();
+        assertThat(NodeCertificates.leadsAwayFrom(join, ca.root, new KnownRemotes(), Instant::now)).isFalse();
+        assertThat(NodeCertificates.leadsAwayFrom(join, otherRoot, new KnownRemotes(), Instant::now)).isTrue();
 
         ca.root = otherRoot; // as after a rotation
-        assertThatThrownBy(() -> join.leadsAwayFrom(otherRoot, new KnownRemotes(), Instant::now))
+        assertThatThrownBy(() -> NodeCertificates.leadsAwayFrom(join, otherRoot, new KnownRemotes(), Instant::now))
                 .isInstanceOf(CaException.class);
     }
 

@@ -2,6 +2,7 @@ package io.osmia.ca;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.ca.node.NodeCertificates;
 import io.osmia.roles.LogKeys;
 import java.io.IOException;
 import java.nio.file.Files;

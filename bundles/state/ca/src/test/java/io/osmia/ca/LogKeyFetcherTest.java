@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.osmia.ca.internal.client.FakeCa;
 import io.osmia.ca.internal.client.KnownRemotes;
+import io.osmia.ca.node.NodeCertificates;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.Remotes.Remote;
 import io.osmia.wire.osmia.GetLogKeysResponse;

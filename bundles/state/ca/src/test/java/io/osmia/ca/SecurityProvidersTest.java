@@ -3,6 +3,8 @@ package io.osmia.ca;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.ca.internal.client.FakeCa;
 import io.osmia.ca.internal.client.KnownRemotes;
+import io.osmia.ca.node.NodeCertificates;
+import io.osmia.ca.root.RootCa;
 import io.osmia.roles.Ids;
 import java.nio.file.Path;
 import java.security.Security;

@@ -53,7 +53,7 @@ public record RaftConfig(
     /**
      * Where a member listens and is reached.
      *
-     * @param api host:port of the remote API as advertised; see {@link RaftNode#advertise}
+     * @param api host:port of the remote API as advertised; see {@code RaftNode.advertise}
      * @param listenRaft host:port to listen on for other members, port 0 for any free one
      * @param advertiseRaft host:port where other members reach that; empty for the host of the API's address with the port that
      *     was bound; port 0 stands for the one that was bound

@@ -29,7 +29,7 @@ public interface StateCopy {
     /** Sets the problem with this copy that the health service reports; empty for none. */
     void problem(String why);
 
-    /** Reports that this copy differs from the majority's, which stops the node ({@link RaftNode#onFatal}). */
+    /** Reports that this copy differs from the majority's, which stops the node ({@code RaftNode.onFatal}). */
     void diverged(String why);
 
     /**

@@ -1,6 +1,7 @@
 package io.osmia.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.raft.node.RaftNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.store.By;
 import io.osmia.store.StoreException;
 import io.osmia.store.StoreException.Reason;

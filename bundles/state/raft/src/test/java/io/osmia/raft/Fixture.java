@@ -1,6 +1,7 @@
 package io.osmia.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.swarmkit.Annotations;

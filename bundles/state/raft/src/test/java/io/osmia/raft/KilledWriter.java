@@ -1,5 +1,6 @@
 package io.osmia.raft;
 
+import io.osmia.raft.node.RaftNode;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.TestCluster.Node;
 import io.osmia.raft.internal.service.LogKeyRotation;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.roles.Leadership;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.Cluster;

@@ -5,6 +5,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.osmia.raft.TestCluster.Node;
 import io.osmia.raft.internal.service.ManagerStateService;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.roles.Channels;
 import io.osmia.roles.LogKeys;
 import io.osmia.roles.ManagerRole;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.TestCluster.Node;
 import io.osmia.raft.internal.members.HalfWay;
+import io.osmia.raft.node.RaftNode;
+import io.osmia.raft.node.RaftState;
 import io.osmia.roles.MemberChanges.QuorumLoss;
 import io.osmia.roles.Membership.Member;
 import io.osmia.roles.MembershipException;

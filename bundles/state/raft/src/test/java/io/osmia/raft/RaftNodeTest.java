@@ -2,6 +2,7 @@ package io.osmia.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.roles.Membership.Member;
 import io.osmia.store.StoreException;
 import io.osmia.store.Subscription;

@@ -3,6 +3,7 @@ package io.osmia.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.store.Table;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.osmia.raft;
 
-import io.osmia.ca.RootCa;
 import io.osmia.ca.internal.Issuer;
+import io.osmia.ca.root.RootCa;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Registration;
 import java.io.ByteArrayInputStream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import io.osmia.raft.RaftConfig.Addresses;
 import io.osmia.raft.RaftConfig.Start;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.roles.Membership.Member;
 import io.osmia.roles.MembershipException;
 import io.osmia.store.StoreException;

@@ -1,11 +1,5 @@
 package io.osmia.store;
 
-import com.google.protobuf.Message;
-import io.osmia.store.internal.Admission;
-import io.osmia.store.internal.Draft;
-import io.osmia.store.internal.State;
-import java.util.stream.Stream;
-
 /**
  * Limits for new data, checked by the leader. Every manager holds the whole state in memory, and for a moment twice,
  * when it receives a newer state from another manager. Existing data and removals are never refused.
@@ -18,7 +12,7 @@ public record StoreLimits(long bytes, long tasks) {
 
     /**
      * Limit in bytes for the user-defined part of one object: labels, environment and so on. An object is written
-     * together with its former spec, and both must fit into {@link StoreMachine#MAX_TRANSACTION_BYTES}.
+     * together with its former spec, and both must fit into {@code StoreMachine.MAX_TRANSACTION_BYTES}.
      */
     public static final int SPEC_BYTES = 512_000;
 
@@ -26,18 +20,7 @@ public record StoreLimits(long bytes, long tasks) {
     private static final long TASKS_PER_STEP = 100_000;
 
     /** The amounts that count against the limits. */
-    public record Used(long bytes, long tasks) {
-
-        /** @param view a state or a transaction of a store, and no filtered view */
-        public static Used in(View view) {
-            return (view instanceof Draft draft ? draft.state() : (State) view).used();
-        }
-
-        /** The part of these objects, in a cluster with so many nodes. */
-        public static Used by(Stream<? extends Message> objects, int nodes) {
-            return Admission.used(objects, nodes);
-        }
-    }
+    public record Used(long bytes, long tasks) {}
 
     public StoreLimits {
         if (bytes < 1 || tasks < 1) {

@@ -1,7 +1,6 @@
 package io.osmia.store;
 
 import com.google.protobuf.Message;
-import io.osmia.store.internal.IndexLookup;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Extension;
@@ -16,7 +15,6 @@ import io.osmia.wire.swarmkit.Volume;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** One table of the store (rule 1.2.1), with access to the common fields of its objects. */
 public final class Table<T extends Message> {
@@ -96,15 +94,6 @@ public final class Table<T extends Message> {
 
     public T withMeta(T object, Meta meta) {
         return withMeta.apply(object, meta);
-    }
-
-    /**
-     * A test for single objects: whether {@link View#find} with this selector would return them.
-     *
-     * @throws IllegalArgumentException {@code invalid find argument type} when the table has no such index
-     */
-    public Predicate<T> where(By by) {
-        return IndexLookup.test(this, by);
     }
 
     @Override

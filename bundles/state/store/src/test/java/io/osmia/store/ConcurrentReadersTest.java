@@ -1,6 +1,7 @@
 package io.osmia.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Message;
 import io.osmia.store.StoreException.Reason;
+import io.osmia.store.machine.LocalStore;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.GenericRuntimeSpec;
@@ -39,7 +41,7 @@ class IndicesTest {
 
     private <T extends Message> List<String> ids(Table<T> table, By by) {
         List<T> found = store.view().find(table, by);
-        assertThat(store.view().find(table, By.ALL).stream().filter(table.where(by)))
+        assertThat(store.view().find(table, By.ALL).stream().filter(StoreMachine.matcher(table, by)))
                 .containsExactlyInAnyOrderElementsOf(found);
         return found.stream().map(table::id).toList();
     }
@@ -179,7 +181,7 @@ class IndicesTest {
         assertThatThrownBy(() -> store.view().find(Table.NODES, By.service("s1")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("invalid find argument type");
-        assertThatThrownBy(() -> Table.NODES.where(By.service("s1")))
+        assertThatThrownBy(() -> StoreMachine.matcher(Table.NODES, By.service("s1")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("invalid find argument type");
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.osmia.store.StoreException.Reason;
+import io.osmia.store.machine.LocalStore;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

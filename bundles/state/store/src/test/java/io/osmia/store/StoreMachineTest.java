@@ -6,6 +6,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.store.StoreException.Reason;
 import io.osmia.store.Subscription.Committed;
+import io.osmia.store.machine.Proposal;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.osmia.Transaction;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Service;

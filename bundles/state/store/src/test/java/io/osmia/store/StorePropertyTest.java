@@ -2,6 +2,8 @@ package io.osmia.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.osmia.store.machine.Proposal;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.osmia.Transaction;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

@@ -5,6 +5,7 @@ import io.osmia.store.Subscription.Closed;
 import io.osmia.store.Subscription.Committed;
 import io.osmia.store.Subscription.Delivery;
 import io.osmia.store.Subscription.Resync;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Message;
 import io.osmia.store.StoreException.Reason;
+import io.osmia.store.machine.LocalStore;
 import java.time.Instant;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;

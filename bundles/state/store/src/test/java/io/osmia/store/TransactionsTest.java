@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Timestamp;
 import io.osmia.store.StoreException.Reason;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Version;
 import java.time.Duration;

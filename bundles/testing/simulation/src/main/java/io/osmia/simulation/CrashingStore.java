@@ -1,11 +1,11 @@
 package io.osmia.simulation;
 
-import io.osmia.store.Batches;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Subscription;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.store.machine.Batches;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;

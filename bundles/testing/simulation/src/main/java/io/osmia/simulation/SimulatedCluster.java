@@ -1,11 +1,11 @@
 package io.osmia.simulation;
 
 import io.osmia.roles.Ids;
-import io.osmia.store.ForkedStore;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.CountingIds;
 import io.osmia.store.loop.VirtualClock;
+import io.osmia.store.machine.ForkedStore;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;

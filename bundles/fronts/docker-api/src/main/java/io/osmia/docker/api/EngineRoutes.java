@@ -1,5 +1,7 @@
 package io.osmia.docker.api;
 
+import io.osmia.docker.api.routing.Routes;
+
 /** Routes of a single engine. The cluster has no such objects, but user interfaces fail unless their lists can be read. */
 final class EngineRoutes {
 

@@ -1,6 +1,7 @@
 package io.osmia.docker.api;
 
 import com.google.gson.stream.JsonWriter;
+import io.osmia.docker.api.routing.Response;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Node;

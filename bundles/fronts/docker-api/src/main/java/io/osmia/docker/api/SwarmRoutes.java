@@ -6,6 +6,8 @@ import com.google.protobuf.ByteString;
 import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.SpecMerge;
+import io.osmia.docker.api.routing.Request;
+import io.osmia.docker.api.routing.Routes;
 import io.osmia.http.HttpException;
 import io.osmia.model.UnlockKey;
 import io.osmia.wire.swarmkit.CAGrpc;

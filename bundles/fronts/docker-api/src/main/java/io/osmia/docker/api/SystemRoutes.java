@@ -3,6 +3,8 @@ package io.osmia.docker.api;
 import com.google.gson.stream.JsonWriter;
 import io.osmia.docker.api.containers.ClusterStatus;
 import io.osmia.docker.api.containers.ImageCount;
+import io.osmia.docker.api.routing.Request;
+import io.osmia.docker.api.routing.Routes;
 import io.osmia.http.HttpExchange;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;

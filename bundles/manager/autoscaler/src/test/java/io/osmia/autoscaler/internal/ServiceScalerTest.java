@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.scaling.Reading;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.store.LocalStore;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Instant;
 import java.util.Optional;

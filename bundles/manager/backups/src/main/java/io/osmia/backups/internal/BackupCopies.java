@@ -1,13 +1,13 @@
 package io.osmia.backups.internal;
 
 import io.osmia.model.AgeKey;
+import io.osmia.restic.ResticProcess;
+import io.osmia.restic.ResticSnapshot;
 import io.osmia.roles.Clock;
 import io.osmia.settings.BackupSettings;
 import io.osmia.store.BackupOrigin;
 import io.osmia.store.BackupTarget;
 import io.osmia.store.Store;
-import io.osmia.transport.ResticProcess;
-import io.osmia.transport.ResticSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.osmia.backups.internal;
 
+import io.osmia.restic.ResticRepository;
 import io.osmia.roles.Clock;
 import io.osmia.store.Store;
-import io.osmia.transport.ResticRepository;
 import java.util.Map;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;

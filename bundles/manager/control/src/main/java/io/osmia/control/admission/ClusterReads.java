@@ -6,8 +6,8 @@ import io.osmia.api.admission.TeamFacts;
 import io.osmia.model.Ownership;
 import io.osmia.store.By;
 import io.osmia.store.Table;
-import io.osmia.store.Teams;
 import io.osmia.store.View;
+import io.osmia.store.teams.Teams;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** Answers the questions of policies from one state, and remembers the answers. Thread-safe. */
-final class ClusterReads implements ClusterView {
+public final class ClusterReads implements ClusterView {
 
     private final View view;
     private final String subjectId;
@@ -26,21 +26,21 @@ final class ClusterReads implements ClusterView {
     private final Map<Object, Predicate<View>> answers = new ConcurrentHashMap<>();
 
     /** @param subjectId the id of the reviewed object */
-    ClusterReads(View view, String subjectId) {
+    public ClusterReads(View view, String subjectId) {
         this.view = view;
         this.subjectId = subjectId;
     }
 
-    View view() {
+    public View view() {
         return view;
     }
 
-    boolean holdIn(View later) {
+    public boolean holdIn(View later) {
         return answers.values().stream().allMatch(same -> same.test(later));
     }
 
     /** The stored form of the reviewed object. If a later state lacks it, the write fails by itself. */
-    <T extends Message> Optional<T> subject(Table<T> table) {
+    public <T extends Message> Optional<T> subject(Table<T> table) {
         T stored = view.get(table, subjectId);
         answers.put(table, later -> !(later.get(table, subjectId) instanceof T present)
                 || (stored != null && table.meta(present).getVersion().equals(table.meta(stored).getVersion())));

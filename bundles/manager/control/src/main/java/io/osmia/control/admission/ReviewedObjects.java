@@ -17,8 +17,8 @@ import io.osmia.settings.workload.Workloads;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
-import io.osmia.store.Teams;
 import io.osmia.store.View;
+import io.osmia.store.teams.Teams;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -67,7 +67,7 @@ public final class ReviewedObjects {
                 hostAccess(spec.getTask()));
     }
 
-    static ReviewedService of(View view, ServiceSpec spec, String mode, Optional<HostAccessLabels> access) {
+    public static ReviewedService of(View view, ServiceSpec spec, String mode, Optional<HostAccessLabels> access) {
         Annotations named = spec.getAnnotations();
         TaskSpec task = spec.getTask();
         ContainerSpec container = SpecReferences.container(task);

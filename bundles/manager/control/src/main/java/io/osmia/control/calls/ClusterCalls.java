@@ -1,7 +1,8 @@
 package io.osmia.control.calls;
 
-import io.osmia.ca.CaConfiguration;
 import io.osmia.ca.CaRefusedException;
+import io.osmia.ca.node.CaConfiguration;
+import io.osmia.control.Redaction;
 import io.osmia.control.Refusal;
 import io.osmia.control.internal.rules.AddressPools;
 import io.osmia.control.internal.rules.ClusterRules;

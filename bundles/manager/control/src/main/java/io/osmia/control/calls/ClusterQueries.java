@@ -1,5 +1,6 @@
 package io.osmia.control.calls;
 
+import io.osmia.control.Redaction;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;
 import io.osmia.wire.ClientRole;

@@ -1,7 +1,6 @@
 package io.osmia.control.calls;
 
 import io.osmia.control.Refusal;
-import io.osmia.control.admission.Admission;
 import io.osmia.control.admission.ReviewedObjects;
 import io.osmia.control.internal.rules.NetworkRules;
 import io.osmia.control.internal.support.SupportedFields;

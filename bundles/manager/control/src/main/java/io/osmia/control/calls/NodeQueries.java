@@ -1,5 +1,6 @@
 package io.osmia.control.calls;
 
+import io.osmia.control.Redaction;
 import io.osmia.roles.Membership;
 import io.osmia.store.By;
 import io.osmia.store.Table;

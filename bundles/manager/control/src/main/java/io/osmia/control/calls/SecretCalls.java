@@ -1,6 +1,7 @@
 package io.osmia.control.calls;
 
 import io.grpc.Status;
+import io.osmia.control.Redaction;
 import io.osmia.control.Refusal;
 import io.osmia.control.internal.rules.PayloadRules;
 import io.osmia.control.internal.support.SupportedFields;

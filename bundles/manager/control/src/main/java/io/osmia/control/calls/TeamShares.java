@@ -13,8 +13,9 @@ import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.StoreLimits;
 import io.osmia.store.Table;
-import io.osmia.store.Teams;
 import io.osmia.store.View;
+import io.osmia.store.machine.StoreMachine;
+import io.osmia.store.teams.Teams;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.TraefikLabels;
 import io.osmia.wire.osmia.Team;
@@ -65,7 +66,7 @@ record TeamShares(View view, Team team) {
         } else if (written instanceof Network network && former == null) {
             subnets(network);
         }
-        long used = StoreLimits.Used.in(view).bytes();
+        long used = StoreMachine.used(view).bytes();
         // The update of a volume may be a drain or a removal.
         if (used > share(limits.bytes()) && bytes(Stream.of(written)) > before && !(former instanceof Volume)) {
             long own = bytes(Stream.of(Table.SERVICES, Table.NETWORKS, Table.SECRETS, Table.CONFIGS, Table.VOLUMES)
@@ -75,7 +76,7 @@ record TeamShares(View view, Team team) {
     }
 
     private long bytes(Stream<Message> objects) {
-        return StoreLimits.Used.by(objects, view.count(Table.NODES)).bytes();
+        return StoreMachine.usedBy(objects, view.count(Table.NODES)).bytes();
     }
 
     private void ofServices(Service former, Service written, String unit, long limit,

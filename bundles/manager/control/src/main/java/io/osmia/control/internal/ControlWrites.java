@@ -1,11 +1,11 @@
 package io.osmia.control.internal;
 
 import io.grpc.BindableService;
-import io.osmia.ca.CaConfiguration;
+import io.osmia.ca.node.CaConfiguration;
 import io.osmia.control.Founded;
 import io.osmia.control.UnaryService;
-import io.osmia.control.admission.Admission;
 import io.osmia.control.admission.Policies;
+import io.osmia.control.calls.Admission;
 import io.osmia.control.calls.ClusterCalls;
 import io.osmia.control.calls.ConfigCalls;
 import io.osmia.control.calls.ExtensionCalls;

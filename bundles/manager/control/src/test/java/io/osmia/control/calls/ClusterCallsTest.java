@@ -9,7 +9,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
-import io.osmia.ca.RootCa;
+import io.osmia.ca.root.RootCa;
 import io.osmia.control.internal.TestCluster;
 import io.osmia.model.FeatureLevel;
 import io.osmia.store.Table;

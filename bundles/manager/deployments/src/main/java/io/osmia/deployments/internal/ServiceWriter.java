@@ -2,15 +2,15 @@ package io.osmia.deployments.internal;
 
 import io.grpc.Status;
 import io.osmia.control.Refusal;
-import io.osmia.control.admission.Admission;
+import io.osmia.control.calls.Admission;
 import io.osmia.control.calls.ServiceCalls;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.ServiceWrites;
-import io.osmia.store.ForkedStore;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.store.machine.ForkedStore;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.RemoveServiceRequest;

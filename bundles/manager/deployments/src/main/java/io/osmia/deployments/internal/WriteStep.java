@@ -3,7 +3,7 @@ package io.osmia.deployments.internal;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.osmia.control.RefusedException;
-import io.osmia.control.admission.Admission;
+import io.osmia.control.calls.Admission;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.settings.ServiceWrites;
 import io.osmia.store.StoreException;

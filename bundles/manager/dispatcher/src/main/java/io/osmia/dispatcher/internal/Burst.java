@@ -1,6 +1,6 @@
 package io.osmia.dispatcher.internal;
 
-import io.osmia.store.Batches;
+import io.osmia.store.machine.Batches;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.osmia.dispatcher.internal;
 
-import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ConfigReference;

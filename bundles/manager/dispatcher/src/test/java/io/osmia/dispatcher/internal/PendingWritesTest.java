@@ -2,8 +2,8 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.model.Rejections;
-import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Task;

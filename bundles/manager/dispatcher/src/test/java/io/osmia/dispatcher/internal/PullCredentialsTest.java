@@ -5,7 +5,7 @@ import com.google.protobuf.ByteString;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.RegistryAuth;
 import io.osmia.secrets.SecretValues;
-import io.osmia.store.LocalStore;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.swarmkit.Assignment;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Secret;

@@ -2,8 +2,8 @@ package io.osmia.localdata.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.primitives.Longs;
+import io.osmia.restic.ResticSnapshot;
 import io.osmia.store.BackupOrigin;
-import io.osmia.transport.ResticSnapshot;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.VolumeBackup;
 import java.net.URLDecoder;

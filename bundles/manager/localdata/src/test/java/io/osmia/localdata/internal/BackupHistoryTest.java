@@ -2,8 +2,8 @@ package io.osmia.localdata.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.restic.ResticSnapshot;
 import io.osmia.store.BackupOrigin;
-import io.osmia.transport.ResticSnapshot;
 import io.osmia.wire.osmia.VolumeBackup;
 import java.time.Duration;
 import java.time.Instant;

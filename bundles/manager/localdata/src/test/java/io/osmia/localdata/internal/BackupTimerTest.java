@@ -2,9 +2,9 @@ package io.osmia.localdata.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
-import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;

@@ -1,6 +1,6 @@
 package io.osmia.orchestrator.internal;
 
-import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.View;

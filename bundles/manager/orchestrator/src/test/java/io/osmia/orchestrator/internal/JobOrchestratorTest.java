@@ -7,7 +7,7 @@ import static io.osmia.orchestrator.internal.Scene.policy;
 import static io.osmia.orchestrator.internal.Scene.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.model.DrainDeadline;
-import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.NodeSpec;

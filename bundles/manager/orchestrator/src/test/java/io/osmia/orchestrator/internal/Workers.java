@@ -1,8 +1,8 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Commit;

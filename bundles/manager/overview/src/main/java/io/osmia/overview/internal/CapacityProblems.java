@@ -5,6 +5,7 @@ import io.osmia.roles.PoolUsage;
 import io.osmia.store.StoreLimits;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.store.machine.StoreMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +34,7 @@ final class CapacityProblems {
     }
 
     List<Problem> find(View view, StoreLimits limits, PoolUsage.Pools pools) {
-        StoreLimits.Used used = StoreLimits.Used.in(view);
+        StoreLimits.Used used = StoreMachine.used(view);
         List<Problem> found = new ArrayList<>();
         check("cluster", "", "state", new PoolUsage.Use(used.bytes() >> 10, limits.bytes() >> 10), "KiB")
                 .ifPresent(low -> found

@@ -1,7 +1,7 @@
 package io.osmia.overview.internal;
 
+import io.osmia.convergence.ConvergenceRules;
 import io.osmia.model.TaskFacts;
-import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.Schedule;
 import io.osmia.store.By;

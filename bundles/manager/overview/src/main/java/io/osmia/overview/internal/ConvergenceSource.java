@@ -1,7 +1,7 @@
 package io.osmia.overview.internal;
 
 import io.grpc.Status;
-import io.osmia.orchestrator.ServiceView;
+import io.osmia.orchestrator.queries.ServiceView;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;

@@ -9,7 +9,7 @@ import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
-import io.osmia.store.TeamScope;
+import io.osmia.store.teams.TeamScope;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.ListProblemsResponse;
 import java.time.Duration;

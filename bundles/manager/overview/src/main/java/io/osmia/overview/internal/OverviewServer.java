@@ -8,7 +8,7 @@ import io.osmia.control.calls.StoreAccess;
 import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
-import io.osmia.store.TeamScope;
+import io.osmia.store.teams.TeamScope;
 import io.osmia.wire.osmia.ClusterEvents;
 import io.osmia.wire.osmia.ClusterSummary;
 import io.osmia.wire.osmia.ConfigSummaries;

@@ -1,16 +1,17 @@
 package io.osmia.overview.internal;
 
 import static io.osmia.overview.internal.TaskIndex.BY_END;
+
 import com.google.protobuf.Timestamp;
 import io.osmia.api.notification.Problem;
+import io.osmia.convergence.ConvergenceRules;
 import io.osmia.data.PinnedTasks;
 import io.osmia.data.StopGate;
+import io.osmia.loops.Ticker;
 import io.osmia.model.GoDuration;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
-import io.osmia.roles.loops.Ticker;
-import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;

@@ -1,18 +1,18 @@
 package io.osmia.overview.internal;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.osmia.convergence.ConvergenceRules;
 import io.osmia.model.Restarts;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
-import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
-import io.osmia.store.TeamScope;
 import io.osmia.store.View;
+import io.osmia.store.teams.TeamScope;
 import io.osmia.wire.HttpRoute;
 import io.osmia.wire.Times;
 import io.osmia.wire.UpdateCodes;

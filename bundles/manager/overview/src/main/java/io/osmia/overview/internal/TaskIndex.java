@@ -1,8 +1,8 @@
 package io.osmia.overview.internal;
 
+import io.osmia.convergence.ConvergenceRules;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
-import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;

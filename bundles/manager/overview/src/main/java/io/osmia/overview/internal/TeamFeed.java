@@ -2,8 +2,8 @@ package io.osmia.overview.internal;
 
 import io.osmia.store.By;
 import io.osmia.store.Table;
-import io.osmia.store.TeamScope;
 import io.osmia.store.View;
+import io.osmia.store.teams.TeamScope;
 import io.osmia.wire.osmia.ClusterSummary;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.swarmkit.Service;

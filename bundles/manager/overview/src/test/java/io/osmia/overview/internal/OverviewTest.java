@@ -1,6 +1,7 @@
 package io.osmia.overview.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
 import io.osmia.api.notification.Problem;
@@ -8,10 +9,10 @@ import io.osmia.model.ProblemGroup;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
 import io.osmia.store.Change;
-import io.osmia.store.LocalStore;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ClusterEvents;

@@ -1,8 +1,8 @@
 package io.osmia.plans.internal;
 
 import io.osmia.control.Refusal;
-import io.osmia.control.admission.Admission;
 import io.osmia.control.admission.Policies;
+import io.osmia.control.calls.Admission;
 import io.osmia.control.calls.NodeCalls;
 import io.osmia.control.calls.ServiceCalls;
 import io.osmia.control.calls.StoreAccess;

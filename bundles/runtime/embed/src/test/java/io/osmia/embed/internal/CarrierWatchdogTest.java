@@ -1,7 +1,7 @@
 package io.osmia.embed.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.roles.loops.RunningTime;
+import io.osmia.loops.RunningTime;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;

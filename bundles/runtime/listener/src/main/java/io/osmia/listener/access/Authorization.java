@@ -16,7 +16,7 @@ import io.osmia.listener.services.Services;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.store.Table;
-import io.osmia.store.TeamScope;
+import io.osmia.store.teams.TeamScope;
 import io.osmia.transport.Caller;
 import io.osmia.transport.FormerManager;
 import io.osmia.wire.MethodRoles;

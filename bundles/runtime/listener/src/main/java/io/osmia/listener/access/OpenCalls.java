@@ -7,7 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.osmia.listener.calls.EndableCall;
-import io.osmia.roles.loops.Ticker;
+import io.osmia.loops.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,9 @@
 package io.osmia.node.internal;
 
-import io.osmia.ca.NodeCertificates;
-import io.osmia.raft.RaftNode;
+import io.osmia.ca.node.NodeCertificates;
+import io.osmia.loops.Ticker;
 import io.osmia.raft.StateCopy;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.MemberChanges;
@@ -11,7 +12,6 @@ import io.osmia.roles.MembershipException;
 import io.osmia.roles.ReadBarrier;
 import io.osmia.roles.Readiness;
 import io.osmia.roles.RootKeyMaterial;
-import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;

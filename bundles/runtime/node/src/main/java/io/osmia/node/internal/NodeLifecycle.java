@@ -2,7 +2,7 @@ package io.osmia.node.internal;
 
 import static io.osmia.settings.node.NodeSetting.STOP_TASKS_ON_EXIT;
 import io.osmia.agent.Workloads;
-import io.osmia.ca.NodeCertificates;
+import io.osmia.ca.node.NodeCertificates;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Remotes;

@@ -16,7 +16,7 @@ import io.osmia.ca.CaException;
 import io.osmia.ca.Join;
 import io.osmia.ca.KeyOptions;
 import io.osmia.ca.LogKeyFetcher;
-import io.osmia.ca.NodeCertificates;
+import io.osmia.ca.node.NodeCertificates;
 import io.osmia.model.BackupFile;
 import io.osmia.model.UnlockKey;
 import io.osmia.raft.Exclusion;
@@ -24,9 +24,9 @@ import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftConfig.Addresses;
 import io.osmia.raft.RaftIdentity;
 import io.osmia.raft.RaftLimits;
-import io.osmia.raft.RaftNode;
-import io.osmia.raft.RaftState;
 import io.osmia.raft.StateException;
+import io.osmia.raft.node.RaftNode;
+import io.osmia.raft.node.RaftState;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.LogTimings;
@@ -172,7 +172,8 @@ final class NodeStart {
         String text = "--join-addr " + address + " has no effect: this node is already in cluster "
                 + certificates.clusterId();
         try {
-            if (join().leadsAwayFrom(certificates.rootPem(), new WeightedRemotes(new SplittableRandom(), () -> {}),
+            if (NodeCertificates.leadsAwayFrom(join(), certificates.rootPem(),
+                    new WeightedRemotes(new SplittableRandom(), () -> {}),
                     clock)) {
                 return Optional.of(text
                         + ", and that manager is in another one. To stay, remove the flag and the token. To move, run"

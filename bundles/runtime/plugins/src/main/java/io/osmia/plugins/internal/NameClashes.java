@@ -2,14 +2,14 @@ package io.osmia.plugins.internal;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
+import io.osmia.loops.Ticker;
 import io.osmia.plugins.internal.framework.PluginNames.Clash;
-import io.osmia.roles.loops.Ticker;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.StoredAlerts;
 import io.osmia.store.Table;
-import io.osmia.store.Teams;
 import io.osmia.store.View;
+import io.osmia.store.teams.Teams;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -1,7 +1,7 @@
 package io.osmia.store.loop;
 
-import io.osmia.store.ForkedStore;
 import io.osmia.store.Store;
+import io.osmia.store.machine.ForkedStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

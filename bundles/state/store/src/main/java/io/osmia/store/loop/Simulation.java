@@ -1,7 +1,7 @@
 package io.osmia.store.loop;
 
 import io.osmia.roles.Ids;
-import io.osmia.store.LocalStore;
+import io.osmia.store.machine.LocalStore;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,7 +1,7 @@
 package io.osmia.store.loop;
 
+import io.osmia.loops.LoopFailures;
 import io.osmia.roles.Clock;
-import io.osmia.roles.loops.LoopFailures;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Subscription;

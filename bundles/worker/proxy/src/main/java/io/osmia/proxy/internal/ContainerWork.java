@@ -15,6 +15,7 @@ import io.osmia.model.ContainerTasks;
 import io.osmia.model.ImageReference;
 import io.osmia.model.TaskFacts;
 import io.osmia.proxy.internal.engine.LocalEngine;
+import io.osmia.proxy.internal.engine.NodeEngine;
 import io.osmia.proxy.internal.engine.Reply;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ContainerRecord;

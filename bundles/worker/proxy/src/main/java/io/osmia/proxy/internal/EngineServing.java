@@ -4,6 +4,7 @@ import io.grpc.Channel;
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.WaitingCalls;
+import io.osmia.proxy.internal.engine.NodeEngine;
 import io.osmia.proxy.internal.volumes.VolumeReports;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.WorkerRole;

@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Timestamp;
 import io.osmia.model.ContainerTasks;
+import io.osmia.proxy.internal.engine.ContainerScope;
 import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;

@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
+import io.osmia.proxy.internal.engine.NodeEngine;
 import io.osmia.transport.HttpCall;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.EngineRoute.Trait;

@@ -3,6 +3,7 @@ package io.osmia.proxy.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledRuntime;
+import io.osmia.proxy.internal.engine.NodeEngine;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.concurrent.BlockingQueue;

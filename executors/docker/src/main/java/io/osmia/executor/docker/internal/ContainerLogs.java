@@ -22,9 +22,9 @@ final class ContainerLogs {
 
     private static final Duration AGAIN = Duration.ofMillis(100);
 
-    private final ControllerContext host;
+    private final DockerParts host;
 
-    ContainerLogs(ControllerContext host) {
+    ContainerLogs(DockerParts host) {
         this.host = host;
     }
 

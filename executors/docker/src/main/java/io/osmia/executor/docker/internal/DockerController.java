@@ -36,14 +36,14 @@ final class DockerController implements TaskController, NamespaceAtStart {
     private static final Duration MAKING = Duration.ofMillis(50);
     private static final Duration KILL_BOUND = Duration.ofSeconds(10);
 
-    private final ControllerContext host;
+    private final DockerParts host;
     private final String id;
     private final String name;
     private final String specDigest;
     private final PauseContainer pause;
     private volatile ExecutorTask task;
 
-    DockerController(ControllerContext host, ExecutorTask task, String name, String specDigest) {
+    DockerController(DockerParts host, ExecutorTask task, String name, String specDigest) {
         this.host = host;
         this.id = task.id();
         this.name = name;

@@ -88,7 +88,7 @@ public final class DockerExecutor
     private final Settings settings;
     private final String version;
     private final Set<String> honoured;
-    private final ControllerContext host;
+    private final DockerParts host;
     private final ContainerLogs logs;
 
     @Activate
@@ -117,7 +117,7 @@ public final class DockerExecutor
         ContainerTracker tracker = new ContainerTracker();
         DockerWatch watch = new DockerWatch(engine, containerEvents, tracker::changed, Duration.ofSeconds(1),
                 Duration.ofSeconds(5));
-        this.host = new ControllerContext(engine, new Containers(engine), new Images(engine), watch, containerEvents,
+        this.host = new DockerParts(engine, new Containers(engine), new Images(engine), watch, containerEvents,
                 tracker, files);
         this.logs = new ContainerLogs(host);
         host.watch().awaitFirst(BEGIN); // so that a running engine is available from the beginning

@@ -19,14 +19,14 @@ final class PauseContainer {
     private static final String SUFFIX = ".network";
     private static final String IMPORT = "/images/create?fromSrc=-&repo=localhost%2Fosmia-pause&tag=1";
 
-    private final ControllerContext host;
+    private final DockerParts host;
     private final String container;
     private final String name;
 
     /**
      * @param container name of the task's container
      */
-    PauseContainer(ControllerContext host, String container) {
+    PauseContainer(DockerParts host, String container) {
         this.host = host;
         this.container = container;
         this.name = name(container);

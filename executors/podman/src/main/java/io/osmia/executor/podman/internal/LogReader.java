@@ -37,14 +37,14 @@ final class LogReader {
     private static final int REST = 5;
     private static final long LONGEST_LINE = 1 << 20;
 
-    private final ControllerContext host;
+    private final PodmanParts host;
     private final String name;
     private final String taskId;
     private final OutputRequest request;
     private final Sink sink;
     private String position;
 
-    LogReader(ControllerContext host, String name, String taskId, OutputRequest request, Sink sink) {
+    LogReader(PodmanParts host, String name, String taskId, OutputRequest request, Sink sink) {
         this.host = host;
         this.name = name;
         this.taskId = taskId;

@@ -35,12 +35,12 @@ final class PodmanController implements TaskController {
     /** Time limit for reading a status that is not cached. */
     private static final Duration GLANCE = Duration.ofMillis(90);
 
-    private final ControllerContext host;
+    private final PodmanParts host;
     private final String name;
     private final String specDigest;
     private volatile ExecutorTask task;
 
-    PodmanController(ControllerContext host, ExecutorTask task, String name, String specDigest) {
+    PodmanController(PodmanParts host, ExecutorTask task, String name, String specDigest) {
         this.host = host;
         this.task = task;
         this.name = name;

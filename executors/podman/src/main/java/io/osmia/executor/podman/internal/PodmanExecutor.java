@@ -82,7 +82,7 @@ public final class PodmanExecutor
     private final String version;
     private final Path socket;
     private final Set<String> honoured;
-    private final ControllerContext host;
+    private final PodmanParts host;
 
     @Activate
     public PodmanExecutor(BundleContext context, Config config) {
@@ -124,7 +124,7 @@ public final class PodmanExecutor
         PodmanApi api = new PodmanApi(socket);
         ContainerEvents containerEvents = new ContainerEvents();
         Containers containers = new Containers(api, containerEvents);
-        this.host = new ControllerContext(
+        this.host = new PodmanParts(
                 api,
                 new PodmanWatch(api, containers, containerEvents),
                 containerEvents,

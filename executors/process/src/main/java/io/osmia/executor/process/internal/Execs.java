@@ -52,12 +52,12 @@ final class Execs implements AutoCloseable {
             shift
             exec "$@\"""";
 
-    private final ControllerContext host;
+    private final ProcessParts host;
     /** Health checks, which end with the executor. A session lasts until the node closes it. */
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    Execs(ControllerContext host) {
+    Execs(ProcessParts host) {
         this.host = host;
     }
 

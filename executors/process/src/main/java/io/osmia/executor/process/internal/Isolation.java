@@ -66,12 +66,12 @@ record Isolation(
     /** Prepares everything that the start needs. */
     void prepare(ExecutorTask task, ProcessSpec spec, HostUsers.Ids ids)
             throws ExecutorException, IOException, InterruptedException {
-        BundleMounts.prepare(task.workload().mounts());
+        RuncMounts.prepare(task.workload().mounts());
         mounted.write(task);
         String init = find("tini").or(() -> find("tini-static")).map(Path::toString).orElse("");
         files.prepareBundle(
                 task.id(),
-                Bundle.json(
+                RuncConfig.json(
                         mounted.mounted(task), spec, cgroups.path(task.id()), ids, hidden, init, limitsSwap));
     }
 

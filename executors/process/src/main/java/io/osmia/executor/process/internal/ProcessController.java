@@ -31,13 +31,13 @@ final class ProcessController implements TaskController, ExitNotice {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final Duration KILL_BOUND = Duration.ofSeconds(30);
 
-    private final ControllerContext host;
+    private final ProcessParts host;
     private final HealthChecks health;
     private final String id;
     private volatile ExecutorTask task;
     private volatile ProcessSpec spec;
 
-    ProcessController(ControllerContext host, HealthChecks health, ExecutorTask task) throws ExecutorException {
+    ProcessController(ProcessParts host, HealthChecks health, ExecutorTask task) throws ExecutorException {
         this.host = host;
         this.health = health;
         this.id = task.id();

@@ -114,7 +114,7 @@ public final class ProcessExecutor
 
     private final Settings settings;
     private final String version;
-    private final ControllerContext host;
+    private final ProcessParts host;
     private final OutputLimit limit;
     private final Execs execs;
     private final HealthChecks health;
@@ -160,7 +160,7 @@ public final class ProcessExecutor
         String own = System.getProperty("user.name");
         this.limit = new OutputLimit(files, settings.logMaxBytes());
         boolean asRoot = own.equals("root");
-        this.host = new ControllerContext(
+        this.host = new ProcessParts(
                 files,
                 exits,
                 supervisor,
@@ -219,7 +219,7 @@ public final class ProcessExecutor
         ProcessSpec spec = ProcessSpec.of(task);
         host.users().check(spec.user());
         if (host.isolates()) {
-            Bundle.check(task, spec);
+            RuncConfig.check(task, spec);
         }
         host.cgroups().check(task.resources().limits(), task.workload().pidsLimit());
         return handle(task.id(), specDigest);

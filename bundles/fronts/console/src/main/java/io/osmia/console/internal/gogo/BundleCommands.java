@@ -1,7 +1,7 @@
 package io.osmia.console.internal.gogo;
 
 import io.osmia.roles.PluginConfiguration;
-import io.osmia.shell.ExitCode;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.text.VisibleText;
 import java.util.ArrayList;
 import java.util.Arrays;

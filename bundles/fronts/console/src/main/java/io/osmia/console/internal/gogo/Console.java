@@ -2,8 +2,8 @@ package io.osmia.console.internal.gogo;
 
 import io.grpc.ManagedChannel;
 import io.osmia.shell.EmbeddedShell;
-import io.osmia.shell.ExitCode;
 import io.osmia.shell.PipeStage;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.text.Nearest;
 import io.osmia.text.Terminal;
 import io.osmia.text.VisibleText;

@@ -1,6 +1,6 @@
 package io.osmia.console.internal.gogo;
 
-import io.osmia.shell.ExitCode;
+import io.osmia.shell.process.ExitCode;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

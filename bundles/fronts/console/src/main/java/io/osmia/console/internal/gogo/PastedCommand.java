@@ -1,6 +1,6 @@
 package io.osmia.console.internal.gogo;
 
-import io.osmia.shell.ExitCode;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.wire.ClientRole;
 import java.util.List;
 import org.apache.felix.service.command.CommandSession;

@@ -1,6 +1,6 @@
 package io.osmia.console.internal.gogo;
 
-import io.osmia.shell.ExitCode;
+import io.osmia.shell.process.ExitCode;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.osmia.console.internal.gogo;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.shell.ExitCode;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.transport.PacedSender;
 import io.osmia.wire.osmia.ShellEnd;
 import io.osmia.wire.osmia.ShellInput;

@@ -3,7 +3,7 @@ package io.osmia.console.internal.ssh;
 import io.osmia.console.internal.gogo.ConsoleUser;
 import io.osmia.console.internal.gogo.Consoles;
 import io.osmia.console.internal.gogo.RemoteTerminals;
-import io.osmia.shell.ExitCode;
+import io.osmia.shell.process.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import io.osmia.client.NodeName;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.client.engine.NodePath;
-import io.osmia.docker.api.Request;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.engine.PathState;

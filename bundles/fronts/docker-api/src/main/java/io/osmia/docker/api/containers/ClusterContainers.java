@@ -2,8 +2,8 @@ package io.osmia.docker.api.containers;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.docker.api.Errors;
-import io.osmia.docker.api.Request;
+import io.osmia.docker.api.routing.Errors;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.Container;

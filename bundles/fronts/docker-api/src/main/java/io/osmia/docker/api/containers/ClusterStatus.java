@@ -3,7 +3,7 @@ package io.osmia.docker.api.containers;
 import com.google.gson.stream.JsonWriter;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
-import io.osmia.docker.api.Request;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.settings.ServiceSettings;

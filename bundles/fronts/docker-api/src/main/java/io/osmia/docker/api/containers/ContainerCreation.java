@@ -3,7 +3,7 @@ package io.osmia.docker.api.containers;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.osmia.docker.api.Request;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.settings.HostAccessRequest;

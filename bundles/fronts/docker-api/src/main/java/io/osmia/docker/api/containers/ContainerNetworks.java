@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.BoolValue;
 import io.osmia.client.OsmiaClient;
-import io.osmia.docker.api.Request;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.engine.RequestedNetworks;

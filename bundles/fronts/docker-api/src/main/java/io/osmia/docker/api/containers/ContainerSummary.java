@@ -2,7 +2,7 @@ package io.osmia.docker.api.containers;
 
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Timestamp;
-import io.osmia.docker.api.Response;
+import io.osmia.docker.api.routing.Response;
 import io.osmia.model.ContainerTasks;
 import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.ContainerPort;

@@ -2,7 +2,7 @@ package io.osmia.docker.api.containers;
 
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
-import io.osmia.docker.api.Request;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.osmia.docker.api.containers;
 
 import com.google.gson.JsonObject;
-import io.osmia.docker.api.Request;
-import io.osmia.docker.api.Routes;
+import io.osmia.docker.api.routing.Request;
+import io.osmia.docker.api.routing.Routes;
 import io.osmia.http.HttpException;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;

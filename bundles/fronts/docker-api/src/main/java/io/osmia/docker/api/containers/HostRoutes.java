@@ -1,6 +1,6 @@
 package io.osmia.docker.api.containers;
 
-import io.osmia.docker.api.Routes;
+import io.osmia.docker.api.routing.Routes;
 
 /** All routes of the cluster as one host. */
 public final class HostRoutes {

@@ -10,7 +10,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
-import io.osmia.docker.api.Request;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.wire.swarmkit.Node;
 import java.io.IOException;
 import java.time.Duration;

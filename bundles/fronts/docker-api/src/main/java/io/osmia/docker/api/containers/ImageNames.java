@@ -1,7 +1,7 @@
 package io.osmia.docker.api.containers;
 
 import com.google.gson.JsonElement;
-import io.osmia.docker.api.GoPatterns;
+import io.osmia.docker.api.routing.GoPatterns;
 import io.osmia.model.ImageReference;
 import io.osmia.wire.engine.GoJson;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
-import io.osmia.docker.api.Request;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
 import io.osmia.model.ImageReference;
 import io.osmia.wire.osmia.CreateContainerRequest;

@@ -2,9 +2,9 @@ package io.osmia.docker.api.containers;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.docker.api.Request;
 import io.osmia.docker.api.containers.LocalVolumes.Copy;
 import io.osmia.docker.api.containers.LocalVolumes.Listing;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.LocalData;

@@ -10,7 +10,7 @@ import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
-import io.osmia.docker.api.Request;
+import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpExchange;
 import io.osmia.model.ContainerTasks;
 import io.osmia.wire.Times;

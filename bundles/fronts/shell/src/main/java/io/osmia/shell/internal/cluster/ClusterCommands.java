@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.OfflineCommand;
 import io.osmia.shell.internal.command.Entry;
+import io.osmia.shell.offline.OfflineCommand;
 import java.util.List;
 
 /** {@code osmia cluster} (rule 10.4.3). */

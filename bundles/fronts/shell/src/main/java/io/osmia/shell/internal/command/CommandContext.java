@@ -45,7 +45,7 @@ public record CommandContext(@Nullable ClientRole role, List<Entry> more, Consum
     }
 
     /** Drops "osmia" from the commands that a message quotes, if the message is shown inside a node. */
-    String worded(String message) {
+    public String worded(String message) {
         return isInNode() ? COMMANDS_HERE.matcher(message).replaceAll("'") : message;
     }
 

@@ -85,19 +85,19 @@ public record Entry(
         return roles.allows(ClientRole.VIEWER) ? ClientRole.VIEWER : ClientRole.OPERATOR;
     }
 
-    boolean isGroup() {
+    public boolean isGroup() {
         return !children.isEmpty();
     }
 
-    boolean isIn(Set<String> words) {
+    public boolean isIn(Set<String> words) {
         return words.contains(name) || aliases.stream().anyMatch(words::contains);
     }
 
-    boolean hasChildIn(Set<String> words) {
+    public boolean hasChildIn(Set<String> words) {
         return children.stream().anyMatch(child -> child.isIn(words));
     }
 
-    Object build(NodeConnection session) {
+    public Object build(NodeConnection session) {
         return builder.apply(session);
     }
 }

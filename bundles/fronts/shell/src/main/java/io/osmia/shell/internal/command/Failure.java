@@ -3,7 +3,7 @@ package io.osmia.shell.internal.command;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.LookupException;
-import io.osmia.shell.ExitCode;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.text.Nearest;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;

@@ -19,7 +19,7 @@ public final class GlobalOptions implements Runnable {
     public static final String HOST_VARIABLE = "OSMIA_HOST";
 
     private @Nullable Path socket;
-    boolean inNode;
+    public boolean inNode;
     boolean forThinClient;
     private boolean discovered;
     private boolean noResolve;
@@ -86,7 +86,7 @@ public final class GlobalOptions implements Runnable {
         // picocli handles this flag itself
     }
 
-    void whenBare(Runnable action) {
+    public void whenBare(Runnable action) {
         this.whenBare = action;
     }
 
@@ -98,7 +98,7 @@ public final class GlobalOptions implements Runnable {
     }
 
     /** Takes the socket that a thin client has chosen. */
-    void chosenByClient(Path chosen, boolean wasDiscovered) {
+    public void chosenByClient(Path chosen, boolean wasDiscovered) {
         forThinClient = true;
         socket = chosen;
         discovered = wasDiscovered;

@@ -9,19 +9,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Replaces ids by names in error messages. Managers use ids, for programs; people know the names. */
-final class NamedObjects {
+public final class NamedObjects {
 
     private static final Pattern OBJECT =
             Pattern.compile("\\b(service|task|network|node|volume) (\\(?|rm )([0-9a-z]{25})(?![0-9a-z])");
 
     private final NodeConnection session;
 
-    NamedObjects(NodeConnection session) {
+    public NamedObjects(NodeConnection session) {
         this.session = session;
     }
 
     /** The text with names in place of the ids of existing objects. */
-    String in(String text) {
+    public String in(String text) {
         return session.showsNames()
                 ? OBJECT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(
                         found.group(1) + " " + found.group(2) + name(found.group(1), found.group(3))))

@@ -10,8 +10,8 @@ import io.osmia.client.LookupException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.connect.ManagerAddress;
 import io.osmia.client.connect.SocketPath;
-import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.process.Surroundings;
 import io.osmia.wire.PolicyWarnings;
 import io.osmia.wire.osmia.AlertsGrpc;
 import io.osmia.wire.osmia.AuditGrpc;
@@ -65,7 +65,7 @@ public final class NodeConnection {
     private final MissingImages missingImages = new MissingImages();
     private @Nullable Channel channel;
 
-    NodeConnection(Surroundings surroundings, GlobalOptions options) {
+    public NodeConnection(Surroundings surroundings, GlobalOptions options) {
         this.surroundings = surroundings;
         this.options = options;
     }
@@ -131,7 +131,7 @@ public final class NodeConnection {
     }
 
     /** A suffix for errors that names the socket if it was discovered, and is not that of the user's own quickstart. */
-    String whoWasAsked() {
+    public String whoWasAsked() {
         return channel == null
                 ? ""
                 : options.found(surroundings.environment())

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.command;
 
 import io.osmia.settings.VolumeWriters;
-import io.osmia.shell.internal.filter.TableSource;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.internal.text.TableSource;
 import io.osmia.text.Terminal;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;

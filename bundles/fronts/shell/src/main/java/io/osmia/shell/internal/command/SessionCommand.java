@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.shell.ExitCode;
+import io.osmia.shell.process.ExitCode;
 import java.util.concurrent.Callable;
 
 /** A command that calls a node. It fails by throwing an exception, and succeeds by returning. */

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Adds the flags and commands of the command line to the client's message about a failed connection. */
-final class UnreachableText {
+public final class UnreachableText {
 
     private static final int NAMED_AT_MOST = 3;
 
     private UnreachableText() {}
 
-    static String of(NotReachableException e, NodeConnection session) {
+    public static String of(NotReachableException e, NodeConnection session) {
         String message = String.valueOf(e.getMessage());
         return switch (e.reason()) {
             case NO_NODE -> message + noNode(

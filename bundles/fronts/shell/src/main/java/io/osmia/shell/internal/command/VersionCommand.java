@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 @Command(name = "version", description = "Print the version of this command.")
 public final class VersionCommand extends SessionCommand {
 
-    VersionCommand(NodeConnection session) {
+    public VersionCommand(NodeConnection session) {
         super(session);
     }
 

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.completion;
 
 import io.grpc.Channel;
-import io.osmia.shell.internal.command.CommandTree;
+import io.osmia.shell.internal.tree.CommandTree;
 import io.osmia.wire.ClientRole;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,11 @@
 package io.osmia.shell.internal.filter;
 
-import io.osmia.shell.ExitCode;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.internal.text.TableSource;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.text.VisibleText;
 import java.io.BufferedReader;
 import java.io.IOException;

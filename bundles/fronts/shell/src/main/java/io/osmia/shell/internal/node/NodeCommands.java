@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.shell.OfflineCommand;
 import io.osmia.shell.internal.command.Entry;
+import io.osmia.shell.offline.OfflineCommand;
 import java.util.List;
 
 /** {@code osmia node} (rule 10.2). */

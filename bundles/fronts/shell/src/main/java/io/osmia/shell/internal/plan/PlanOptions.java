@@ -2,10 +2,10 @@ package io.osmia.shell.internal.plan;
 
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OptimisticUpdate;
-import io.osmia.shell.ExitCode;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;

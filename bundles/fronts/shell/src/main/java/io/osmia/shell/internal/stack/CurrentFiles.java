@@ -2,12 +2,12 @@ package io.osmia.shell.internal.stack;
 
 import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.stack.DeployOptions;
 import io.osmia.stack.ServiceChoice;
 import io.osmia.stack.Stack;
-import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.Stacks;
+import io.osmia.stack.model.DeployOptions;
+import io.osmia.stack.model.StackChange;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -2,9 +2,9 @@ package io.osmia.shell.internal.stack;
 
 import io.osmia.model.ImageReference;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.stack.DeployOptions;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChanges;
+import io.osmia.stack.model.DeployOptions;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;

@@ -5,8 +5,8 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.stack.ServiceChoice;
 import io.osmia.stack.Stack;
-import io.osmia.stack.StackException;
-import io.osmia.stack.StackInput;
+import io.osmia.stack.model.StackException;
+import io.osmia.stack.model.StackInput;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The flags with which Compose chooses a project. They may also stand before the command: see {@link ComposeFlags}. */
+/** The flags with which Compose chooses a project. They may also stand before the command: see {@code ComposeFlags}. */
 class ProjectOptions {
 
     @Option(names = {"-p",

@@ -1,14 +1,14 @@
 package io.osmia.shell.internal.stack;
 
+import io.osmia.settings.StartOrder;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.stack.Stack;
-import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.Stacks;
-import io.osmia.settings.StartOrder;
+import io.osmia.stack.model.StackChange;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.osmia.shell.internal.stack;
 
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.stack.StackException;
 import io.osmia.stack.Stacks;
+import io.osmia.stack.model.StackException;
 import io.osmia.text.Nearest;
 import io.osmia.wire.swarmkit.Service;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.thin;
 
 import io.grpc.Channel;
-import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandMemory;
-import io.osmia.shell.internal.command.CommandRunner;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.internal.tree.CommandRunner;
+import io.osmia.shell.process.Surroundings;
 import io.osmia.wire.ClientRole;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.thin;
 
 import io.osmia.client.connect.SocketPath;
-import io.osmia.shell.ExitCode;
 import io.osmia.shell.internal.command.GlobalOptions;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.text.Terminal;
 import io.osmia.transport.UnixSockets;
 import java.io.BufferedInputStream;

@@ -3,7 +3,7 @@ package io.osmia.shell.internal.attach;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
-import io.osmia.shell.Surroundings;
+import io.osmia.shell.process.Surroundings;
 import io.osmia.wire.osmia.ShellStart;
 import io.osmia.wire.osmia.ShellsGrpc;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package io.osmia.stack.internal.compose;
 
-import io.osmia.stack.StackException;
-import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.StackException;
+import io.osmia.stack.model.StackInput;
 import io.osmia.text.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;

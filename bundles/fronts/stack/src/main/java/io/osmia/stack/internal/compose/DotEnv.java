@@ -1,9 +1,9 @@
 package io.osmia.stack.internal.compose;
 
-import io.osmia.stack.StackException;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.Value.Style;
+import io.osmia.stack.model.StackException;
 import io.osmia.text.TextFile;
 import java.util.ArrayList;
 import java.util.Iterator;

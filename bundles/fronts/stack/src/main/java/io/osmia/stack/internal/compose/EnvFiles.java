@@ -1,8 +1,8 @@
 package io.osmia.stack.internal.compose;
 
-import io.osmia.stack.FileSource;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.FileSource;
 import io.osmia.text.EnvFile;
 import io.osmia.text.TextFile;
 import java.nio.file.Path;

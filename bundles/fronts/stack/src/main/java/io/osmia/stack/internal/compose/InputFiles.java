@@ -1,10 +1,10 @@
 package io.osmia.stack.internal.compose;
 
-import io.osmia.stack.FileSource;
-import io.osmia.stack.StackException;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.YamlReader;
+import io.osmia.stack.model.FileSource;
+import io.osmia.stack.model.StackException;
 import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import java.io.IOException;

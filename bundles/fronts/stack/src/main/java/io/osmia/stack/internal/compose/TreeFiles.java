@@ -1,9 +1,9 @@
 package io.osmia.stack.internal.compose;
 
 import io.osmia.client.plugin.FileTree;
-import io.osmia.stack.FileSource;
-import io.osmia.stack.StackException;
-import io.osmia.stack.StackInput;
+import io.osmia.stack.model.FileSource;
+import io.osmia.stack.model.StackException;
+import io.osmia.stack.model.StackInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

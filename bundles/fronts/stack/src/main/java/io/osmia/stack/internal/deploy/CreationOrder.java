@@ -1,7 +1,7 @@
 package io.osmia.stack.internal.deploy;
 
 import io.osmia.settings.NamedVolumes;
-import io.osmia.stack.StackChange;
+import io.osmia.stack.model.StackChange;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.ArrayList;
 import java.util.Collections;

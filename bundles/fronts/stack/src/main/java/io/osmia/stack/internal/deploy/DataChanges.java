@@ -3,7 +3,7 @@ package io.osmia.stack.internal.deploy;
 import io.osmia.model.ImageReference;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
-import io.osmia.stack.StackChange;
+import io.osmia.stack.model.StackChange;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;

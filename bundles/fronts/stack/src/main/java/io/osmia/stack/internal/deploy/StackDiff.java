@@ -14,14 +14,13 @@ import io.osmia.settings.OneOffJobs;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceWrites;
 import io.osmia.settings.VolumePolicy;
-import io.osmia.stack.DeployOptions;
-import io.osmia.stack.StackChange;
-import io.osmia.stack.StackChanges;
-import io.osmia.stack.StackException;
 import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.stack.model.DeployOptions;
+import io.osmia.stack.model.StackChange;
+import io.osmia.stack.model.StackException;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
 import io.osmia.wire.osmia.PolicyFinding;
@@ -88,7 +87,7 @@ public final class StackDiff {
                 service.getSpec());
     }
 
-    public StackChanges changes() {
+    public List<StackChange> changes() {
         return changes(new Images(client, options, findings)::complete, _ -> List.of());
     }
 
@@ -100,7 +99,7 @@ public final class StackDiff {
     }
 
     /** @param preceding the changes that have to be made before the given ones */
-    public StackChanges changes(Completion completion, UnaryOperator<List<StackChange>> preceding) {
+    public List<StackChange> changes(Completion completion, UnaryOperator<List<StackChange>> preceding) {
         Map<String, Network> networks = client.networks().list().stream()
                 .collect(Collectors.toMap(network -> network.getSpec().getAnnotations().getName(), network -> network));
         specs.networks().forEach(network -> findings.attempt(() -> network(network, networks.get(network.name()))));
@@ -128,17 +127,17 @@ public final class StackDiff {
     }
 
     /** Has the leader try the changes. */
-    public static StackChanges checked(OsmiaClient client, List<StackChange> changes, Findings findings) {
+    public static List<StackChange> checked(OsmiaClient client, List<StackChange> changes, Findings findings) {
         return checked(client, changes, findings, (change, _) -> change.origin());
     }
 
-    private static StackChanges checked(OsmiaClient client, List<StackChange> changes, Findings findings,
+    private static List<StackChange> checked(OsmiaClient client, List<StackChange> changes, Findings findings,
             BiFunction<StackChange, PolicyFinding, String> position) {
         try (Trial trial = new Trial(client.channel())) {
             check(trial, changes, findings, position);
         }
         findings.throwIfAny();
-        return new StackChanges(changes);
+        return changes;
     }
 
     private void network(Declared<NetworkSpec> wanted, @Nullable Network stored) {

@@ -7,7 +7,9 @@ import io.osmia.wire.osmia.ListStackRevisionsRequest;
 import io.osmia.wire.osmia.RevisionsGrpc;
 import io.osmia.wire.osmia.StackRevision;
 import io.osmia.wire.swarmkit.ListServicesRequest;
+import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,5 +38,11 @@ public record StoredStack(OsmiaClient client, Namespace namespace) {
         return RevisionsGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
                 .listStackRevisions(ListStackRevisionsRequest.newBuilder().setStack(namespace.name()).build())
                 .getRevisionsList();
+    }
+
+    public List<Task> tasks() {
+        return client.control().listTasks(ListTasksRequest.newBuilder()
+                .setFilters(ListTasksRequest.Filters.newBuilder().putAllLabels(namespace.filter()))
+                .build()).getTasksList();
     }
 }

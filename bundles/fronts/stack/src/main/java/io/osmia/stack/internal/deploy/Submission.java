@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.DeploymentCatalog;
 import io.osmia.client.OsmiaClient;
-import io.osmia.stack.StackChange;
+import io.osmia.stack.model.StackChange;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.util.List;

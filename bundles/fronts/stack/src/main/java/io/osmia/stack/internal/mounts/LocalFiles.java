@@ -1,7 +1,7 @@
 package io.osmia.stack.internal.mounts;
 
-import io.osmia.stack.FileSource;
 import io.osmia.stack.internal.compose.InputFiles;
+import io.osmia.stack.model.FileSource;
 import io.osmia.wire.engine.PathState;
 import java.io.IOException;
 import java.io.UncheckedIOException;

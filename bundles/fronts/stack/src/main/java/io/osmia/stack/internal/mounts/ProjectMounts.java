@@ -1,8 +1,6 @@
 package io.osmia.stack.internal.mounts;
 
 import io.osmia.settings.ServiceSettings;
-import io.osmia.stack.FileSource;
-import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.compose.LongForms;
 import io.osmia.stack.internal.compose.TreeFiles;
 import io.osmia.stack.internal.mounts.MountedPath.Use;
@@ -11,6 +9,8 @@ import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.FileSource;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.engine.PathState;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Node;

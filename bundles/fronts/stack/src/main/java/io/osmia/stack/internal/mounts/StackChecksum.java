@@ -1,11 +1,11 @@
 package io.osmia.stack.internal.mounts;
 
 import io.osmia.model.Sha256;
-import io.osmia.stack.FileSource;
 import io.osmia.stack.internal.compose.InputFiles;
 import io.osmia.stack.internal.compose.TreeFiles;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.FileSource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;

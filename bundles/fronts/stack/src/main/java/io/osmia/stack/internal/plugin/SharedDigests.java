@@ -1,8 +1,8 @@
 package io.osmia.stack.internal.plugin;
 
 import io.osmia.client.OsmiaClient;
-import io.osmia.stack.StackChange;
 import io.osmia.stack.internal.deploy.Images;
+import io.osmia.stack.model.StackChange;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Service;

@@ -2,12 +2,11 @@ package io.osmia.stack.internal.project;
 
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.stack.RunningService;
-import io.osmia.stack.Stacks;
 import io.osmia.stack.internal.mounts.ProjectMounts;
 import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.translate.VolumeKeys;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.RunningService;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ImageSettings;
 import io.osmia.wire.swarmkit.Mount;
@@ -155,7 +154,7 @@ final class AnonymousVolumes {
         Value result = service;
         List<Value> own = ofImages.computeIfAbsent(project.name(service), _ -> new ArrayList<>());
         for (String entry : service.get("volumes_from").texts()) {
-            String other = Stacks.serviceName(project.namespace().name(), entry.replaceFirst(":r[ow]$", ""));
+            String other = project.namespace().serviceName(entry.replaceFirst(":r[ow]$", ""));
             for (Value shared : ofImages.getOrDefault(other, List.of())) {
                 Predicate<Value> sameTarget = mount -> target(mount).equals(target(shared));
                 result = result.change("volumes", all -> all.filter(sameTarget.and(own::contains).negate()));

@@ -4,15 +4,15 @@ import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.ImageReference;
-import io.osmia.stack.BuiltImage;
-import io.osmia.stack.DeployOptions.Resolve;
-import io.osmia.stack.LocalPlatforms;
-import io.osmia.stack.RunningService;
 import io.osmia.stack.internal.deploy.AutomaticPatches;
 import io.osmia.stack.internal.deploy.Images;
 import io.osmia.stack.internal.spec.ContainerSpecs;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.BuiltImage;
+import io.osmia.stack.model.DeployOptions.Resolve;
+import io.osmia.stack.model.LocalPlatforms;
+import io.osmia.stack.model.RunningService;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ImageSettings;
 import io.osmia.wire.osmia.ResolveImageRequest;
@@ -178,7 +178,7 @@ final class ImageChoice {
     }
 
     private boolean isCopy(String reference) {
-        return ImageSupply.isContentTag(project.namespace().repository(service.key()), reference);
+        return BuiltImage.isContentTag(project.namespace().repository(service.key()), reference);
     }
 
     private static String imageOf(ServiceSpec spec) {
@@ -241,7 +241,7 @@ final class ImageChoice {
         if (hasTag && isEverywhere(written) && hasNoRegistry()) {
             return described(written);
         }
-        String copy = ImageSupply.contentTag(project.namespace().repository(service.key()), local.json());
+        String copy = BuiltImage.contentTag(project.namespace().repository(service.key()), local.json());
         return new ChosenImage(copy, platforms(List.of(local)), ChosenImage.settingsOn(local), local);
     }
 

@@ -8,6 +8,7 @@ import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.stack.internal.deploy.StoredStack;
+import io.osmia.stack.model.BuiltImage;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.StackRevision;
 import io.osmia.wire.swarmkit.Service;
@@ -19,12 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Copies the images that no registry has from node to node, and removes the builds and copies that the stack has left behind. */
 public final class ImageSupply implements Runnable {
-
-    private static final int TAG_LENGTH = 12;
 
     private final OsmiaClient client;
     private final Project project;
@@ -36,14 +34,6 @@ public final class ImageSupply implements Runnable {
         this.client = client;
         this.project = project;
         this.images = images;
-    }
-
-    public static String contentTag(String repository, JsonElement inspection) {
-        return repository + ":" + ImageCopy.contentDigest(inspection).substring(0, TAG_LENGTH);
-    }
-
-    static boolean isContentTag(String repository, String reference) {
-        return reference.matches(Pattern.quote(repository) + ":[0-9a-f]{" + TAG_LENGTH + "}");
     }
 
     @Override
@@ -108,14 +98,15 @@ public final class ImageSupply implements Runnable {
 
     private boolean getsNewContent(String key) {
         String reference = Objects.requireNonNull(images.get(key)).reference();
-        return isContentTag(project.namespace().repository(key), reference) && project.cluster().services().values()
+        return BuiltImage.isContentTag(project.namespace().repository(key), reference) && project.cluster().services()
+                .values()
                 .stream().noneMatch(service -> service.getSpec().getTask().getContainer().getImage().equals(reference));
     }
 
     private static List<String> unused(JsonElement list, List<String> repositories, Set<String> needed) {
         return list.getAsJsonArray().asList().stream().flatMap(image -> GoJson.texts(image, "RepoTags").stream())
                 .filter(name -> !needed.contains(name)
-                        && repositories.stream().anyMatch(repository -> isContentTag(repository, name)))
+                        && repositories.stream().anyMatch(repository -> BuiltImage.isContentTag(repository, name)))
                 .toList();
     }
 

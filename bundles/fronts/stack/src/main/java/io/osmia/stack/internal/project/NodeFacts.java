@@ -8,10 +8,10 @@ import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.model.ImageReference;
-import io.osmia.stack.StackException;
-import io.osmia.stack.Stacks;
 import io.osmia.stack.internal.deploy.Images;
+import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Namespace;
+import io.osmia.stack.model.StackException;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
@@ -37,7 +37,7 @@ public record NodeFacts(List<Node> nodes, List<Task> tasks, Function<String, Lis
         Function<ResolveImageRequest, ResolveImageResponse> registry) {
 
     public static NodeFacts of(OsmiaClient client, NodeEngines engines, Namespace namespace) {
-        List<Task> tasks = new Stacks(client).tasks(namespace.name()).stream()
+        List<Task> tasks = new StoredStack(client, namespace).tasks().stream()
                 .filter(task -> !task.getNodeId().isEmpty() && task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE)
                 .toList();
         return new NodeFacts(engines.nodes(), tasks, once(path -> ask(engines, path)),

@@ -2,11 +2,11 @@ package io.osmia.stack.internal.project;
 
 import io.osmia.client.engine.NodePath;
 import io.osmia.model.Sha256;
-import io.osmia.stack.DeployOptions;
-import io.osmia.stack.StackException;
-import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.compose.InputFiles;
 import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.stack.model.DeployOptions;
+import io.osmia.stack.model.StackException;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.engine.PathState;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;

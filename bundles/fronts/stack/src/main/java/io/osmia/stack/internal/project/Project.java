@@ -1,13 +1,13 @@
 package io.osmia.stack.internal.project;
 
-import io.osmia.stack.DeployOptions;
-import io.osmia.stack.FileSource;
-import io.osmia.stack.RunningService;
-import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.mounts.ClusterFacts;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.DeployOptions;
+import io.osmia.stack.model.FileSource;
+import io.osmia.stack.model.RunningService;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;

@@ -1,9 +1,9 @@
 package io.osmia.stack.internal.project;
 
 import io.osmia.client.engine.NodePath;
-import io.osmia.stack.DeployOptions;
-import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.stack.model.DeployOptions;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.engine.PathState;
 import io.osmia.wire.swarmkit.Node;
 import java.nio.file.Path;

@@ -49,6 +49,10 @@ public record Namespace(String name) {
         return key.substring(0, Math.max(1, room - hash.length())) + hash;
     }
 
+    public String serviceName(String writtenKey) {
+        return scoped(serviceKey(writtenKey));
+    }
+
     /** The repository of the images that are built or copied for a service. */
     public String repository(String key) {
         return "localhost/" + scoped(key).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");

@@ -1,10 +1,10 @@
 package io.osmia.stack.internal.spec;
 
 import com.google.protobuf.ByteString;
-import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.compose.InputFiles;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.NetworkSpec;
 import io.osmia.wire.swarmkit.SecretSpec;

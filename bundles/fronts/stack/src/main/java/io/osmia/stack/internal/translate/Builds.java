@@ -1,13 +1,13 @@
 package io.osmia.stack.internal.translate;
 
 import io.osmia.model.ImageReference;
-import io.osmia.stack.BuiltImage;
-import io.osmia.stack.FileSource;
-import io.osmia.stack.ImageBuild;
 import io.osmia.stack.internal.compose.LongForms;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.BuiltImage;
+import io.osmia.stack.model.FileSource;
+import io.osmia.stack.model.ImageBuild;
 import io.osmia.wire.swarmkit.Service;
 import java.nio.file.Path;
 import java.util.ArrayList;

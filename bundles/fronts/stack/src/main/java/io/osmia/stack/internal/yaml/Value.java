@@ -1,6 +1,6 @@
 package io.osmia.stack.internal.yaml;
 
-import io.osmia.stack.StackException;
+import io.osmia.stack.model.StackException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.osmia.stack.internal.yaml;
 
-import io.osmia.stack.StackException;
+import io.osmia.stack.model.StackException;
 import java.util.List;
 import java.util.Map;
 import org.snakeyaml.engine.v2.exceptions.Mark;

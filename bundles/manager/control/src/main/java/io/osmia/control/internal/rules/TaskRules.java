@@ -1,8 +1,8 @@
 package io.osmia.control.internal.rules;
 
 import com.google.protobuf.Any;
+import io.osmia.control.ConstraintRules;
 import io.osmia.control.Refusal;
-import io.osmia.control.calls.ConstraintRules;
 import io.osmia.model.ContainerTasks;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.GenericRuntimeSpec;

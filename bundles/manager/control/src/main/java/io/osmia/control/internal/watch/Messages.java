@@ -1,9 +1,9 @@
 package io.osmia.control.internal.watch;
 
 import com.google.protobuf.Message;
-import io.osmia.control.calls.Redaction;
+import io.osmia.control.Redaction;
 import io.osmia.store.Change;
-import io.osmia.store.TeamScope;
+import io.osmia.store.teams.TeamScope;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.PastChange;
 import io.osmia.wire.swarmkit.Cluster;

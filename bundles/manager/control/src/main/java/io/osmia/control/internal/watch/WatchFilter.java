@@ -5,6 +5,7 @@ import io.osmia.control.Refusal;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.swarmkit.SelectBy;
 import io.osmia.wire.swarmkit.SelectBy.ByCase;
 import io.osmia.wire.swarmkit.SelectByCustom;
@@ -53,7 +54,7 @@ final class WatchFilter {
             }
         }
         // Any other kind is that of an extension.
-        return entry(Table.RESOURCES, actions, Table.RESOURCES.where(new By.Kind(kind)), entry,
+        return entry(Table.RESOURCES, actions, StoreMachine.matcher(Table.RESOURCES, new By.Kind(kind)), entry,
                 EnumSet.of(ByCase.KIND));
     }
 
@@ -89,7 +90,7 @@ final class WatchFilter {
             return object -> table.id(object).equals(filter.getId());
         }
         try {
-            return table.where(selector(filter));
+            return StoreMachine.matcher(table, selector(filter));
         } catch (IllegalArgumentException e) { // no such index, or a value of a newer protocol
             throw conflict("no " + table.kind() + " has such a " + name(filter.getByCase()));
         }

@@ -11,7 +11,7 @@ import io.osmia.store.Change;
 import io.osmia.store.Store;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
-import io.osmia.store.TeamScope;
+import io.osmia.store.teams.TeamScope;
 import io.osmia.wire.osmia.ListChangesResponse;
 import io.osmia.wire.swarmkit.Version;
 import io.osmia.wire.swarmkit.WatchGrpc;

@@ -16,7 +16,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Registration;
-import io.osmia.store.LocalStore;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.FollowNetworksRequest;
 import io.osmia.wire.osmia.NetworkNews;

@@ -1,8 +1,8 @@
 package io.osmia.dispatcher.internal.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.osmia.ListUsageRequest;
 import io.osmia.wire.osmia.TaskUsage;
 import io.osmia.wire.osmia.UsageSample;

@@ -1,12 +1,12 @@
 package io.osmia.orchestrator.internal.reaper;
 
 import io.osmia.model.ContainerTasks;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskSet;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;

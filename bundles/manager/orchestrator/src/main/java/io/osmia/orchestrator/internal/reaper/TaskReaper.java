@@ -1,8 +1,8 @@
 package io.osmia.orchestrator.internal.reaper;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.TaskEdits;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;

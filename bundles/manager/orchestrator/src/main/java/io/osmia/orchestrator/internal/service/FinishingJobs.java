@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.internal.service;
 
 import io.osmia.model.DrainDeadline;
-import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.DeadlineQueue;

@@ -1,10 +1,10 @@
 package io.osmia.orchestrator.internal.service;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskEdits;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.roles.Ids;
 import io.osmia.store.By;
 import io.osmia.store.Table;

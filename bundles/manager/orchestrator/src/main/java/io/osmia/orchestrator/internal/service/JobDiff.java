@@ -1,12 +1,12 @@
 package io.osmia.orchestrator.internal.service;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.RestartRules;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskDiff;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;

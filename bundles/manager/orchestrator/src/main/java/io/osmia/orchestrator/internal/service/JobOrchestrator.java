@@ -2,11 +2,11 @@ package io.osmia.orchestrator.internal.service;
 
 import io.osmia.model.Rejections;
 import io.osmia.orchestrator.JobIteration;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskEdits;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.roles.Ids;
 import io.osmia.settings.Schedule;

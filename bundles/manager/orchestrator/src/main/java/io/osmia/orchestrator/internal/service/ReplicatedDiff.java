@@ -2,12 +2,12 @@ package io.osmia.orchestrator.internal.service;
 
 import io.osmia.data.DataScheduling;
 import io.osmia.data.PinnedTasks;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.RestartRules;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskDiff;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

@@ -1,8 +1,8 @@
 package io.osmia.orchestrator.internal.service;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
 import io.osmia.orchestrator.internal.task.TaskDiff;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.roles.Ids;
 import io.osmia.store.By;
 import io.osmia.store.StoreLimits;

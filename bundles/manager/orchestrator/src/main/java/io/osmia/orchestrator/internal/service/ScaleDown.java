@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.internal.service;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Slot;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.Comparator;

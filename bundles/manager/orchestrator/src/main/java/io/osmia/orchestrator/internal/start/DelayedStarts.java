@@ -1,9 +1,9 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.StopGracePeriod;
 import io.osmia.orchestrator.internal.task.TaskEdits;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.StopDelay;
 import io.osmia.store.By;
 import io.osmia.store.Table;

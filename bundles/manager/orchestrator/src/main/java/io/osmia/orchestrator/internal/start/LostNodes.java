@@ -3,7 +3,7 @@ package io.osmia.orchestrator.internal.start;
 import io.osmia.data.PinnedTasks;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.Rejections;
-import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.By;
 import io.osmia.store.Change;

@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.SlotKey;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.Version;
 import java.time.Instant;

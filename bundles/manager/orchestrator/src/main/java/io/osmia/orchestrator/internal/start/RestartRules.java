@@ -2,10 +2,10 @@ package io.osmia.orchestrator.internal.start;
 
 import io.osmia.model.Displacement;
 import io.osmia.model.ServiceDefaults;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotKey;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.OneOffJobs;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.RestartPolicy;

@@ -2,12 +2,12 @@ package io.osmia.orchestrator.internal.start;
 
 import io.osmia.model.Restarts;
 import io.osmia.model.Succession;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.Table;
 import io.osmia.store.View;

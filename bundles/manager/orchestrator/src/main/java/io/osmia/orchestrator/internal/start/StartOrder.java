@@ -1,8 +1,8 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.SlotTasks;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;

@@ -4,6 +4,7 @@ import io.osmia.data.DataScheduling;
 import io.osmia.model.Rebalance;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.Table;
 import io.osmia.store.View;

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.task;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;

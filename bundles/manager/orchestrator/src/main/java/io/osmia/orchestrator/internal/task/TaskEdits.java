@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal.task;
 
 import io.osmia.model.Rejections;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.settings.Dependencies;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Edit;

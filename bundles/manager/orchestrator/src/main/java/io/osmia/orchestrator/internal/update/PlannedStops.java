@@ -2,8 +2,8 @@ package io.osmia.orchestrator.internal.update;
 
 import io.osmia.data.StopGate;
 import io.osmia.orchestrator.ServiceStops;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.TaskEdits;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;

@@ -7,6 +7,7 @@ import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.ServiceStops;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
@@ -14,7 +15,6 @@ import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -350,7 +350,7 @@ final class RollingUpdate {
 
     /** If its data have begun to count meanwhile, the node holds a prepared task back until the old one stops (rule 4.9.6). */
     private static boolean canNoLongerStartFirst(View view, Service service, Task task) {
-        return TaskStates.desires(task, TaskState.RUNNING) && Successors.canTakeOver(task) && !runs(task)
+        return TaskStates.desires(task, TaskState.RUNNING) && TaskStates.canTakeOver(task) && !runs(task)
                 && DataScheduling.writers(view, service.getSpec()).stopsFirst();
     }
 
@@ -366,7 +366,7 @@ final class RollingUpdate {
 
     /** Stops the predecessor of a task as soon as that task is prepared (rule 3.6.8). */
     private void takeOver(View view, Slot slot, Task next, Instant now, List<Edit> edits) {
-        if (Successors.canTakeOver(next) && !gathering && !failures.tooMany(rules)
+        if (TaskStates.canTakeOver(next) && !gathering && !failures.tooMany(rules)
                 && !TaskStates.onInvalidNode(view, next) && !holds.skips(view, service, slot, now)
                 && retireOthers(view, slot.key(), next, edits)) {
             restarts.starts().add(next, others(SlotTasks.alive(view, slot.key()), next), Duration.ZERO, now);
@@ -453,7 +453,7 @@ final class RollingUpdate {
         if (TaskStates.isBesidePredecessor(view, clean)) {
             takeOver(view, slot, clean, now, edits);
         } else if (!rules.startsFirst(view, service)) {
-            if (!Successors.canTakeOver(clean) && Successors.predecessor(view, service, slot).isPresent()) {
+            if (!TaskStates.canTakeOver(clean) && Successors.predecessor(view, service, slot).isPresent()) {
                 return replace(view, slot, now, edits);
             }
             if (retireOthers(view, slot.key(), clean, edits) && waits) {

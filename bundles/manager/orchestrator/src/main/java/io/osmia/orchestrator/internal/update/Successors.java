@@ -2,13 +2,13 @@ package io.osmia.orchestrator.internal.update;
 
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.Succession;
-import io.osmia.model.VolumeWait;
+import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.Staging;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.TaskEdits;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
@@ -55,16 +55,6 @@ public final class Successors {
                 : slot.tasks().stream().filter(task -> TaskStates.serves(view, task)).max(TaskStates.BY_READINESS);
     }
 
-    /** Whether the predecessor may stop: the task is prepared, or lacks an address or a volume that only one of them can have. */
-    public static boolean canTakeOver(Task task) {
-        return switch (task.getStatus().getState()) {
-            case READY, STARTING, RUNNING -> true;
-            case NEW -> !task.getStatus().getErr().isEmpty();
-            case PENDING -> VolumeWait.is(task.getStatus());
-            default -> false;
-        };
-    }
-
     /** Whether the only task of the slot after a cancelled successor is on its way to RUNNING, without a problem so far. */
     static boolean isPredecessorRestarting(List<Task> slot, Task cancelled) {
         List<Task> later = slot.stream().filter(task -> TaskStates.BY_CREATION.compare(task, cancelled) > 0).toList();
@@ -81,7 +71,7 @@ public final class Successors {
     /** Whether the task has come so far that an old task beside it has to stop. */
     public static boolean endsOldTask(View view, Task task) {
         return (TaskStates.runnable(task) && TaskReadiness.passes(task))
-                || (TaskStates.isBesidePredecessor(view, task) && canTakeOver(task));
+                || (TaskStates.isBesidePredecessor(view, task) && TaskStates.canTakeOver(task));
     }
 
     public void taskTouched(Task task, boolean removed) {
@@ -124,7 +114,7 @@ public final class Successors {
 
     private boolean isExpected(View view, Service service, Task task, Instant now) {
         List<Task> old = Stream.ofNullable(view.get(Table.TASKS, Succession.predecessorId(task))).toList();
-        return !Updates.isPaused(service)
+        return !Revision.isPaused(service)
                 && !check.dirty(view, service, task)
                 && !UpdateRules.of(service).startsFirst(view, service)
                 && !Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(view, service.getId()))

@@ -1,6 +1,6 @@
 package io.osmia.orchestrator.internal.update;
 
-import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.UpdateConfig;

@@ -1,11 +1,11 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.model.Rebalance;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.LostNodes;
 import io.osmia.orchestrator.internal.start.StartOrder;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotTasks;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Instant;

@@ -1,11 +1,12 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.data.StopGate;
+import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.TaskFactory;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.View;
 import io.osmia.store.loop.DeadlineQueue;
 import io.osmia.store.loop.Edit;
@@ -49,7 +50,7 @@ public final class Updates {
     public List<Edit> update(View view, Service service, List<Slot> slots, Instant now) {
         RollingUpdate current = running.get(service.getId());
         UpdateState state = service.getUpdateStatus().getState();
-        if (isPaused(service)) {
+        if (Revision.isPaused(service)) {
             drop(service.getId());
             return List.of();
         }
@@ -100,11 +101,6 @@ public final class Updates {
             }
         }
         return edits;
-    }
-
-    public static boolean isPaused(Service service) {
-        UpdateState state = service.getUpdateStatus().getState();
-        return state == UpdateState.PAUSED || state == UpdateState.ROLLBACK_PAUSED;
     }
 
     /** Whether the last update or rollback has completed. Slots that it skipped, or whose new task failed, may still be outdated. */

@@ -1,9 +1,9 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
-import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;

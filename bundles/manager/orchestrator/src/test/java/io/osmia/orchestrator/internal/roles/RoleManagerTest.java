@@ -1,9 +1,9 @@
 package io.osmia.orchestrator.internal.roles;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeStatus;

@@ -1,14 +1,15 @@
 package io.osmia.orchestrator.internal.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.data.StopGate;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Change;
-import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciliation;
+import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;

@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.model.VolumeWait;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -20,6 +21,6 @@ class SuccessorsTest {
     }
 
     private static boolean canTakeOver(TaskStatus status) {
-        return Successors.canTakeOver(Task.newBuilder().setStatus(status).build());
+        return TaskStates.canTakeOver(Task.newBuilder().setStatus(status).build());
     }
 }

@@ -4,7 +4,7 @@ import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.filter.Pipeline;
-import io.osmia.store.Batches;
+import io.osmia.store.machine.Batches;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.leader;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.osmia.loops.Ticker;
 import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.settings.RemoteSettings;
 import io.osmia.plugins.internal.settings.StoredSettings;
@@ -9,7 +10,6 @@ import io.osmia.roles.DesiredPlugins;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.PluginPolicy;
-import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
 import io.osmia.wire.osmia.PluginRules;
 import io.osmia.wire.osmia.PluginSetting;

@@ -2,9 +2,9 @@ package io.osmia.ca.internal.server;
 
 import com.google.protobuf.ByteString;
 import io.osmia.ca.CaException;
-import io.osmia.ca.RootCa;
 import io.osmia.ca.internal.Certificates;
 import io.osmia.ca.internal.Issuer;
+import io.osmia.ca.root.RootCa;
 import io.osmia.wire.swarmkit.CAConfig;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.RootCA;

@@ -1,7 +1,7 @@
 package io.osmia.ca.internal.server;
 
 import com.google.protobuf.ByteString;
-import io.osmia.ca.RootCa;
+import io.osmia.ca.root.RootCa;
 import java.util.List;
 
 /** The operations of external CAs that a root rotation needs (rules 7.10.3, 7.10.4). */

@@ -2,9 +2,9 @@ package io.osmia.ca.internal.server;
 
 import com.google.protobuf.ByteString;
 import io.osmia.ca.CaException;
-import io.osmia.ca.JoinToken;
-import io.osmia.ca.RootCa;
 import io.osmia.ca.internal.Certificates;
+import io.osmia.ca.root.JoinToken;
+import io.osmia.ca.root.RootCa;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeTLSInfo;

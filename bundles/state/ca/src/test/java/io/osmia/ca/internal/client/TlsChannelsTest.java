@@ -9,7 +9,7 @@ import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.osmia.ca.NodeCertificates;
+import io.osmia.ca.node.NodeCertificates;
 import io.osmia.transport.OptionalAlpn;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.GetRootCACertificateRequest;

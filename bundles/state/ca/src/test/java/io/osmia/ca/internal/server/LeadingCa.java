@@ -2,11 +2,11 @@ package io.osmia.ca.internal.server;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
-import io.osmia.ca.JoinToken;
-import io.osmia.ca.RootCa;
 import io.osmia.ca.internal.Certificates;
 import io.osmia.ca.internal.Issuer;
 import io.osmia.ca.internal.PrivateKeys;
+import io.osmia.ca.root.JoinToken;
+import io.osmia.ca.root.RootCa;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
 import io.osmia.transport.Caller;

@@ -2,7 +2,7 @@ package io.osmia.ca.internal.server;
 
 import com.google.protobuf.ByteString;
 import io.osmia.ca.CaException;
-import io.osmia.ca.RootCa;
+import io.osmia.ca.root.RootCa;
 import java.util.List;
 
 /** An {@link ExternalCas} for clusters without external CAs. */

@@ -1,10 +1,10 @@
 package io.osmia.ca.internal.server;
 
-import io.osmia.ca.RootCa;
 import io.osmia.ca.internal.Certificates;
 import io.osmia.ca.internal.Issuer;
 import io.osmia.ca.internal.Pem;
 import io.osmia.ca.internal.PrivateKeys;
+import io.osmia.ca.root.RootCa;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;

@@ -1,6 +1,6 @@
 package io.osmia.raft.internal.apply;
 
-import io.osmia.store.StoreMachine;
+import io.osmia.store.machine.StoreMachine;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;

@@ -2,7 +2,7 @@ package io.osmia.raft.internal.apply;
 
 import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.write.PendingEntry;
-import io.osmia.store.StoreMachine;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.osmia.LogEntry;
 import io.osmia.wire.osmia.Transaction;
 import java.io.BufferedInputStream;

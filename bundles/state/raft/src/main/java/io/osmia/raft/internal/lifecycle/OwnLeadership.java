@@ -10,7 +10,7 @@ import io.osmia.raft.internal.write.Confirmations;
 import io.osmia.raft.internal.write.PendingEntry;
 import io.osmia.raft.internal.write.Proposer;
 import io.osmia.store.StoreException.Reason;
-import io.osmia.store.StoreMachine;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.osmia.LogEntry;
 import java.io.IOException;
 import java.time.Duration;

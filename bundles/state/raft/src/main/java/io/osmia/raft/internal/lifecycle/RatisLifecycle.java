@@ -16,7 +16,7 @@ import io.osmia.raft.internal.recovery.GroupStorage;
 import io.osmia.raft.internal.seal.Sealer;
 import io.osmia.store.StoreException;
 import io.osmia.store.StoreException.Reason;
-import io.osmia.store.StoreMachine;
+import io.osmia.store.machine.StoreMachine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

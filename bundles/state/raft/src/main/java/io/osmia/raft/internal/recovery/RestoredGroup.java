@@ -11,7 +11,7 @@ import io.osmia.roles.DurableFiles;
 import io.osmia.roles.LogKeys;
 import io.osmia.store.BackupOrigin;
 import io.osmia.store.StoreLimits;
-import io.osmia.store.StoreMachine;
+import io.osmia.store.machine.StoreMachine;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.FileOutputStream;

@@ -2,7 +2,7 @@ package io.osmia.raft.internal.write;
 
 import io.osmia.raft.internal.disk.RecordFormat;
 import io.osmia.store.StoreException;
-import io.osmia.store.StoreMachine;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.osmia.LogEntry;
 import io.osmia.wire.osmia.Transaction;
 import java.time.Duration;

@@ -19,7 +19,7 @@ import io.osmia.raft.internal.recovery.GroupStorage;
 import io.osmia.raft.internal.seal.Sealer;
 import io.osmia.raft.internal.write.PendingEntry;
 import io.osmia.roles.LogTimings;
-import io.osmia.store.StoreMachine;
+import io.osmia.store.machine.StoreMachine;
 import io.osmia.wire.osmia.LogEntry;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.osmia.raft.internal.members;
 
-import io.osmia.raft.RaftNode;
 import io.osmia.raft.internal.lifecycle.ManagedLog;
 import io.osmia.raft.internal.ratis.RatisServer;
+import io.osmia.raft.node.RaftNode;
 import io.osmia.roles.Membership.Member;
 import java.lang.reflect.Field;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.osmia.raft.internal.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.raft.MemoryKeys;
 import io.osmia.roles.LogKeys;
-import io.osmia.store.StoreMachine;
+import io.osmia.store.machine.StoreMachine;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

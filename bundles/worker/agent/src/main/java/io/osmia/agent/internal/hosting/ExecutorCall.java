@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.hosting;
 
 import io.osmia.api.executor.ExecutorException;
-import io.osmia.roles.loops.RunningTime;
+import io.osmia.loops.RunningTime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import com.google.protobuf.Duration;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.osmia.agent.internal.task.Worker;
-import io.osmia.roles.loops.RunningTime;
+import io.osmia.loops.RunningTime;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
 import io.osmia.wire.swarmkit.AssignmentsMessage;

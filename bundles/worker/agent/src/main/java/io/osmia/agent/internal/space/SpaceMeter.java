@@ -1,9 +1,9 @@
 package io.osmia.agent.internal.space;
 
 import io.osmia.agent.internal.session.MachineMemory;
+import io.osmia.loops.Defects;
+import io.osmia.loops.LoopFailures;
 import io.osmia.model.NodeCondition;
-import io.osmia.roles.loops.Defects;
-import io.osmia.roles.loops.LoopFailures;
 import io.osmia.wire.osmia.DiskSpace;
 import io.osmia.wire.osmia.NodeSpace;
 import java.io.File;

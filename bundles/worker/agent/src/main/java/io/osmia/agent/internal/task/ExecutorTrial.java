@@ -1,16 +1,16 @@
 package io.osmia.agent.internal.task;
 
-import io.osmia.wire.osmia.PluginImpact;
 import io.osmia.agent.internal.hosting.ExecutorCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.loops.RunningTime;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.PluginImpacts;
 import io.osmia.model.TaskFacts;
 import io.osmia.roles.PluginTrials;
-import io.osmia.roles.loops.RunningTime;
+import io.osmia.wire.osmia.PluginImpact;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.osmia.network.internal.kernel;
 
-import io.osmia.roles.loops.RunningTime;
+import io.osmia.loops.RunningTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

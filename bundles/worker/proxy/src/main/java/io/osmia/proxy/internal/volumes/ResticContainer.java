@@ -1,10 +1,10 @@
 package io.osmia.proxy.internal.volumes;
 
 import com.google.gson.Gson;
-import io.osmia.proxy.internal.NodeEngine;
 import io.osmia.proxy.internal.engine.LocalEngine;
+import io.osmia.proxy.internal.engine.NodeEngine;
 import io.osmia.proxy.internal.engine.Reply;
-import io.osmia.transport.Restic;
+import io.osmia.restic.Restic;
 import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;

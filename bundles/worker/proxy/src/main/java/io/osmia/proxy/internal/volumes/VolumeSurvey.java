@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.protobuf.Timestamp;
 import io.osmia.agent.EngineMounts;
 import io.osmia.agent.MachineDisk;
-import io.osmia.proxy.internal.NodeEngine;
+import io.osmia.proxy.internal.engine.NodeEngine;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;

@@ -9,7 +9,7 @@ import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.registry.StoredCredentials;
-import io.osmia.stack.LocalPlatforms;
+import io.osmia.stack.model.LocalPlatforms;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.ContainerSpec;

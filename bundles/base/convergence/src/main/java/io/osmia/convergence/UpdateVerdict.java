@@ -1,0 +1,46 @@
+package io.osmia.convergence;
+
+import io.osmia.wire.osmia.ServiceConvergence;
+import io.osmia.wire.swarmkit.UpdateStatus;
+import java.time.Duration;
+
+/** Whether the last change of a service has succeeded (rule 3.18.3). The leader, waiting clients and plugins all ask here. */
+public enum UpdateVerdict {
+    PENDING,
+    /** The service has converged and stayed so, or the job has completed. */
+    READY,
+    /** The new tasks of a canary or blue-green update run, and have stayed so. */
+    PROMOTABLE,
+    PAUSED,
+    ROLLED_BACK,
+    /** The tasks have ended, and the restart policy starts no others. */
+    ENDED;
+
+    /** Longer than the orchestrator takes to replace a task that has ended. */
+    public static final Duration ENDED_FOR_GOOD = Duration.ofSeconds(2);
+
+    /**
+     * @param unchanged how long the service has had this state and these tasks
+     * @param stableFor how long that has to be
+     */
+    public static UpdateVerdict of(ServiceConvergence state, Duration unchanged, Duration stableFor,
+            boolean rollbackExpected) {
+        if (!rollbackExpected && isRolledBack(state)) {
+            return ROLLED_BACK;
+        }
+        boolean stable = unchanged.compareTo(stableFor) >= 0;
+        return switch (state.getState()) {
+            case PAUSED -> PAUSED;
+            case CONVERGED -> stable ? READY : PENDING;
+            case AWAITING_PROMOTION -> stable ? PROMOTABLE : PENDING;
+            case ENDED -> unchanged.compareTo(ENDED_FOR_GOOD) >= 0 ? ENDED : PENDING;
+            case WAITING, UPDATING, UNRECOGNIZED -> PENDING;
+        };
+    }
+
+    private static boolean isRolledBack(ServiceConvergence state) {
+        UpdateStatus.UpdateState update = state.getUpdateStatus().getState();
+        return !state.getJob() && (update == UpdateStatus.UpdateState.ROLLBACK_STARTED
+                || update == UpdateStatus.UpdateState.ROLLBACK_COMPLETED);
+    }
+}

@@ -1,0 +1,50 @@
+package io.osmia.loops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class DefectsTest {
+
+    private long second;
+    private final Recurrences recurrences = new Recurrences(() -> TimeUnit.SECONDS.toNanos(second));
+
+    @Test
+    void aComponentEndsOnlyItsOwnDefects() {
+        Defects one = new Defects();
+        Defects other = new Defects();
+        one.begin("port", "no metrics");
+        other.begin("port", "no dashboard");
+        assertThat(Defects.summary()).contains("no dashboard; no metrics");
+
+        one.clear();
+        assertThat(Defects.summary()).contains("no dashboard");
+        other.end("port");
+        assertThat(Defects.summary()).isEmpty();
+    }
+
+    @Test
+    void failuresCountAfterHalfAMinuteAndUntilTheyStop() {
+        failAt(0, 10, 20);
+        assertThat(recurrences.lasting()).isEmpty();
+        failAt(30);
+        second = 55;
+        assertThat(recurrences.lasting()).containsExactly("no rules");
+        second = 56;
+        assertThat(recurrences.lasting()).isEmpty();
+    }
+
+    @Test
+    void separateFailuresDoNotAddUp() {
+        failAt(0, 30, 60, 70);
+        assertThat(recurrences.lasting()).isEmpty();
+    }
+
+    private void failAt(long... seconds) {
+        for (long at : seconds) {
+            second = at;
+            recurrences.add("no rules", Duration.ofSeconds(10));
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.osmia.restic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/**
+ * The restic of this machine.
+ *
+ * @param variables the repository and its credentials
+ * @param folder the working directory
+ * @param timeLimit for each run
+ */
+public record ResticProcess(Map<String, String> variables, Path folder, Duration timeLimit) implements Restic {
+
+    private static final Duration STOP = Duration.ofSeconds(3);
+
+    /** Two runs that create a repository at the same moment damage it. Only the leader creates one. */
+    private static final Lock CREATION = new ReentrantLock();
+
+    /** Removes the locks of killed runs, or creates a missing repository if that is allowed. */
+    public void prepare(boolean mayCreate) throws IOException, InterruptedException {
+        String repository = variables.getOrDefault("RESTIC_REPOSITORY", "");
+        if (repository.startsWith("/") && !Files.isDirectory(Path.of(repository))) {
+            // Below a missing mount, restic would begin a new repository on the machine's own disk.
+            throw new IOException("there is no folder " + repository + " for restic; mount or create it");
+        }
+        CREATION.lockInterruptibly();
+        try {
+            Exit exit = execute(List.of("unlock"));
+            if (!exit.lacksRepository()) {
+                exit.require("unlock");
+            } else if (mayCreate) {
+                run("init");
+            } else {
+                throw new IOException(
+                        "restic's repository is gone; bring it back, or begin a new one with 'restic init': "
+                                + Exit.reason(exit.errors()));
+            }
+        } finally {
+            CREATION.unlock();
+        }
+    }
+
+    /** For commands that read many folders of snapshots, which takes a request for each one without a cache. */
+    public Exit executeCached(String... arguments) throws IOException, InterruptedException {
+        Path cache = Files.createTempDirectory("osmia-restic");
+        try {
+            Map<String, String> cached = new HashMap<>(variables);
+            cached.putIfAbsent("RESTIC_CACHE_DIR", cache.toString());
+            return new ResticProcess(cached, folder, timeLimit).execute(List.of(arguments));
+        } finally {
+            MoreFiles.deleteRecursively(cache, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+    }
+
+    @Override
+    public Exit execute(List<String> arguments) throws IOException, InterruptedException {
+        Process process = start(arguments);
+        try {
+            process.getOutputStream().close();
+            Future<String> out = text(process.getInputStream());
+            Future<String> err = text(process.getErrorStream());
+            if (!process.waitFor(timeLimit)) {
+                // Process.destroy would close the stream with the reason.
+                Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList()
+                        .forEach(ProcessHandle::destroyForcibly);
+                String reason = Exit.reason(err.get(1, TimeUnit.MINUTES));
+                throw new IOException("restic " + arguments.getFirst() + " has not ended within "
+                        + timeLimit.toSeconds()
+                        + " s; check the connection to its repository" + (reason.isEmpty() ? "" : ": " + reason));
+            }
+            return new Exit(process.exitValue(), out.get(1, TimeUnit.MINUTES), err.get(1, TimeUnit.MINUTES));
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("the output of restic cannot be read: " + e, e);
+        } finally {
+            process.destroy();
+            CompletableFuture.delayedExecutor(STOP.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
+        }
+    }
+
+    private Process start(List<String> arguments) throws IOException {
+        // restic's cache has no bound, so it is used only where somebody has chosen a place for it.
+        String cache = "--no-cache=" + !variables.containsKey("RESTIC_CACHE_DIR");
+        ProcessBuilder builder =
+                new ProcessBuilder(Stream.concat(Stream.of("restic", cache), arguments.stream()).toList());
+        builder.environment().putAll(variables);
+        try {
+            return builder.directory(folder.toFile()).start();
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "; install restic on this machine", e);
+        }
+    }
+
+    private static Future<String> text(InputStream stream) {
+        FutureTask<String> text = new FutureTask<>(() -> new String(stream.readAllBytes(), UTF_8));
+        Thread.ofPlatform().daemon().name("restic-output").start(text);
+        return text;
+    }
+
+    @Override
+    public String toString() {
+        return "restic in " + folder; // never show the credentials
+    }
+}

@@ -1,0 +1,36 @@
+package io.osmia.restic;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** The leader's access to the cluster's repository of restic. */
+public interface ResticRepository {
+
+    /** The reason for each refused backup in a rehearsal. */
+    String REHEARSAL = "this cluster is a rehearsal, and writes no backups";
+
+    /** An OSGi service on the managers that have the bundle for backups. */
+    interface Factory {
+
+        /** @param term of the leadership that uses the repository */
+        ResticRepository create(long term, Map<String, String> variables);
+    }
+
+    /** The repository and its credentials. */
+    Map<String, String> variables();
+
+    /** Has to precede each backup. */
+    void openForWriting() throws IOException, InterruptedException;
+
+    /** The snapshots of all clusters, the oldest first. */
+    List<ResticSnapshot> snapshots() throws IOException, InterruptedException;
+
+    /** The bytes that a restore of the snapshot writes. */
+    long size(String snapshot) throws IOException, InterruptedException;
+
+    String run(String... arguments) throws IOException, InterruptedException;
+
+    /** Deletes snapshots, and once a day the unused data. Both lock backups out, and fail at once if one runs. */
+    void forget(List<String> snapshots) throws IOException, InterruptedException;
+}

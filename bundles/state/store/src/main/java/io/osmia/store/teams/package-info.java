@@ -1,0 +1,9 @@
+/** The teams of a cluster, and the part of the store that their members see. */
+@Export
+@NullMarked
+@Version("0.1.0")
+package io.osmia.store.teams;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.versioning.Version;
