@@ -16,6 +16,7 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -89,7 +90,9 @@ public record ServiceStops(View view, String serviceId) {
                 .anyMatch(task -> isUpToDate.test(task) && !TaskReadiness.passes(task) && !isPrepared(task))) {
             return Optional.empty();
         }
-        return present.stream().filter(task -> !isUpToDate.test(task) && TaskReadiness.passes(task)).findFirst()
+        // A task without a current status may pass the gate itself, while it holds up all others.
+        return present.stream().filter(task -> !isUpToDate.test(task) && TaskReadiness.passes(task))
+                .max(Comparator.comparing(task -> StopGate.hasCurrentStatus(view, task)))
                 .flatMap(task -> veto(List.of(task), originOfUpdate()));
     }
 

@@ -133,7 +133,7 @@ public final class StopGate {
     }
 
     private boolean isReady(Task task) {
-        return mayBeReady(task) && nodeState(task) == NodeStatus.State.READY && isKnown(task);
+        return mayBeReady(task) && hasCurrentStatus(view, task);
     }
 
     /** All nodes are UNKNOWN to a new leader. Their tasks do not count as ready, but must not be stopped as unready ones either. */
@@ -141,8 +141,11 @@ public final class StopGate {
         return TaskReadiness.passes(task) && !isStopping(task) && nodeState(task) != NodeStatus.State.DOWN;
     }
 
-    private static boolean isKnown(Task task) {
-        return !Unconfirmed.is(task.getStatus()) && !Unobserved.is(task.getStatus());
+    /** Whether the task's node is READY, observes the task, and has reported it in its present session. */
+    public static boolean hasCurrentStatus(View view, Task task) {
+        return view.get(Table.NODES, task.getNodeId()) instanceof Node node
+                && node.getStatus().getState() == NodeStatus.State.READY
+                && !Unconfirmed.is(task.getStatus()) && !Unobserved.is(task.getStatus());
     }
 
     private boolean isStopping(Task task) {
@@ -178,7 +181,7 @@ public final class StopGate {
         if (nodeState(task) != NodeStatus.State.READY) {
             return "is on " + DataNodes.name(view, task.getNodeId()) + ", which is " + nodeState(task);
         }
-        if (!isKnown(task)) {
+        if (!hasCurrentStatus(view, task)) {
             return "has no current status";
         }
         return TaskFacts.isRunning(task) && !isStopping(task) ? "fails its readiness probe" : "does not run";

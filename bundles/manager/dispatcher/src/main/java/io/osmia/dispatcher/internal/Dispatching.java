@@ -272,7 +272,8 @@ public final class Dispatching implements Reactor {
         String nodeId = caller.nodeId();
         String sessionId = request.getSessionId();
         NodeMachine machine = NodeMachine.of(request.getDescription(), addresses.of(caller));
-        if (states.refusal(nodeId, sessionId).isPresent()) {
+        boolean newSession = states.refusal(nodeId, sessionId).isPresent();
+        if (newSession) {
             // This comes first, so that a clone does not use up the registrations of its original.
             if (store.view().get(Table.NODES, nodeId) instanceof Node node
                     && claims.refusal(node, machine, !sessionId.isEmpty(), now).orElse(null) instanceof Status inUse) {
@@ -313,9 +314,7 @@ public final class Dispatching implements Reactor {
         claims.opened(nodeId, machine, states.periods().period(), now);
         orphaning.cancel(nodeId);
         NodeDescription description = request.hasDescription() ? request.getDescription() : null;
-        writer.pending()
-                .node(new NodeWrite(
-                        nodeId, NodeStatus.State.READY, "", addresses.connected(caller), description));
+        writer.pending().node(NodeWrite.connected(nodeId, addresses.connected(caller), description, newSession));
         SessionStream stream = new SessionStream(nodeId, sessionId, sink, messages);
         writer.afterwards(() -> opened(stream));
     }

@@ -3,7 +3,6 @@ package io.osmia.dispatcher.internal;
 import io.osmia.model.Subnet;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Caller;
-import io.osmia.wire.swarmkit.NodeStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +58,7 @@ final class NodeAddresses {
     List<NodeWrite> writes() {
         return overLoopback.stream()
                 .flatMap(id -> advertised(id).stream()
-                        .map(address -> new NodeWrite(id, NodeStatus.State.READY, "", address, null)))
+                        .map(address -> NodeWrite.connected(id, address, null, false)))
                 .toList();
     }
 

@@ -22,23 +22,23 @@ import org.jspecify.annotations.Nullable;
  * @param addr address of the node; empty to keep the stored one
  * @param description the node's own description; null to keep the stored one
  * @param massSilence whether the node is UNKNOWN by rule 6.5.5
+ * @param newSession whether the node has registered, and so will repeat its reports
  */
 record NodeWrite(
         String nodeId, NodeStatus.State state, String message, String addr, @Nullable NodeDescription description,
-        boolean massSilence) {
+        boolean massSilence, boolean newSession) {
 
-    NodeWrite(String nodeId, NodeStatus.State state, String message, String addr,
-            @Nullable NodeDescription description) {
-        this(nodeId, state, message, addr, description, false);
+    static NodeWrite connected(String nodeId, String addr, @Nullable NodeDescription description, boolean newSession) {
+        return new NodeWrite(nodeId, NodeStatus.State.READY, "", addr, description, false, newSession);
     }
 
     static NodeWrite of(NodeStates.Silent silent) {
         return new NodeWrite(silent.nodeId(), silent.state(), silent.message(), "", null,
-                silent.state() == NodeStatus.State.UNKNOWN);
+                silent.state() == NodeStatus.State.UNKNOWN, false);
     }
 
     static NodeWrite of(String nodeId, NodeStatus.State state, String message) {
-        return new NodeWrite(nodeId, state, message, "", null);
+        return new NodeWrite(nodeId, state, message, "", null, false, false);
     }
 
     /** Combines this write with an earlier one that is still pending. */
@@ -52,7 +52,8 @@ record NodeWrite(
                 message,
                 addr.isEmpty() ? earlier.addr : addr,
                 description == null ? earlier.description : description,
-                massSilence);
+                massSilence,
+                newSession || earlier.newSession);
     }
 
     /** Writes the status, unless the node is gone or nothing would change. */
@@ -68,6 +69,8 @@ record NodeWrite(
         }
         if (description != null) {
             next.setDescription(description);
+        }
+        if (newSession) {
             markTasksUnconfirmed(tx);
         }
         Node changed = NodeCondition.set(NodeMachine.withClones(next.build(), NodeMachine.clones(node)),
@@ -77,7 +80,7 @@ record NodeWrite(
         }
     }
 
-    /** A description comes with each session, before the node repeats its reports. Only the gate for planned stops needs the mark. */
+    /** The node's repeated reports remove the mark. Only the gate for planned stops needs it. */
     private void markTasksUnconfirmed(Tx tx) {
         for (Task task : tx.find(Table.TASKS, By.node(nodeId))) {
             if (TaskFacts.isRunning(task) && !Unconfirmed.is(task.getStatus())

@@ -83,7 +83,7 @@ class PendingWritesTest {
     @Test // rule 6.4.3
     void whatAnEarlierWriteOfANodeKnewIsKeptByTheLaterOne() {
         Objects.create(store, Objects.node("n", NodeStatus.State.UNKNOWN));
-        pending.node(new NodeWrite("n", NodeStatus.State.READY, "", "192.0.2.7", null));
+        pending.node(NodeWrite.connected("n", "192.0.2.7", null, false));
         pending.node(NodeWrite.of("n", NodeStatus.State.DOWN, "heartbeat failure"));
         write();
         assertThat(store.view().get(Table.NODES, "n").getStatus())

@@ -3,7 +3,9 @@ package io.osmia.dispatcher.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.osmia.store.Table;
+import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import io.osmia.wire.swarmkit.UpdateTaskStatusResponse;
@@ -65,5 +67,23 @@ class TaskStatusTest extends DispatcherScene {
                 "cannot update a task not assigned this node");
         assertThat(report("n", session, "unknown", TaskState.RUNNING).completed).isTrue();
         assertThat(state("t")).isEqualTo(TaskState.ASSIGNED);
+    }
+
+    /** An agent repeats its reports only in a new session, so nothing else would remove the mark. */
+    @Test
+    void aNewSessionMakesAStatusUnconfirmedAndANewDescriptionDoesNot() {
+        Service.Builder service = Service.newBuilder().setId("service");
+        service.getSpecBuilder().getAnnotationsBuilder().setName("db").putLabels("osmia.max-unavailable", "1");
+        service.getSpecBuilder().getReplicatedBuilder().setReplicas(3);
+        store.update(Objects.TERM, tx -> tx.create(Table.SERVICES, service.build()));
+        Objects.create(store, Objects.node("n", NodeStatus.State.READY), Objects.task("t", "n", TaskState.RUNNING));
+        begin();
+
+        String session = register("n");
+        assertThat(store.view().get(Table.TASKS, "t").getStatus()).matches(Unconfirmed::is);
+
+        report("n", session, "t", TaskState.RUNNING);
+        assertThat(open("n", session).messages.getFirst().getSessionId()).isEqualTo(session);
+        assertThat(Unconfirmed.is(store.view().get(Table.TASKS, "t").getStatus())).isFalse();
     }
 }

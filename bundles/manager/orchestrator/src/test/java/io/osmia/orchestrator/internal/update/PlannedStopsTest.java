@@ -1,8 +1,8 @@
 package io.osmia.orchestrator.internal.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.data.StopGate;
+import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Change;
@@ -10,6 +10,7 @@ import io.osmia.store.Table;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.machine.LocalStore;
+import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
@@ -21,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the simulation nothing can happen between a decision and its transaction, so these tests cover that. */
 class PlannedStopsTest {
@@ -70,6 +73,16 @@ class PlannedStopsTest {
         assertThat(stops.written(store.view())).containsExactly("db");
         stops.touched(new Change<>(Table.TASKS, Change.Kind.UPDATE, task("db2"), former));
         assertThat(reviewed).containsExactly("db");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db1", "db2", "db3"})
+    void anUpdateNamesTheMemberWithoutACurrentStatus(String id) {
+        Task unconfirmed = task(id).toBuilder().setStatus(Unconfirmed.set(task(id).getStatus(), true)).build();
+        store.update(0, tx -> tx.update(Table.TASKS, unconfirmed));
+
+        assertThat(new ServiceStops(store.view(), "db").updateVeto(_ -> false)).hasValue(
+                "db needs 2 of 3 replicas ready, and db." + unconfirmed.getSlot() + " has no current status");
     }
 
     private boolean decideStop(String id) {
