@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Random delays between 0 and a bound that doubles with each failure. The randomness keeps clients that failed together
- * from retrying together.
+ * Delays that double with each failure. An instance draws them at random between 0 and that bound, so that clients that
+ * failed together do not retry together. The static methods serve a client that retries alone.
  *
  * @param base constant part of the bound; a negative value makes the first bound smaller than {@code factor}
  * @param factor growing part of the bound, doubled with each failure
@@ -30,15 +30,18 @@ public record Backoff(Duration base, Duration factor, Duration most, RandomGener
         return least(base.plus(doubled(factor, failures)), most);
     }
 
-    /**
-     * The delay after so many failures in a row (at least one), without randomness: for a client that retries alone.
-     */
+    /** The delay after so many failures in a row; {@code first} also for none. */
     public static Duration doubling(Duration first, int failures, Duration most) {
         return least(doubled(first, failures), most);
     }
 
+    /** The delay that follows this one, for a caller that does not count its failures. */
+    public static Duration next(Duration delay, Duration most) {
+        return least(delay.multipliedBy(2), most);
+    }
+
     private static Duration doubled(Duration first, int failures) {
-        return first.multipliedBy(1L << Math.min(failures - 1, GREATEST_POWER));
+        return first.multipliedBy(1L << Math.clamp(failures - 1L, 0, GREATEST_POWER));
     }
 
     private static Duration least(Duration one, Duration other) {

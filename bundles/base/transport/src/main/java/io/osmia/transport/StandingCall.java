@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StandingCall implements AutoCloseable {
 
-    private static final int GREATEST_POWER = 30;
-
     /** How long to wait before the next call. */
     @FunctionalInterface
     public interface Pauses {
@@ -31,10 +29,7 @@ public final class StandingCall implements AutoCloseable {
          * Doubles the pause after each call without a message, because a SwarmKit manager never implements the method.
          */
         static Pauses doubling(Duration first, Duration longest) {
-            return (silent, end) -> {
-                Duration pause = first.multipliedBy(1L << Math.clamp(silent - 1L, 0, GREATEST_POWER));
-                return pause.compareTo(longest) < 0 ? pause : longest;
-            };
+            return (silent, _) -> Backoff.doubling(first, silent, longest);
         }
     }
 

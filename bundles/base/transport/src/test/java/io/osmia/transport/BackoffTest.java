@@ -44,5 +44,8 @@ class BackoffTest {
         assertThat(Backoff.doubling(first, 1, most)).isEqualTo(first);
         assertThat(Backoff.doubling(first, 3, most)).isEqualTo(first.multipliedBy(4));
         assertThat(Backoff.doubling(first, 100, most)).isEqualTo(most);
+        assertThat(Backoff.doubling(first, 0, most)).isEqualTo(first);
+        assertThat(Backoff.next(first, most)).isEqualTo(first.multipliedBy(2));
+        assertThat(Backoff.next(Duration.ofMinutes(6), most)).isEqualTo(most);
     }
 }

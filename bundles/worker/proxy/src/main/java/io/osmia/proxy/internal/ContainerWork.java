@@ -4,7 +4,6 @@ import com.google.common.base.Ascii;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
-import com.google.common.collect.Comparators;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -17,6 +16,7 @@ import io.osmia.model.TaskFacts;
 import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.proxy.internal.engine.NodeEngine;
 import io.osmia.proxy.internal.engine.Reply;
+import io.osmia.transport.Backoff;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.EngineInput;
@@ -94,7 +94,7 @@ final class ContainerWork {
                         : !ContainerTasks.record(task).getRenaming());
         Thread.ofVirtual().name("container-order").start(() -> {
             for (Duration pause = FIRST_PAUSE; !over.isDone() && replaced.getCount() > 0; pause =
-                    Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE)) {
+                    Backoff.next(pause, LONGEST_PAUSE)) {
                 if (TaskFacts.isWanted(task)) { // a former pause container may still have the same ports
                     List.copyOf(releases).forEach(CompletableFuture::join);
                 }

@@ -7,6 +7,7 @@ import io.osmia.loops.Ticker;
 import io.osmia.overview.internal.EventQueue;
 import io.osmia.roles.Clock;
 import io.osmia.store.Store;
+import io.osmia.transport.Backoff;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Alert;
 import io.osmia.wire.osmia.Concern;
@@ -139,7 +140,7 @@ final class Courier implements AutoCloseable {
                 LoggerFactory.getLogger(Courier.class).warn("alert {}: {}; it is tried again", alert.getName(), error);
             }
             pause = Duration.ofSeconds(Math.clamp(e.retryAfter().toSeconds(),
-                    Math.clamp(2 * pause.toSeconds(), 1, LONGEST_PAUSE.toSeconds()),
+                    Math.max(1, Backoff.next(pause, LONGEST_PAUSE).toSeconds()),
                     LONGEST_REQUESTED_PAUSE.toSeconds()));
             return false;
         } finally {

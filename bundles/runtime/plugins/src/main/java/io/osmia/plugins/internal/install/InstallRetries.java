@@ -1,5 +1,6 @@
 package io.osmia.plugins.internal.install;
 
+import io.osmia.transport.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ final class InstallRetries {
     }
 
     /** @param taken whether {@link #takeDue} has already returned this retry */
-    private record Next(long at, Duration pause, int attempt, boolean taken) {}
+    private record Next(long at, int attempt, boolean taken) {}
 
     /**
      * Records that the installation of a jar has failed for now.
@@ -45,9 +46,8 @@ final class InstallRetries {
             next.remove(file);
             return null;
         }
-        Duration doubled = former == null ? FIRST : former.pause().multipliedBy(2);
-        Duration pause = doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled;
-        next.put(file, new Next(nanos.getAsLong() + pause.toNanos(), pause, attempt, false));
+        Duration pause = Backoff.doubling(FIRST, attempt, LONGEST);
+        next.put(file, new Next(nanos.getAsLong() + pause.toNanos(), attempt, false));
         return pause;
     }
 
@@ -64,7 +64,7 @@ final class InstallRetries {
                 .map(Map.Entry::getKey)
                 .toList();
         due.forEach(file -> next.computeIfPresent(
-                file, (any, one) -> new Next(one.at(), one.pause(), one.attempt(), true)));
+                file, (any, one) -> new Next(one.at(), one.attempt(), true)));
         return due;
     }
 }

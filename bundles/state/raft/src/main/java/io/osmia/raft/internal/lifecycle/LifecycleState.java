@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.lifecycle;
 
+import io.osmia.transport.Backoff;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -75,12 +76,7 @@ record LifecycleState(Phase phase, String reason, Duration pause) {
         if (phase != next) {
             return pause;
         }
-        return next == Phase.FAILED ? longer() : NEW.pause;
-    }
-
-    private Duration longer() {
-        Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : twice;
+        return next == Phase.FAILED ? Backoff.next(pause, LONGEST_PAUSE) : NEW.pause;
     }
 
     /** Whether the log is closed, and {@link #reason} says why. */

@@ -1,10 +1,10 @@
 package io.osmia.agent.internal.session;
 
-import com.google.protobuf.Duration;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.loops.RunningTime;
+import io.osmia.transport.Backoff;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
@@ -21,6 +21,7 @@ import io.osmia.wire.swarmkit.UpdateTaskStatusRequest.TaskStatusUpdate;
 import io.osmia.wire.swarmkit.UpdateTaskStatusResponse;
 import io.osmia.wire.swarmkit.UpdateVolumeStatusRequest;
 import io.osmia.wire.swarmkit.UpdateVolumeStatusResponse;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -38,9 +39,9 @@ import org.slf4j.LoggerFactory;
 final class Session {
 
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
-    private static final long DESCRIBE_EVERY = TimeUnit.SECONDS.toNanos(20);
+    private static final Duration DESCRIBE_EVERY = Duration.ofSeconds(20);
     /** An engine that went away is often back within seconds, so the pause starts here after a change, and doubles. */
-    private static final long DESCRIBE_SOON = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration DESCRIBE_SOON = Duration.ofMillis(500);
 
     private final DispatcherGrpc.DispatcherStub dispatcher;
     private final Worker worker;
@@ -71,7 +72,7 @@ final class Session {
     private long beatBegun;
     private long reportBegun;
     private long describeAt;
-    private long describePause = DESCRIBE_EVERY;
+    private Duration describePause = DESCRIBE_EVERY;
     /* Whether the manager has sent anything since the last heartbeat, and since the last report, was begun. */
     private boolean heardSinceBeat;
     private boolean heardSinceReport;
@@ -116,9 +117,9 @@ final class Session {
      *
      * @param initiation the timeout for the first message
      */
-    void run(java.time.Duration initiation) throws SessionEndedException, InterruptedException {
+    void run(Duration initiation) throws SessionEndedException, InterruptedException {
         initiateBy = RunningTime.nanos() + initiation.toNanos();
-        describeAt = System.nanoTime() + DESCRIBE_EVERY;
+        describeAt = System.nanoTime() + DESCRIBE_EVERY.toNanos();
         announce(describer.describe());
         while (true) {
             SessionEvent event = inbox.poll(untilNext(), TimeUnit.NANOSECONDS);
@@ -199,7 +200,7 @@ final class Session {
         return stream == 0 || stream == currentSession || stream == currentAssignments;
     }
 
-    private static long nanos(Duration duration) {
+    private static long nanos(com.google.protobuf.Duration duration) {
         return TimeUnit.SECONDS.toNanos(duration.getSeconds()) + duration.getNanos();
     }
 
@@ -238,15 +239,15 @@ final class Session {
         if (!taken && !anyway) {
             return;
         }
-        describeAt = System.nanoTime() + DESCRIBE_EVERY;
+        describeAt = System.nanoTime() + DESCRIBE_EVERY.toNanos();
         NodeDescription description = describer.describe();
         if (open && (anyway || !description.equals(described))) {
             LOG.info("the node's description changed, announcing it");
             announce(description);
             describePause = DESCRIBE_SOON;
         } else {
-            describeAt = System.nanoTime() + describePause;
-            describePause = Math.min(2 * describePause, DESCRIBE_EVERY);
+            describeAt = System.nanoTime() + describePause.toNanos();
+            describePause = Backoff.next(describePause, DESCRIBE_EVERY);
         }
     }
 
@@ -306,7 +307,7 @@ final class Session {
 
     private void heartbeatAnswered(long period) {
         beatAt = System.nanoTime() + period;
-        timeout.answered(since(beatBegun), java.time.Duration.ofNanos(period));
+        timeout.answered(since(beatBegun), Duration.ofNanos(period));
     }
 
     private void beat() {
@@ -344,12 +345,12 @@ final class Session {
     }
 
     /** Whether a call has timed out in real time, but had less than half of its limit in running time. */
-    private static boolean wasHeldUp(long begun, java.time.Duration limit) {
+    private static boolean wasHeldUp(long begun, Duration limit) {
         return RunningTime.isStarved() && since(begun).compareTo(limit.dividedBy(2)) < 0;
     }
 
-    private static java.time.Duration since(long begun) {
-        return java.time.Duration.ofNanos(RunningTime.nanos() - begun);
+    private static Duration since(long begun) {
+        return Duration.ofNanos(RunningTime.nanos() - begun);
     }
 
     private void failUnlessOk(String what, Status status) {

@@ -1,10 +1,10 @@
 package io.osmia.agent.internal.space;
 
 import io.osmia.agent.ContainerRuntime;
+import io.osmia.transport.Backoff;
 import io.osmia.wire.osmia.PulledImage;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,7 +68,7 @@ final class ImageCleaning {
             return false;
         }
         lastRun = System.nanoTime();
-        pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+        pause = Backoff.next(pause, LONGEST_PAUSE);
         return true;
     }
 
