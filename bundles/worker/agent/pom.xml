@@ -16,6 +16,7 @@
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-loops</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>

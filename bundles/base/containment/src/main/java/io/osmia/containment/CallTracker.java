@@ -1,6 +1,7 @@
 package io.osmia.containment;
 
 import java.io.Serial;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,24 +32,41 @@ public final class CallTracker {
         }
     }
 
-    /** Calls into the plugin. */
+    /** Calls into the plugin; the caller handles its failures with {@link PluginCode}. */
     public <R extends @Nullable Object> R call(InstalledPlugin<?> plugin, Supplier<R> call) {
         enter(plugin);
         try {
             return call.get();
         } finally {
-            leave();
+            advance();
         }
     }
 
-    /** Marks the start of a call into the plugin. */
-    public void enter(InstalledPlugin<?> plugin) {
-        called = plugin;
-        advance();
+    /** Calls into the plugin, and turns its failure into a {@link PluginFault}. */
+    public <R extends @Nullable Object> R ask(InstalledPlugin<?> plugin, Callable<R> call) {
+        return call(plugin, () -> answer(plugin, call));
     }
 
-    /** Marks the end of the call; belongs into a finally block. */
-    public void leave() {
+    /** Like {@link #ask}, with the plugin's lock: for interfaces that promise calls from one thread at a time. */
+    public <R extends @Nullable Object> R askLocked(InstalledPlugin<?> plugin, Callable<R> call) {
+        enter(plugin);
+        try {
+            synchronized (plugin) {
+                return answer(plugin, call);
+            }
+        } finally {
+            advance();
+        }
+    }
+
+    private static <R extends @Nullable Object> R answer(InstalledPlugin<?> plugin, Callable<R> call) {
+        return PluginCode.call(call, failure -> {
+            throw failure instanceof PluginFault fault ? fault : PluginFault.thrown(plugin, failure);
+        });
+    }
+
+    private void enter(InstalledPlugin<?> plugin) {
+        called = plugin;
         advance();
     }
 

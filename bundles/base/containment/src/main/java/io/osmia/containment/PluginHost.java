@@ -181,15 +181,8 @@ public final class PluginHost<T> implements AutoCloseable {
     }
 
     private static <P, R> R attempt(Attempts attempts, InstalledPlugin<P> plugin, Call<P, R> call) {
-        return attempts.run(tracker -> tracker.call(plugin, () -> {
-            try {
-                return Objects.requireNonNull(call.on(plugin.plugin()), "it answers null");
-            } catch (PluginFault fault) {
-                throw fault;
-            } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
-                throw PluginFault.thrown(plugin, e);
-            }
-        }));
+        return attempts.run(tracker -> tracker.ask(plugin,
+                () -> Objects.requireNonNull(call.on(plugin.plugin()), "it answers null")));
     }
 
     /** The count of faults, for calls that the owner makes by itself. */

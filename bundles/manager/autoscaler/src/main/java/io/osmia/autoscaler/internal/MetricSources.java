@@ -108,14 +108,7 @@ public final class MetricSources {
     }
 
     private <T> T call(InstalledPlugin<MetricSource> source, Callable<T> call) {
-        return attempts.run(tracker -> tracker.call(source, () -> {
-            try {
-                return call.call();
-            } catch (Throwable e) {
-                // Plugin code may throw anything, and each probe needs an answer.
-                throw PluginFault.thrown(source, e);
-            }
-        }));
+        return attempts.run(tracker -> tracker.ask(source, call));
     }
 
     private static String shortened(String text) {

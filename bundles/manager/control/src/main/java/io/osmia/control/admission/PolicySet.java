@@ -10,11 +10,13 @@ import io.osmia.containment.Attempts;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.Containment;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginCode;
 import io.osmia.containment.PluginFault;
 import io.osmia.wire.osmia.PolicyFinding;
 import io.osmia.wire.osmia.PolicyStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
@@ -90,16 +92,13 @@ record PolicySet(List<InstalledPlugin<AdmissionPolicy>> installed, Map<String, S
     }
 
     private static List<Finding> answer(InstalledPlugin<AdmissionPolicy> policy, AdmissionRequest request) {
-        try {
-            List<Finding> findings = policy.plugin().review(request);
-            if (findings != null && findings.size() <= AdmissionPolicy.MOST_FINDINGS) {
-                return List.of(findings.toArray(Finding[]::new));
-            }
-        } catch (Exception | LinkageError | AssertionError | VirtualMachineError e) {
-            throw PluginFault.thrownWithoutMessage(policy, e);
-        }
-        throw new PluginFault(policy, "returns null, or more than " + AdmissionPolicy.MOST_FINDINGS + " findings",
-                null);
+        Optional<List<Finding>> answer = PluginCode.call(() -> Optional.ofNullable(policy.plugin().review(request))
+                .filter(findings -> findings.size() <= AdmissionPolicy.MOST_FINDINGS)
+                .map(findings -> List.of(findings.toArray(Finding[]::new))), e -> {
+                    throw PluginFault.thrownWithoutMessage(policy, e);
+                });
+        return answer.orElseThrow(() -> new PluginFault(policy,
+                "returns null, or more than " + AdmissionPolicy.MOST_FINDINGS + " findings", null));
     }
 
     private PolicyFinding broken(String policy, String why, AdmissionRequest request) {

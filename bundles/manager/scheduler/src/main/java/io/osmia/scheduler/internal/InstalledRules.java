@@ -6,6 +6,7 @@ import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.Containment;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginCode;
 import io.osmia.containment.PluginFault;
 import io.osmia.containment.WatchedAttempts;
 import io.osmia.model.ExecutorClaims;
@@ -116,18 +117,20 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
     }
 
     private static Optional<String> validate(InstalledPlugin<?> strategy, SpecValidator validator, TaskGroup group) {
-        try {
+        return PluginCode.call(() -> {
             synchronized (strategy) {
                 validator.validate(group);
             }
-        } catch (IllegalArgumentException refused) {
-            return Optional.of("strategy " + strategy.name() + " refuses the service: "
-                    + ServiceFaults.shortened(refused.getMessage()));
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            return Optional.empty();
+        }, e -> {
+            if (e instanceof IllegalArgumentException) {
+                return Optional.of("strategy " + strategy.name() + " refuses the service: "
+                        + ServiceFaults.shortened(e.getMessage()));
+            }
             LOG.warn("strategy {} failed to check service {}, which is accepted", strategy.label(), group.serviceName(),
                     e);
-        }
-        return Optional.empty();
+            return Optional.empty();
+        });
     }
 
     @Override

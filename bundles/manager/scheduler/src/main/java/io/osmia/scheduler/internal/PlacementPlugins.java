@@ -4,6 +4,7 @@ import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginCode;
 import io.osmia.roles.ExecutorValidation;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.PluginSet;
@@ -177,24 +178,22 @@ public final class PlacementPlugins {
 
     private static <T> @Nullable InstalledPlugin<T> installed(
             T plugin, ServiceReference<T> reference, Function<T, String> name) {
-        try {
-            return new InstalledPlugin<>(plugin, name.apply(plugin), version(reference), serviceId(reference));
-        } catch (RuntimeException | LinkageError e) {
-            LOG.error("{} fails to return its name and is not used", bundleName(reference), e);
-            return null;
-        }
+        return PluginCode.call(
+                () -> new InstalledPlugin<>(plugin, name.apply(plugin), version(reference), serviceId(reference)),
+                e -> {
+                    LOG.error("{} fails to return its name and is not used", bundleName(reference), e);
+                    return null;
+                });
     }
 
     private static @Nullable Set<String> keys(
             ConstraintEvaluator evaluator, ServiceReference<ConstraintEvaluator> reference) {
-        try {
-            return evaluator.keys().stream()
-                    .map(key -> key.toLowerCase(Locale.ROOT))
-                    .collect(Collectors.toUnmodifiableSet());
-        } catch (RuntimeException | LinkageError e) {
-            LOG.error("{} fails to return its keys and is not used", bundleName(reference), e);
-            return null;
-        }
+        return PluginCode.call(() -> evaluator.keys().stream()
+                .map(key -> key.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toUnmodifiableSet()), e -> {
+                    LOG.error("{} fails to return its keys and is not used", bundleName(reference), e);
+                    return null;
+                });
     }
 
     private static long serviceId(ServiceReference<?> reference) {

@@ -4,6 +4,7 @@ import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.Containment;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginCode;
 import io.osmia.data.DataNodes;
 import io.osmia.data.DataScheduling;
 import io.osmia.model.ExecutorNeed;
@@ -120,13 +121,11 @@ record PlacementSurvey(View view, ConstraintCompiler plugins, Containment blocke
     }
 
     private static Optional<String> failure(InstalledPlugin<SchedulingStrategy> strategy, Group group) {
-        try {
+        return PluginCode.call(() -> {
             synchronized (strategy) {
                 strategy.plugin().order(group.forPlugins());
             }
             return Optional.empty();
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            return Optional.of("strategy " + strategy.label() + " throws " + e);
-        }
+        }, e -> Optional.of("strategy " + strategy.label() + " throws " + e));
     }
 }

@@ -1,12 +1,12 @@
 package io.osmia.scheduler.internal;
 
-import io.osmia.wire.osmia.PluginImpact;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.Containment;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginCode;
 import io.osmia.containment.PluginFault;
 import io.osmia.containment.WatchedAttempts;
 import io.osmia.roles.PluginTrials;
@@ -16,6 +16,7 @@ import io.osmia.scheduler.internal.plugin.PluginSet;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.osmia.PluginImpact;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -141,7 +142,7 @@ public final class PlacementTrials implements PluginTrials {
     }
 
     private PluginSet.Builder add(PluginSet.Builder set, InstalledPlugin<ServiceReference<?>> service) {
-        try {
+        return PluginCode.call(() -> {
             Object plugin = context.getService(service.plugin());
             if (plugin instanceof SchedulingStrategy strategy) {
                 set.strategy(named(strategy, strategy.name(), service));
@@ -154,9 +155,7 @@ public final class PlacementTrials implements PluginTrials {
                         key -> set.evaluator(key.toLowerCase(Locale.ROOT), named(evaluator, service.name(), service)));
             }
             return set;
-        } catch (RuntimeException | LinkageError e) {
-            return set; // the scheduler would not use a plugin without a name either
-        }
+        }, _ -> set); // the scheduler would not use a plugin without a name either
     }
 
     private static <T> InstalledPlugin<T> named(T plugin, String name, InstalledPlugin<?> service) {

@@ -2,6 +2,7 @@ package io.osmia.secrets.internal;
 
 import io.osmia.api.secrets.SecretProvider;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginCode;
 import io.osmia.containment.PluginFault;
 import io.osmia.containment.PluginHost;
 import io.osmia.secrets.DriverException;
@@ -48,15 +49,15 @@ final class ContainedProvider {
     }
 
     private <R> R attempt(InstalledPlugin<SecretProvider> plugin, PluginHost.Call<SecretProvider, R> call) {
-        try {
+        return PluginCode.call(() -> {
             if (!listening) {
                 plugin.plugin().onChange(secret -> announced(plugin, secret));
                 listening = true;
             }
             return call.on(plugin.plugin());
-        } catch (Throwable e) { // plugin code may throw anything
+        }, e -> {
             throw PluginFault.thrownWithoutMessage(plugin, e);
-        }
+        });
     }
 
     private void announced(InstalledPlugin<SecretProvider> plugin, @Nullable String secret) {

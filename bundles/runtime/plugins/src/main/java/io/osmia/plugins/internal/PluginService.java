@@ -3,6 +3,7 @@ package io.osmia.plugins.internal;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.containment.PluginCode;
 import io.osmia.plugins.internal.follower.ClusterJars;
 import io.osmia.plugins.internal.framework.BundleInstaller;
 import io.osmia.plugins.internal.framework.PluginNames;
@@ -240,10 +241,22 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
         Change make(TrialReport report) throws ChangeRefused, IOException;
     }
 
+    private Status statusOf(Throwable failure) {
+        if (failure instanceof ChangeRefused e) {
+            Status status = e.isUnknown() ? RefusalCode.NO_PLUGIN.on(Status.NOT_FOUND) : Status.FAILED_PRECONDITION;
+            return status.withDescription(e.getMessage());
+        }
+        if (failure instanceof IOException e) {
+            return unwritable(e);
+        }
+        LOG.error("plugins: a change failed", failure);
+        return Status.INTERNAL.withDescription("changing plugins failed: " + failure);
+    }
+
     private void perform(StreamObserver<PluginChange> response, TrialReport report, Action action) {
         boolean dryRun = report.isDryRun();
         Thread.ofPlatform().daemon().name("plugin-change").start(() -> {
-            try {
+            PluginCode.failureOf(() -> {
                 Change made = action.make(report);
                 response.onNext(PluginChange.newBuilder()
                         .setName(made.name())
@@ -258,16 +271,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
                                 .map(PluginNames.Clash::text).toList())
                         .build());
                 response.onCompleted();
-            } catch (ChangeRefused e) {
-                Status status = e.isUnknown() ? RefusalCode.NO_PLUGIN.on(Status.NOT_FOUND) : Status.FAILED_PRECONDITION;
-                response.onError(status.withDescription(e.getMessage()).asException());
-            } catch (IOException e) {
-                response.onError(unwritable(e).asException());
-            } catch (Throwable e) {
-                // Catches everything, because plugins run on this thread and the client waits for an answer.
-                LOG.error("plugins: a change failed", e);
-                response.onError(Status.INTERNAL.withDescription("changing plugins failed: " + e).asException());
-            }
+            }).ifPresent(e -> response.onError(statusOf(e).asException()));
         });
     }
 

@@ -1,10 +1,12 @@
 package io.osmia.plugins.internal;
 
 import static io.osmia.settings.node.NodeSetting.PLUGINS_SIGNED;
+
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.osmia.api.executor.Executor;
+import io.osmia.containment.PluginCode;
 import io.osmia.loops.Defects;
 import io.osmia.plugins.internal.follower.ClusterFollower;
 import io.osmia.plugins.internal.follower.ClusterJars;
@@ -296,17 +298,17 @@ public final class PluginWatch implements BindableService, PluginDemand {
                 return; // loading the plugins would delay the end, and its log would hide the reason
             }
             for (long scan = 1; !closed; scan++) {
-                try {
+                boolean reports = scan % SCANS_PER_REPORT == 0;
+                PluginCode.failureOf(() -> {
                     plugins.look();
                     loadConfigured();
-                    if (scan % SCANS_PER_REPORT == 0) {
+                    if (reports) {
                         reportStartFailures();
                     }
-                } catch (Throwable e) {
-                    // Catches everything, because plugins run on this thread; the next scan tries again.
+                }).ifPresent(e -> {
                     Defects.recurs("the plugin folders cannot be scanned", POLL_INTERVAL);
                     LOG.error("plugins: cannot scan the plugin folders", e);
-                }
+                });
                 firstScan.countDown();
                 if (scan == 1 && owner != null) {
                     owner.pluginsLoaded();

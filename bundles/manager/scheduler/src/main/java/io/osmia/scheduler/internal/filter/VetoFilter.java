@@ -33,17 +33,7 @@ record VetoFilter(
 
     private Optional<Veto> veto(NodeState node) {
         Candidate candidate = candidates.apply(node);
-        @Nullable Optional<Veto> veto;
-        tracker.enter(filter);
-        try {
-            synchronized (filter) {
-                veto = filter.plugin().veto(group, candidate);
-            }
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            throw PluginFault.thrown(filter, e);
-        } finally {
-            tracker.leave();
-        }
+        @Nullable Optional<Veto> veto = tracker.askLocked(filter, () -> filter.plugin().veto(group, candidate));
         if (veto == null) {
             throw new PluginFault(filter, "gave no answer", null);
         }

@@ -5,6 +5,7 @@ import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginCode;
 import io.osmia.scheduler.internal.cluster.Label;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -90,17 +91,13 @@ public final class ConstraintCompiler {
 
     /** Why a constraint cannot be parsed, or its evaluator refuses it. Empty too when the evaluator fails. */
     public Optional<String> objection(String constraint, CallTracker tracker) {
-        try {
+        return PluginCode.call(() -> {
             ConstraintExpression expression = ConstraintExpression.parse(constraint);
             plugins.owner(expression.key())
                     .filter(owner -> blocked.trouble(owner.serviceId()).isEmpty())
                     .ifPresent(owner -> tracker.call(owner, () -> compile(owner, expression)));
             return Optional.empty();
-        } catch (IllegalArgumentException refused) {
-            return Optional.of(String.valueOf(refused.getMessage()));
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            return Optional.empty();
-        }
+        }, e -> e instanceof IllegalArgumentException ? Optional.of(String.valueOf(e.getMessage())) : Optional.empty());
     }
 
     private static @Nullable NodePredicate compile(
@@ -121,15 +118,13 @@ public final class ConstraintCompiler {
     }
 
     private Constraints.Test test(InstalledPlugin<ConstraintEvaluator> owner, ConstraintExpression expression) {
-        try {
+        return PluginCode.call(() -> {
             @Nullable NodePredicate predicate = compile(owner, expression);
             return predicate != null
                     ? new Constraints.Compiled(expression, predicate, owner, blocked)
                     : new Constraints.Unjudged(owner.label() + " gave no answer to " + expression,
                             expression + ": its plugin gives no answer");
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            return new Constraints.Unjudged(owner.label() + " refused " + expression + ": " + e.getMessage(),
-                    Constraints.failure(expression, e.getMessage()));
-        }
+        }, e -> new Constraints.Unjudged(owner.label() + " refused " + expression + ": " + e.getMessage(),
+                Constraints.failure(expression, e.getMessage())));
     }
 }

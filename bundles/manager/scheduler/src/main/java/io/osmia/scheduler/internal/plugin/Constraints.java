@@ -6,6 +6,7 @@ import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginCode;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
@@ -109,15 +110,9 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
             if (obstacle().isPresent()) {
                 return Match.UNKNOWN;
             }
-            tracker.enter(owner);
-            try {
-                return isMet(node, place) ? Match.YES : Match.NO;
-            } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-                // an evaluator that fails, perhaps because it is just being replaced, says nothing about the node
-                return Match.UNKNOWN;
-            } finally {
-                tracker.leave();
-            }
+            // An evaluator that fails, perhaps because it is just being replaced, says nothing about the node.
+            return tracker.call(owner,
+                    () -> PluginCode.call(() -> isMet(node, place) ? Match.YES : Match.NO, _ -> Match.UNKNOWN));
         }
 
         @Override
@@ -127,7 +122,7 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
         }
 
         private Optional<String> explain(NodeState node) {
-            try {
+            return PluginCode.call(() -> {
                 if (isMet(node.facts(), node)) {
                     return Optional.empty();
                 }
@@ -136,9 +131,7 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
                         : predicate.explain(node.facts());
                 return Optional
                         .of(expression + (actual == null || actual.isEmpty() ? " is not met" : ", but " + actual));
-            } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-                return Optional.of(failure(expression, e.getMessage()));
-            }
+            }, e -> Optional.of(failure(expression, e.getMessage())));
         }
 
         private boolean isMet(NodeFacts node, @Nullable NodeState place) {

@@ -50,7 +50,7 @@ public final class GuardedOrder implements Comparator<Candidate> {
             Supplier<Instant> time, FormerNodes former) {
         StrategyBudget budget = new StrategyBudget(strategy, time);
         @Nullable Comparator<Candidate> order =
-                StrategyCall.run(strategy, tracker, () -> strategy.plugin().order(group));
+                tracker.askLocked(strategy, () -> strategy.plugin().order(group));
         if (order == null) {
             throw new PluginFault(strategy, "gave no order", null);
         }
@@ -109,15 +109,6 @@ public final class GuardedOrder implements Comparator<Candidate> {
     }
 
     private int ask(Candidate one, Candidate other) {
-        tracker.enter(strategy);
-        try {
-            synchronized (strategy) {
-                return order.compare(one, other);
-            }
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            throw PluginFault.thrown(strategy, e);
-        } finally {
-            tracker.leave();
-        }
+        return tracker.askLocked(strategy, () -> order.compare(one, other));
     }
 }

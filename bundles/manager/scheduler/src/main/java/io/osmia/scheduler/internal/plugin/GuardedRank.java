@@ -43,15 +43,6 @@ public final class GuardedRank implements ToLongFunction<Candidate> {
     @Override
     public long applyAsLong(Candidate candidate) {
         budget.count();
-        tracker.enter(strategy);
-        try {
-            synchronized (strategy) {
-                return ranking.rank(candidate);
-            }
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            throw PluginFault.thrown(strategy, e);
-        } finally {
-            tracker.leave();
-        }
+        return tracker.askLocked(strategy, () -> ranking.rank(candidate));
     }
 }

@@ -26,13 +26,13 @@ public final class GuardedVictimOrder {
         }
         StrategyBudget budget = new StrategyBudget(strategy, time);
         @Nullable Comparator<VictimSet> order =
-                StrategyCall.run(strategy, tracker, () -> preempting.victimOrder(group));
+                tracker.askLocked(strategy, () -> preempting.victimOrder(group));
         if (order == null) {
             throw new PluginFault(strategy, "gave no order of victims", null);
         }
         return Optional.of((one, other) -> {
             budget.count();
-            return StrategyCall.run(strategy, tracker, () -> order.compare(one, other));
+            return tracker.askLocked(strategy, () -> order.compare(one, other));
         });
     }
 }

@@ -49,7 +49,7 @@ public final class WeightedOrder implements Comparator<Candidate> {
 
     /** Only for a strategy that {@link #givesScores}. */
     public int score(Candidate candidate) {
-        int score = timed(() -> StrategyCall.run(strategy, tracker,
+        int score = timed(() -> tracker.askLocked(strategy,
                 () -> ((ScoringStrategy) strategy.plugin()).score(group, candidate)));
         if (score < 0 || score > ScoringStrategy.BEST) {
             throw new PluginFault(strategy, "gave node " + candidate.node().id() + " the score " + score

@@ -10,6 +10,7 @@ import io.osmia.client.plugin.ControllerContext;
 import io.osmia.client.plugin.StackPlan;
 import io.osmia.client.plugin.StackRequest;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginCode;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.text.ErrorText;
 import io.osmia.transport.Backoff;
@@ -55,14 +56,13 @@ final class ControllerRun implements ControllerContext {
 
     private void run() {
         for (int failures = 1; !over; failures++) {
-            try {
-                plugin.plugin().run(this);
+            Optional<Throwable> thrown = PluginCode.failureOf(() -> plugin.plugin().run(this));
+            if (thrown.isEmpty()) {
                 failure = "";
                 return;
-            } catch (Throwable e) { // the outermost handler of the plugin's thread
-                failures = failure().isEmpty() ? 1 : failures;
-                pause(e, Backoff.doubling(Duration.ofSeconds(1), failures, LONGEST_PAUSE));
             }
+            failures = failure().isEmpty() ? 1 : failures;
+            pause(thrown.get(), Backoff.doubling(Duration.ofSeconds(1), failures, LONGEST_PAUSE));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.plugins.internal.follower;
 
 import io.grpc.Status;
+import io.osmia.containment.PluginCode;
 import io.osmia.loops.Defects;
 import io.osmia.plugins.internal.follower.NextStep.Forget;
 import io.osmia.plugins.internal.follower.NextStep.Install;
@@ -105,13 +106,10 @@ public final class ClusterFollower {
     /** Follows the cluster until the thread is interrupted. */
     public void run() throws InterruptedException {
         while (true) {
-            try {
-                follow();
-            } catch (Throwable e) {
-                // Catches everything, because plugins run on this thread and the loop must go on.
+            PluginCode.failureOf(this::follow).ifPresent(e -> {
                 Defects.recurs("the cluster's plugins cannot be installed", POLL_INTERVAL);
                 LOG.error("plugins: cannot install the cluster's desired plugins, trying again", e);
-            }
+            });
             awaitNews();
         }
     }

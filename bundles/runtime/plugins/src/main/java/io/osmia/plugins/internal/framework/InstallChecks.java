@@ -1,6 +1,7 @@
 package io.osmia.plugins.internal.framework;
 
 import io.osmia.checks.Flaw;
+import io.osmia.containment.PluginCode;
 import io.osmia.plugins.internal.framework.TimeLimit.Failure;
 import io.osmia.plugins.internal.jar.PluginKind;
 import java.util.Arrays;
@@ -80,16 +81,16 @@ final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook,
     }
 
     private Optional<Flaw> flaw(ServiceReference<?> service) {
-        try {
+        return PluginCode.call(() -> {
             @Nullable Object plugin = context.getService(service);
             if (plugin == null) {
                 return Optional.of(new Flaw(NOT_CREATED, ""));
             }
             return Arrays.stream(PluginKind.values()).flatMap(kind -> kind.check(plugin).stream()).findFirst();
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        }, e -> {
             LOG.warn("plugin bundle {} throws in its checks", candidate, e);
             return Optional.of(new Flaw("it throws " + e, ""));
-        }
+        });
     }
 
     private boolean isHidden(ServiceReference<?> service) {

@@ -1,7 +1,9 @@
 package io.osmia.agent.internal.hosting;
 
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.containment.PluginCode;
 import io.osmia.loops.RunningTime;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,24 +41,15 @@ public final class ExecutorCall<T> implements Runnable {
 
     @Override
     public void run() {
-        @Nullable T got = null;
-        @Nullable Throwable thrown = null;
-        if (begun()) {
-            try {
-                got = verb.call();
-            } catch (Throwable e) {
-                // Plugin code may throw anything; the caller decides what the exception means.
-                thrown = e;
-            }
-        } else {
-            thrown = new InterruptedException();
-        }
+        AtomicReference<T> got = new AtomicReference<>();
+        @Nullable Throwable thrown =
+                begun() ? PluginCode.failureOf(() -> got.set(verb.call())).orElse(null) : new InterruptedException();
         synchronized (this) {
             thread = null;
             // Clears an interrupt that was meant for this call only.
             Thread.interrupted();
         }
-        end(got, thrown);
+        end(got.get(), thrown);
     }
 
     /** Marks the call as failed without running it. */

@@ -6,6 +6,7 @@ import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExitNotice;
 import io.osmia.api.executor.TaskController;
+import io.osmia.containment.PluginCode;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -119,13 +120,13 @@ final class ExecutorLease {
         if (held == null) {
             return;
         }
-        try {
-            held.terminate();
-        } catch (ExecutorException | RuntimeException | LinkageError e) {
-            LOG.warn("task {}: cannot be killed: {}", taskId, e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        PluginCode.failureOf(held::terminate).ifPresent(e -> {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            } else {
+                LOG.warn("task {}: cannot be killed: {}", taskId, e.toString());
+            }
+        });
     }
 
     /** Closes the controller and releases the executor; the workload keeps running. */

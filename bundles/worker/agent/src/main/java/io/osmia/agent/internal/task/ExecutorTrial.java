@@ -5,6 +5,7 @@ import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.containment.PluginCode;
 import io.osmia.loops.RunningTime;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.PluginImpacts;
@@ -117,14 +118,15 @@ final class ExecutorTrial implements PluginTrials.Trial {
             return Optional.of("its executor no longer runs " + need.name());
         }
         SecretMask mask = new SecretMask(context.payloads());
-        try {
+        return PluginCode.call(() -> {
             HandleAndController.of(context, task, offer, null, true, false).controller().close();
             return Optional.empty();
-        } catch (ExecutorException e) {
-            return e.temporary() ? Optional.empty() : Optional.of(mask.hide(task, ExecutorCall.text(e)));
-        } catch (RuntimeException | LinkageError e) {
-            return Optional.of("its executor throws " + mask.hide(task, e.toString()));
-        }
+        }, thrown -> {
+            if (thrown instanceof ExecutorException e) {
+                return e.temporary() ? Optional.empty() : Optional.of(mask.hide(task, ExecutorCall.text(e)));
+            }
+            return Optional.of("its executor throws " + mask.hide(task, thrown.toString()));
+        });
     }
 
     private static Map<Task, String> all(Collection<List<Task>> groups, String why) {

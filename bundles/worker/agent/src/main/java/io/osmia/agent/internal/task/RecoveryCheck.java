@@ -9,6 +9,7 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.containment.PluginCode;
 import io.osmia.loops.RunningTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,13 +143,8 @@ final class RecoveryCheck {
 
     private Answer ask(Held one) {
         TaskHandle handle = one.handle();
-        Recovery found;
-        try {
-            found = executor.executor().recover(handle);
-        } catch (RuntimeException | Error e) {
-            return new Answer(one, Optional.of("it fails to recover " + named(handle) + ": " + e), false);
-        }
-        return judge(one, found);
+        return PluginCode.call(() -> judge(one, executor.executor().recover(handle)),
+                e -> new Answer(one, Optional.of("it fails to recover " + named(handle) + ": " + e), false));
     }
 
     private Answer judge(Held one, @Nullable Recovery found) {
@@ -170,7 +166,7 @@ final class RecoveryCheck {
     private Answer observe(Held one, boolean had) {
         String failure = "it cannot observe " + named(one.handle()) + ": ";
         SecretMask mask = new SecretMask(worker.context().payloads());
-        try {
+        return PluginCode.call(() -> {
             TaskController controller =
                     HandleAndController.of(worker.context(), one.task(), offer, one.handle(), false, false)
                             .controller();
@@ -180,12 +176,13 @@ final class RecoveryCheck {
                 controller.close();
             }
             return new Answer(one, Optional.empty(), false);
-        } catch (ExecutorException e) {
-            String why = failure + mask.hide(one.task(), ExecutorCall.text(e));
-            return new Answer(one, had || !e.temporary() ? Optional.of(why) : Optional.empty(), e.temporary());
-        } catch (RuntimeException | Error e) {
-            return new Answer(one, Optional.of(failure + mask.hide(one.task(), e.toString())), false);
-        }
+        }, thrown -> {
+            if (thrown instanceof ExecutorException e) {
+                String why = failure + mask.hide(one.task(), ExecutorCall.text(e));
+                return new Answer(one, had || !e.temporary() ? Optional.of(why) : Optional.empty(), e.temporary());
+            }
+            return new Answer(one, Optional.of(failure + mask.hide(one.task(), thrown.toString())), false);
+        });
     }
 
     private static String named(TaskHandle handle) {

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.usage;
 import io.osmia.agent.internal.hosting.ExecutorCall;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskStatistics;
+import io.osmia.containment.PluginCode;
 import io.osmia.loops.RunningTime;
 import io.osmia.wire.osmia.TaskUsage;
 import java.time.Duration;
@@ -152,19 +153,19 @@ public final class UsageMeter {
             return late(taskId);
         }
         try {
-            TaskStatistics.Usage read = source.usage(taskId);
-            TaskUsage.Builder usage = TaskUsage.newBuilder().setTaskId(taskId);
-            read.cpuNanos().ifPresent(usage::setCpuNanos);
-            read.memoryBytes().ifPresent(usage::setMemoryBytes);
-            read.pids().ifPresent(usage::setPids);
-            return new Sample(System.nanoTime(), usage.build(),
-                    read.readBytes().orElse(0) + read.writtenBytes().orElse(0));
-        } catch (ExecutorException e) {
-            return without(taskId, ExecutorCall.text(e));
-        } catch (InterruptedException e) {
-            return late(taskId);
-        } catch (RuntimeException | LinkageError e) {
-            return without(taskId, "the executor failed: " + e);
+            return PluginCode.call(() -> {
+                TaskStatistics.Usage read = source.usage(taskId);
+                TaskUsage.Builder usage = TaskUsage.newBuilder().setTaskId(taskId);
+                read.cpuNanos().ifPresent(usage::setCpuNanos);
+                read.memoryBytes().ifPresent(usage::setMemoryBytes);
+                read.pids().ifPresent(usage::setPids);
+                return new Sample(System.nanoTime(), usage.build(),
+                        read.readBytes().orElse(0) + read.writtenBytes().orElse(0));
+            }, thrown -> switch (thrown) {
+                case ExecutorException e -> without(taskId, ExecutorCall.text(e));
+                case InterruptedException _ -> late(taskId);
+                default -> without(taskId, "the executor failed: " + thrown);
+            });
         } finally {
             busy.remove(taskId);
         }
