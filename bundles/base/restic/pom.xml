@@ -15,6 +15,7 @@
   <description>Runs restic for backups; managers, workers and the launcher share it.</description>
 
   <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
   </dependencies>

@@ -1,5 +1,7 @@
 package io.osmia.launcher;
 
+import java.time.Duration;
+import io.osmia.api.program.Program;
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.network.Finding;
 import io.osmia.network.diagnosis.Diagnosis;
@@ -187,11 +189,8 @@ final class Doctor {
     /** {@code yes} or {@code no}; something else on a machine without systemd. */
     private static String synchronised() throws InterruptedException {
         try {
-            Process process =
-                    new ProcessBuilder("timedatectl", "show", "--value", "--property=NTPSynchronized").start();
-            boolean ended = process.waitFor(LIMIT_MILLIS, TimeUnit.MILLISECONDS);
-            process.toHandle().destroyForcibly();
-            return ended ? new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip() : "";
+            return Program.of("timedatectl", "show", "--value", "--property=NTPSynchronized")
+.run(Duration.ofMillis(LIMIT_MILLIS)).output().strip();
         } catch (IOException e) {
             return "";
         }

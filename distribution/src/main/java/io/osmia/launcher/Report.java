@@ -1,18 +1,18 @@
 package io.osmia.launcher;
 
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import io.osmia.embed.flags.UsageException;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -143,12 +143,7 @@ final class Report {
     }
 
     private static String output(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        CompletableFuture.delayedExecutor(COMMAND_SECONDS, TimeUnit.SECONDS).execute(() -> {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.toHandle().destroyForcibly();
-        });
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return process.waitFor() == 0 ? output : output + "(exit code " + process.exitValue() + ")\n";
+        ProgramResult result = Program.of(command).mergeErrors().run(Duration.ofSeconds(COMMAND_SECONDS));
+return result.succeeded() ? result.output() : result.output() + "(exit code " + result.code() + ")\n";
     }
 }

@@ -101,6 +101,8 @@ class LayersTest {
             allowed.add(module.getKey());
             List<String> forbidden = module.getValue().stream()
                     .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                    // Each module may run programs.
+                    .filter(dependency -> !dependency.getTargetClass().getPackageName().equals("io.osmia.api.program"))
                     .filter(dependency -> !isAllowed(moduleOf(dependency.getTargetClass()), allowed))
                     .map(Dependency::getDescription)
                     .toList();

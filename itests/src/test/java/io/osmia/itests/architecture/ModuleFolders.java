@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -34,7 +36,20 @@ final class ModuleFolders {
         return groups;
     }
 
-    private static String anyPackage(Path sources) throws IOException {
+    /** The Java files of all modules, without their tests. */
+static List<Path> sources() throws IOException {
+List<Path> sources = new ArrayList<>();
+for (String folder : List.of("bundles", "executors", "strategies", "distribution/src")) {
+try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) { files.filter(ModuleFolders::isSource).forEach(sources::add); } }
+return sources;
+}
+
+private static boolean isSource(Path file) {
+String path = file.toString();
+return path.endsWith(".java") && path.contains("/src/main/java/") && !path.contains("/target/");
+}
+
+private static String anyPackage(Path sources) throws IOException {
         try (Stream<Path> files = Files.walk(sources.resolve("io/osmia"))) {
             Path file = files.filter(Files::isRegularFile).findAny().orElseThrow();
             return sources.relativize(file.getParent()).toString().replace('/', '.');

@@ -42,20 +42,7 @@ class WarningsTest {
 
     private static Set<String> classesThatWarn() throws IOException {
         Set<String> names = new TreeSet<>();
-        for (String folder : List.of("bundles", "executors", "strategies", "distribution/src")) {
-            try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
-                for (Path file : files.filter(WarningsTest::isSource).toList()) {
-                    if (WARNING.matcher(Files.readString(file)).find()) {
-                        names.add(file.getFileName().toString().replace(".java", ""));
-                    }
-                }
-            }
-        }
-        return names;
-    }
-
-    private static boolean isSource(Path file) {
-        String path = ROOT.relativize(file).toString();
-        return path.endsWith(".java") && path.contains("/src/main/java/") && !path.contains("/target/");
-    }
+        for (Path file : ModuleFolders.sources()) {
+if (WARNING.matcher(Files.readString(file)).find()) { names.add(file.getFileName().toString().replace(".java", "")); } }
+return names; }
 }

@@ -1,10 +1,10 @@
 package io.osmia.restic;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,11 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -73,47 +69,36 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
 
     @Override
     public Exit execute(List<String> arguments) throws IOException, InterruptedException {
-        Process process = start(arguments);
-        try {
-            process.getOutputStream().close();
-            Future<String> out = text(process.getInputStream());
-            Future<String> err = text(process.getErrorStream());
-            if (!process.waitFor(timeLimit)) {
-                // Process.destroy would close the stream with the reason.
-                Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList()
-                        .forEach(ProcessHandle::destroyForcibly);
-                String reason = Exit.reason(err.get(1, TimeUnit.MINUTES));
+        Program restic = program(arguments);
+Process process = start(restic);
+try { ProgramResult result = restic.await(process, timeLimit);
+if (result.timedOut()) { String reason = Exit.reason(result.errors());
                 throw new IOException("restic " + arguments.getFirst() + " has not ended within "
                         + timeLimit.toSeconds()
                         + " s; check the connection to its repository" + (reason.isEmpty() ? "" : ": " + reason));
             }
-            return new Exit(process.exitValue(), out.get(1, TimeUnit.MINUTES), err.get(1, TimeUnit.MINUTES));
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("the output of restic cannot be read: " + e, e);
-        } finally {
+            return new Exit(result.code(), result.output(), result.errors());
+} finally {
+// After an interrupt, restic gets the time to remove its lock.
             process.destroy();
             CompletableFuture.delayedExecutor(STOP.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
         }
     }
 
-    private Process start(List<String> arguments) throws IOException {
+    private Program program(List<String> arguments) {
         // restic's cache has no bound, so it is used only where somebody has chosen a place for it.
         String cache = "--no-cache=" + !variables.containsKey("RESTIC_CACHE_DIR");
-        ProcessBuilder builder =
-                new ProcessBuilder(Stream.concat(Stream.of("restic", cache), arguments.stream()).toList());
-        builder.environment().putAll(variables);
-        try {
-            return builder.directory(folder.toFile()).start();
+        return Program.of(Stream.concat(Stream.of("restic", cache), arguments.stream()).toList())
+.environment(variables).directory(folder).limitOutput(Integer.MAX_VALUE); // listings grow with the repository
+}
+
+private static Process start(Program restic) throws IOException { try { return restic.start();
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "; install restic on this machine", e);
         }
     }
 
-    private static Future<String> text(InputStream stream) {
-        FutureTask<String> text = new FutureTask<>(() -> new String(stream.readAllBytes(), UTF_8));
-        Thread.ofPlatform().daemon().name("restic-output").start(text);
-        return text;
-    }
+    
 
     @Override
     public String toString() {

@@ -1,6 +1,7 @@
 package io.osmia.roles;
 
-import java.io.BufferedReader;
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,15 +30,11 @@ public enum StopReason {
             return OTHER;
         }
         try {
-            Process jobs = new ProcessBuilder("timeout", "15", "systemctl", "list-jobs", "--no-legend", "--full")
-                    .redirectErrorStream(true).start();
-            try (BufferedReader lines = jobs.inputReader()) {
-                List<String> rows = lines.readAllLines();
-                if (jobs.onExit().join().exitValue() != 0) {
-                    throw new IOException("systemctl has failed: " + rows);
-                }
-                return of(rows, Files.readString(Path.of("/proc/self/cgroup")));
-            }
+            ProgramResult jobs = Program.of("systemctl", "list-jobs", "--no-legend", "--full").mergeErrors()
+.runUninterruptibly(Duration.ofSeconds(15));
+List<String> rows = jobs.output().lines().toList();
+if (!jobs.succeeded()) { throw new IOException("systemctl has failed: " + rows); }
+return of(rows, Files.readString(Path.of("/proc/self/cgroup")));
         } catch (IOException e) {
             LoggerFactory.getLogger(StopReason.class).warn("node: cannot ask systemd why it stops: {}", e.getMessage());
             return OTHER;

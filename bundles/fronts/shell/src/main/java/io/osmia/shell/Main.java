@@ -1,5 +1,6 @@
 package io.osmia.shell;
 
+import io.osmia.api.program.Program;
 import io.osmia.client.connect.Connections;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.AtTerminal.Screen;
@@ -87,12 +88,8 @@ public final class Main {
     /** The width of the terminal, from stty, because Java has no API for it. */
     private static int columns() {
         try {
-            Process stty = new ProcessBuilder("stty", "size")
-                    .redirectInput(new File("/dev/tty"))
-                    .redirectError(Redirect.DISCARD)
-                    .start();
-            String[] rowsAndColumns =
-                    new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip().split(" ");
+            String[] rowsAndColumns = Program.of("stty", "size").inputFrom(Redirect.from(new File("/dev/tty")))
+.runUninterruptibly(Program.NO_TIME_LIMIT).output().strip().split(" ");
             return Math.max(AtTerminal.USUAL_WIDTH, Integer.parseInt(rowsAndColumns[rowsAndColumns.length - 1]));
         } catch (IOException | NumberFormatException e) {
             return AtTerminal.USUAL_WIDTH;

@@ -4,10 +4,11 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.FileRenewal;
 import io.osmia.api.executor.Mount;
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,12 +95,10 @@ public record MountedFiles(Path folder) {
 
     /** Mounts a tmpfs at the folder. Rarely needed, because {@code /run} is usually in memory. */
     private void mount(ExecutorTask task) throws ExecutorException, IOException, InterruptedException {
-        Process mount = new ProcessBuilder(mounting(folder)).redirectErrorStream(true).start();
-        int code = mount.waitFor();
-        if (code != 0 || !inMemory()) {
-            String said = new String(mount.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        ProgramResult mount = Program.of(mounting(folder)).mergeErrors().run(Program.NO_TIME_LIMIT);
+if (!mount.succeeded() || !inMemory()) {
             throw ExecutorException.permanent("task " + task.id() + ": its secrets have to be in memory, but " + folder
-                    + " is on a disk, and no tmpfs can be mounted there: " + said);
+                    + " is on a disk, and no tmpfs can be mounted there: " + mount.output().strip());
         }
     }
 

@@ -1,9 +1,11 @@
 package io.osmia.addon.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.io.File;
+
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import java.io.IOException;
-import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 /** Runs {@code git} for one remote, in a private folder, without the machine's settings, and within limits. For one thread. */
 final class GitProgram implements AutoCloseable {
 
-    private static final List<String> INHERITED = List.of("PATH", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy");
+    
 
     /** Limits each written file to $0 blocks, and the memory to 1 GiB: a small pack can expand to any size. */
     private static final String LIMITED = "ulimit -c 0; ulimit -f $0; ulimit -v 1048576; exec git \"$@\"";
@@ -97,54 +99,31 @@ final class GitProgram implements AutoCloseable {
      */
     byte[] run(String subject, int mostMib, Duration time, String... words) {
         try {
-            int code = await(start(mostMib, words), subject, time);
-            if (code != 0) {
-                throw failure(subject, mostMib, code);
-            }
+            ProgramResult result = program(mostMib, words).run(time);
+if (result.timedOut()) { throw new GitException(subject + " was not read within " + time.toSeconds() + " s" + proxyAdvice); }
+if (!result.succeeded()) { throw failure(subject, mostMib, result); }
             return Files.readAllBytes(folder.resolve("out"));
         } catch (IOException e) {
             throw new GitException("git cannot run on the leader: " + e);
-        }
+        } catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new CancellationException("the controller ends"); }
     }
 
-    private Process start(int mostMib, String... words) throws IOException {
+    private Program program(int mostMib, String... words) {
         List<String> command =
                 new ArrayList<>(List.of("sh", "-c", LIMITED, Long.toString((long) mostMib * BLOCKS_PER_MIB)));
         command.addAll(List.of(words));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
-                .redirectInput(new File("/dev/null")).redirectOutput(folder.resolve("out").toFile())
-                .redirectError(folder.resolve("err").toFile());
-        builder.environment().keySet().retainAll(INHERITED);
-        builder.environment().putAll(environment);
-        return builder.start();
-    }
+        return Program.of(command).directory(folder)
+.clearEnvironment("PATH", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy").environment(environment)
+.outputTo(Redirect.to(folder.resolve("out").toFile()))
+.truncateOutput(1 << 16).hiding(Secrets.distinctive(secrets));
+}
 
-    private int await(Process process, String subject, Duration time) {
-        try {
-            if (!process.waitFor(time)) {
-                throw new GitException(subject + " was not read within " + time.toSeconds() + " s" + proxyAdvice);
-            }
-            return process.exitValue();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("the controller ends");
-        } finally {
-            if (process.isAlive()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
-            }
-        }
-    }
-
-    private GitException failure(String subject, int mostMib, int code) throws IOException {
-        String errors;
-        try (InputStream in = Files.newInputStream(folder.resolve("err"))) {
-            errors = Secrets.hidden(new String(in.readNBytes(1 << 16), UTF_8), secrets);
-        }
+private GitException failure(String subject, int mostMib, ProgramResult result) throws IOException {
+String errors = Secrets.shortened(result.errors());
         if (hasFileOf((long) mostMib << 20)) {
             return new GitException(subject + " is larger than " + mostMib + " MiB", true);
         }
-        if (code == NOT_FOUND) {
+        if (result.code() == NOT_FOUND) {
             return new GitException("the leader lacks the program git; install it on all managers");
         }
         if (errors.contains("could not read Username")) {

@@ -1,8 +1,9 @@
 package io.osmia.addon.git;
 
+import io.osmia.api.program.Program;
 import io.osmia.client.plugin.ControllerContext;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.List;
 
 /** Reads the secrets that a source names, and keeps their values out of messages. */
 final class Secrets {
@@ -23,12 +24,14 @@ final class Secrets {
 
     /** The message without the values, and short enough to store. */
     static String hidden(String message, Collection<String> values) {
-        String text = message;
-        for (String value : values.stream().sorted(Comparator.comparing(String::length).reversed()).toList()) {
-            if (value.length() >= SHORTEST_HIDDEN) {
-                text = text.replace(value, "***");
-            }
-        }
+        return shortened(Program.hide(message, distinctive(values)));
+}
+
+static List<String> distinctive(Collection<String> values) {
+return values.stream().filter(value -> value.length() >= SHORTEST_HIDDEN).toList();
+}
+
+static String shortened(String text) {
         return text.length() > LONGEST_MESSAGE ? text.substring(0, LONGEST_MESSAGE) + "..." : text;
     }
 }

@@ -1,12 +1,10 @@
 package io.osmia.executor.podman.internal;
 
 import io.osmia.executor.shared.GroupMemory;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.osmia.executor.shared.ProcessGroups;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Reads a container's memory from its control group. Podman before 5.6 counts the file cache with cgroup v1, and leaves out shared
@@ -18,15 +16,14 @@ final class CgroupMemory {
 
     /** In bytes. Empty if this process does not see the container's group. */
     static OptionalLong withoutCache(ContainerState container) {
-        // Version 2 names no controller, and has the last line. The process may be in a group below that of its container.
-        Pattern line = Pattern.compile("(?m)^\\d+:(memory|):(.*?" + Pattern.quote(container.id()) + "[^/\\n]*)");
-        try {
-            Matcher group = line.matcher(Files.readString(Path.of("/proc", Long.toString(container.pid()), "cgroup")));
-            return group.find()
-                    ? GroupMemory.withoutCache(Path.of("/sys/fs/cgroup", group.group(1), group.group(2)))
-                    : OptionalLong.empty();
-        } catch (IOException e) {
-            return OptionalLong.empty();
-        }
+        ProcessGroups groups = ProcessGroups.of(Long.toString(container.pid()));
+for (String controller : List.of("memory", ProcessGroups.UNIFIED)) {
+// The process may be in a group below that of its container.
+Path group = Path.of("/sys/fs/cgroup", controller);
+for (String name : groups.path(controller).orElse("").split("/", -1)) {
+group = group.resolve(name);
+if (name.contains(container.id())) { return GroupMemory.withoutCache(group); }
+} }
+return OptionalLong.empty();
     }
 }

@@ -1,11 +1,12 @@
 package io.osmia.executor.process.internal;
 
+import io.osmia.api.program.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,11 +45,7 @@ final class DefaultSignals {
 
     private static boolean canReset() throws InterruptedException {
         try {
-            Process env = new ProcessBuilder("env", "--default-signal", "true")
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return env.waitFor(10, TimeUnit.SECONDS) && env.exitValue() == 0;
+            return Program.of("env", "--default-signal", "true").run(Duration.ofSeconds(10)).succeeded();
         } catch (IOException e) {
             return false;
         }

@@ -3,11 +3,12 @@ package io.osmia.executor.process.internal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskExec.ExecRequest;
 import io.osmia.api.executor.TaskExec.Session;
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import io.osmia.executor.process.internal.TaskFiles.Run;
 import io.osmia.executor.shared.SignalNumbers;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +34,7 @@ final class Execs implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Execs.class);
 
-    private static final int OUTPUT_POLL_MILLIS = 20;
+    
 
     /** How much of a program's output is kept, in bytes. */
     private static final int KEPT_OUTPUT = 1024;
@@ -74,11 +74,8 @@ final class Execs implements AutoCloseable {
                 throw ProcessSpec.refused("environment entry '" + entry + "' is not NAME=value");
             }
         }
-        Process process = program(taskId, run, request).start();
-        if (!request.stdin()) {
-            process.getOutputStream().close();
-        }
-        return new Program(process);
+        Program program = program(taskId, run, request);
+return new ProcessSession(request.stdin() ? program.startInteractive() : program.start());
     }
 
     /**
@@ -89,21 +86,11 @@ final class Execs implements AutoCloseable {
     boolean succeeds(String taskId, Run run, List<String> command, Duration timeout, ByteArrayOutputStream output)
             throws ExecutorException, IOException, InterruptedException {
         ExecRequest request = new ExecRequest(command, List.of(), "", "", false, false, 0, 0);
-        Process process = start(program(taskId, run, request)
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true));
-        long start = System.nanoTime();
-        try {
-            // A blocking read would outlast the program if a child of it keeps the pipe open.
-            boolean ended;
-            int unread = 0;
-            do {
-                ended = process.waitFor(unread > 0 ? 1 : OUTPUT_POLL_MILLIS, TimeUnit.MILLISECONDS);
-                unread = process.getInputStream().available();
-                byte[] more = process.getInputStream().readNBytes(unread);
-                output.write(more, 0, Math.clamp(KEPT_OUTPUT - (long) output.size(), 0, more.length));
-            } while (!ended && Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) < 0);
-            return ended && process.exitValue() == 0;
+        Program check = program(taskId, run, request).inputFrom(Supervisor.NO_INPUT).mergeErrors().truncateOutput(KEPT_OUTPUT);
+Process process = start(check);
+try { ProgramResult result = check.await(process, timeout);
+output.writeBytes(result.output().getBytes(StandardCharsets.UTF_8));
+return result.succeeded();
         } finally {
             if (process.isAlive()) {
                 Isolation.end(process);
@@ -111,18 +98,15 @@ final class Execs implements AutoCloseable {
         }
     }
 
-    private ProcessBuilder program(String taskId, Run run, ExecRequest request)
+    private Program program(String taskId, Run run, ExecRequest request)
             throws ExecutorException, IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder().directory(host.files().root().toFile());
-        builder.environment().clear();
-        builder.environment().put("PATH", ProcessSpec.PATH);
         return host.isolation().covers(taskId)
-                ? builder.command(isolated(taskId, request))
-                : plain(builder, taskId, run.process().pid(), request);
+                ? Supervisor.program(host.files(), isolated(taskId, request))
+                : plain( taskId, run.process().pid(), request);
     }
 
-    private Process start(ProcessBuilder builder) throws IOException {
-        Process process = builder.start();
+    private Process start(Program program) throws IOException {
+        Process process = program.start();
         running.add(process);
         process.onExit().thenRun(() -> running.remove(process));
         if (closed) {
@@ -151,7 +135,7 @@ final class Execs implements AutoCloseable {
         return words;
     }
 
-    private ProcessBuilder plain(ProcessBuilder builder, String taskId, long pid, ExecRequest request)
+    private Program plain( String taskId, long pid, ExecRequest request)
             throws ExecutorException, IOException, InterruptedException {
         if (request.command().getFirst().contains("=")) {
             throw ProcessSpec.refused("command '" + request.command().getFirst() + "' has a '=' in its name");
@@ -170,10 +154,9 @@ final class Execs implements AutoCloseable {
         List<String> words = entering(host.cgroups().procs(taskId), dir);
         words.addAll(request.user().isEmpty() ? asTheTask(proc) : host.users().become(request.user()));
         Environment environment = new Environment(env);
-        builder.environment().putAll(environment.carriers());
         words.addAll(environment.words());
         words.addAll(request.command());
-        return builder.command(words);
+        return Supervisor.program(host.files(), words).environment(environment.carriers());
     }
 
     private static void put(Map<String, String> env, String entry) {
@@ -214,7 +197,7 @@ final class Execs implements AutoCloseable {
      *
      * @param process the child process of this JVM
      */
-    private record Program(Process process) implements Session {
+    private record ProcessSession(Process process) implements Session {
 
         @Override
         public OutputStream stdin() {

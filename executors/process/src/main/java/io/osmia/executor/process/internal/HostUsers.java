@@ -1,11 +1,12 @@
 package io.osmia.executor.process.internal;
 
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The users that tasks may run as.
@@ -100,11 +101,8 @@ record HostUsers(String own, boolean root, Set<String> allowed) {
 
     private static String lookup(String name, String... words) throws ExecutorException, InterruptedException {
         try {
-            Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            String text = new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
-            if (process.waitFor(5, TimeUnit.SECONDS) && process.exitValue() == 0) {
-                return text.strip();
+            ProgramResult result = Program.of(words).mergeErrors().run(Program.NO_TIME_LIMIT);
+if (result.succeeded()) { return result.output().strip();
             }
         } catch (IOException e) {
             throw ProcessSpec.refused("'" + name + "' cannot be looked up: " + e.getMessage());

@@ -1,5 +1,7 @@
 package io.osmia.executor.process.internal;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.osmia.api.program.Program;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.executor.shared.MountedFiles;
@@ -141,14 +143,8 @@ record Isolation(
         Path log = files.folder(taskId).resolve("supervisor.log");
         try {
             long before = Files.exists(log) ? Files.size(log) : 0;
-            ProcessBuilder builder = new ProcessBuilder(words)
-                    .directory(files.root().toFile())
-                    .redirectInput(new java.io.File("/dev/null"))
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-            builder.environment().clear();
-            builder.environment().put("PATH", ProcessSpec.PATH);
-            int code = builder.start().waitFor();
+            int code = Supervisor.program(files, words).inputFrom(Supervisor.NO_INPUT)
+.outputTo(Redirect.appendTo(log.toFile())).mergeErrors().start().waitFor();
             if (code != 0) {
                 throw new ExecutorException("osmia/host: task " + taskId + ": " + said(log, before), false);
             }
@@ -165,8 +161,8 @@ record Isolation(
 
     /** Ends a program that was started with {@link #exec}. */
     static void end(Process process) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        Program.kill(process);
+process.destroyForcibly(); // closes the streams
         try {
             boolean ignored = process.waitFor(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

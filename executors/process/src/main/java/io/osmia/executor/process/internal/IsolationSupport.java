@@ -1,5 +1,7 @@
 package io.osmia.executor.process.internal;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.osmia.api.program.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,8 +73,8 @@ final class IsolationSupport {
 
     private static void loadOverlay() {
         try {
-            boolean ignored = new ProcessBuilder(Isolation.path("modprobe"), "overlay").redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor(LOAD_BOUND);
+            boolean ignored = Program.of(Isolation.path("modprobe"), "overlay").mergeErrors().outputTo(Redirect.DISCARD)
+.start().waitFor(LOAD_BOUND);
         } catch (IOException e) {
             // The objection names the missing module.
         } catch (InterruptedException e) {

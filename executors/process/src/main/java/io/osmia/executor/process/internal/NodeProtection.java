@@ -1,13 +1,12 @@
 package io.osmia.executor.process.internal;
 
+import io.osmia.executor.shared.ProcessGroups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The OOM score and the CPU weight that protect the node from its tasks, and that a child process would inherit. */
@@ -15,11 +14,11 @@ final class NodeProtection {
 
     private static final Path OOM_SCORE = Path.of("/proc/self/oom_score_adj");
 
-    private static final Pattern UNIFIED_GROUP = Pattern.compile("(?m)^0::/(.+)$");
+    
 
-    // Both are for cgroup version 1.
+    /** The CPU hierarchy of cgroup version 1. */
     private static final Path CPU = Path.of("/sys/fs/cgroup/cpu");
-    private static final Pattern CPU_GROUP = Pattern.compile("(?m)^\\d+:(?:\\w+,)*cpu(?:,\\w+)*:/(.+)$");
+    
 
     private NodeProtection() {}
 
@@ -36,9 +35,9 @@ final class NodeProtection {
         if (hasLowOomScore()) {
             files.add(OOM_SCORE);
         }
-        Matcher own = CPU_GROUP.matcher(read(Path.of("/proc/self/cgroup")));
+        Path own = ownGroup(CPU, "cpu");
         Path common = CPU.resolve("osmia/cgroup.procs");
-        if (own.find() && excludesTasks(CPU.resolve(own.group(1))) && Files.isWritable(common)) {
+        if (!own.equals(CPU) && excludesTasks(own) && Files.isWritable(common)) {
             files.add(common);
         }
         files.addAll(procs);
@@ -55,8 +54,7 @@ final class NodeProtection {
 
     /** Gives the node's subgroup the weight and the protected memory of its unit, against tasks that are below the unit too. */
     static void keepWithin(Path unit, Path machine) {
-        Matcher own = UNIFIED_GROUP.matcher(read(Path.of("/proc/self/cgroup")));
-        Path node = own.find() ? machine.resolve(own.group(1)) : machine;
+        Path node = ownGroup(machine, ProcessGroups.UNIFIED);
         if (unit.equals(node.getParent())) {
             try {
                 for (String setting : List.of("memory.min", "cpu.weight")) {
@@ -68,7 +66,11 @@ final class NodeProtection {
         }
     }
 
-    /** The number with which the file begins; otherwise -1. */
+    private static Path ownGroup(Path hierarchy, String controller) {
+return hierarchy.resolve(ProcessGroups.of("self").path(controller).orElse("/").substring(1));
+}
+
+/** The number with which the file begins; otherwise -1. */
     private static long number(Path file) {
         String digits = read(file).split("\\D", 2)[0];
         return digits.isEmpty() ? -1 : Long.parseLong(digits);

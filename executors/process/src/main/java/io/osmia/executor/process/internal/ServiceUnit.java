@@ -1,15 +1,15 @@
 package io.osmia.executor.process.internal;
 
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
+import io.osmia.executor.shared.ProcessGroups;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The systemd service that this node runs as.
@@ -28,29 +28,21 @@ record ServiceUnit(String name, String group, boolean ofUser, boolean inside) {
 
     /** The unit of this process; empty when systemd has not started it. */
     static Optional<ServiceUnit> own() {
-        try {
-            return of(Files.readAllLines(Path.of("/proc/self/cgroup")));
-        } catch (IOException e) {
-            return Optional.empty(); // no control groups on this machine
-        }
+        return of(ProcessGroups.of("self").lines());
     }
 
     /**
-     * @param groups lines of {@code /proc/PID/cgroup}
+     * @param lines those of {@code /proc/PID/cgroup}
      */
-    static Optional<ServiceUnit> of(List<String> groups) {
+    static Optional<ServiceUnit> of(List<String> lines) {
+ProcessGroups groups = new ProcessGroups(lines);
         // If both cgroup versions are mounted, systemd manages its services in the hierarchy "name=systemd".
-        return path(groups, ":name=systemd:")
+        return groups.path("name=systemd")
                 .flatMap(ServiceUnit::at)
-                .or(() -> path(groups, "0::").flatMap(ServiceUnit::at));
+                .or(() -> groups.path(ProcessGroups.UNIFIED).flatMap(ServiceUnit::at));
     }
 
-    private static Optional<String> path(List<String> groups, String hierarchy) {
-        return groups.stream()
-                .filter(line -> line.contains(hierarchy))
-                .map(line -> line.substring(line.indexOf(hierarchy) + hierarchy.length()))
-                .findFirst();
-    }
+    
 
     private static Optional<ServiceUnit> at(String path) {
         List<String> parts = Arrays.asList(path.split("/"));
@@ -85,13 +77,8 @@ record ServiceUnit(String name, String group, boolean ofUser, boolean inside) {
         }
         words.addAll(List.of("show", "--property=" + property, "--value", "--", name));
         try {
-            Process process = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            process.getOutputStream().close();
-            if (!process.waitFor(5, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                return Optional.empty();
-            }
-            return Optional.of(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+            ProgramResult result = Program.of(words).run(Duration.ofSeconds(5));
+return result.timedOut() ? Optional.empty() : Optional.of(result.output().strip());
         } catch (IOException e) {
             return Optional.empty(); // systemctl is not available
         } catch (InterruptedException e) {

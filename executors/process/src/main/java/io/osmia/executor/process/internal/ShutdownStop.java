@@ -1,7 +1,8 @@
 package io.osmia.executor.process.internal;
 
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,12 +62,11 @@ final class ShutdownStop {
     private void startUnit(TransientUnits systemd) {
         String name = systemd.stopService();
         try {
-            Process run = Files.exists(Path.of("/run/systemd/transient", name))
-                    ? new ProcessBuilder("systemctl", "start", "--no-block", name).redirectErrorStream(true).start()
+            Program start = Files.exists(Path.of("/run/systemd/transient", name))
+                    ? Program.of("systemctl", "start", "--no-block", name).mergeErrors()
                     : createUnit(systemd);
-            String printed = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (run.onExit().join().exitValue() != 0) {
-                throw new IOException(printed.strip());
+            ProgramResult result = start.runUninterruptibly(Program.NO_TIME_LIMIT);
+if (!result.succeeded()) { throw new IOException(result.output().strip());
             }
         } catch (IOException e) {
             unitRequested.set(false);
@@ -76,8 +76,7 @@ final class ShutdownStop {
     }
 
     /** Unlike a command line, the working directory needs no quoting, and orders the unit after its mount. */
-    private static Process createUnit(TransientUnits systemd) throws IOException {
-        return systemd.start(systemd.stopService(), "--no-block",
+    private static Program createUnit(TransientUnits systemd) { return systemd.systemdRun(systemd.stopService(), "--no-block",
                 "--description=Stop of Osmia's process tasks at shutdown",
                 "--remain-after-exit", "--working-directory=" + systemd.folder(),
                 "--property=ExecStop=/bin/sh " + SCRIPT,

@@ -2,10 +2,12 @@ package io.osmia.executor.process.internal;
 
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Workload.Ulimit;
+import io.osmia.api.program.Program;
 import io.osmia.executor.shared.Pause;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,13 +16,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Starts supervisors. A supervisor is a fixed shell script that outlives this JVM and gets all data as arguments. */
 final class Supervisor {
 
-    private static final String SCRIPT = "supervise.sh";
+    static final Redirect NO_INPUT = Redirect.from(new File("/dev/null"));
+
+private static final String SCRIPT = "supervise.sh";
     private static final Duration FORK_BOUND = Duration.ofSeconds(10);
 
     /** Limit for waiting on a process without visible arguments: a program may hide them for ever. */
@@ -91,17 +96,10 @@ final class Supervisor {
         Environment environment = new Environment(spec.env());
         words.addAll(environment.words());
         words.addAll(spec.argv());
-        ProcessBuilder builder = new ProcessBuilder(words)
-                .directory(files.root().toFile())
-                .redirectInput(new File("/dev/null"))
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.appendTo(
-                        files.folder(taskId).resolve("supervisor.log").toFile()));
-        builder.environment().clear();
-        builder.environment().put("PATH", ProcessSpec.PATH);
-        builder.environment().putAll(environment.carriers());
+        Program supervisor = program(files, words).environment(environment.carriers()).inputFrom(NO_INPUT)
+.outputTo(Redirect.DISCARD).errorsTo(Redirect.appendTo(files.folder(taskId).resolve("supervisor.log").toFile()));
         try {
-            if (!forked(builder.start())) {
+            if (!forked(supervisor.start())) {
                 throw new ExecutorException("osmia/host: task " + taskId + ": the supervisor did not start", true);
             }
         } catch (IOException e) {
@@ -110,7 +108,12 @@ final class Supervisor {
         }
     }
 
-    /**
+    /** A program for a task, which gets neither the variables nor the working directory of the node. */
+static Program program(TaskFiles files, List<String> words) {
+return Program.of(words).directory(files.root()).clearEnvironment().environment(Map.of("PATH", ProcessSpec.PATH));
+}
+
+/**
      * The command that sets resource limits. It runs before the user is changed, because only root may raise some
      * limits.
      */

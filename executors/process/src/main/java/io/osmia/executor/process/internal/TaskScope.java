@@ -1,5 +1,6 @@
 package io.osmia.executor.process.internal;
 
+import io.osmia.api.program.Program;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,9 +57,7 @@ final class TaskScope implements AutoCloseable {
             return true;
         }
         try {
-            Process started = Files.isDirectory(group)
-                    ? new ProcessBuilder("cat").start()
-                    : create();
+            Process started = (Files.isDirectory(group) ? Program.of("cat") : create()).startInteractive();
             holder = started;
             awaitEcho(started);
             Files.writeString(Files.createDirectories(supervisors).resolve("cgroup.procs"),
@@ -80,8 +79,7 @@ final class TaskScope implements AutoCloseable {
     }
 
     /** The scope states the order itself: systemd would keep the name of an ended scope taken while another unit refers to it. */
-    private Process create() throws IOException {
-        return units.start(units.scope(), "--scope", "--slice=" + SLICE, "--description=Process tasks of Osmia",
+    private Program create() { return units.systemdRun(units.scope(), "--scope", "--slice=" + SLICE, "--description=Process tasks of Osmia",
                 "--property=Before=" + units.stopService(), "--property=Delegate=yes", "--property=TasksMax=infinity",
                 "--property=TimeoutStopSec=10", "cat");
     }

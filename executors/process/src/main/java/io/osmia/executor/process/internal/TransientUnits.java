@@ -1,6 +1,6 @@
 package io.osmia.executor.process.internal;
 
-import java.io.IOException;
+import io.osmia.api.program.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,11 +38,11 @@ record TransientUnits(String node, Path folder) {
         return name("-stop-%08x.service".formatted(folder.toString().hashCode()));
     }
 
-    /** Starts systemd-run for a unit that a shutdown stops after the node. Errors are part of its output. */
-    Process start(String name, String... arguments) throws IOException {
+    /** The program that creates a unit that a shutdown stops after the node. Errors are part of its output. */
+    Program systemdRun(String name, String... arguments) {
         List<String> words = new ArrayList<>(
                 List.of("systemd-run", "--quiet", "--collect", "--unit=" + name, "--property=Before=" + node));
         words.addAll(List.of(arguments));
-        return new ProcessBuilder(words).redirectErrorStream(true).start();
+        return Program.of(words).mergeErrors();
     }
 }

@@ -1,9 +1,10 @@
 package io.osmia.shell.internal.attach;
 
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import io.osmia.wire.osmia.ShellSize;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import sun.misc.Signal;
@@ -30,7 +31,8 @@ public final class RawTerminal implements AutoCloseable {
     }
 
     private static boolean isHere() throws IOException, InterruptedException {
-        return new ProcessBuilder("sh", "-c", "test -t 0 && test -t 1").inheritIO().start().waitFor() == 0;
+        return Program.of("sh", "-c", "test -t 0 && test -t 1").inputFrom(Redirect.INHERIT).outputTo(Redirect.INHERIT)
+.run(Program.NO_TIME_LIMIT).succeeded();
     }
 
     public ShellSize size() throws IOException, InterruptedException {
@@ -49,16 +51,12 @@ public final class RawTerminal implements AutoCloseable {
         Signal.handle(new Signal("WINCH"), signal -> changed.run());
     }
 
-    private static String ask(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .redirectInput(Redirect.INHERIT)
-                .redirectError(Redirect.DISCARD)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        if (process.waitFor() != 0) {
+    private static String ask(String... command) throws IOException {
+ProgramResult result = Program.of(command).inputFrom(Redirect.INHERIT).runUninterruptibly(Program.NO_TIME_LIMIT);
+if (!result.succeeded()) {
             throw new IOException(Arrays.toString(command) + " failed");
         }
-        return said;
+        return result.output().strip();
     }
 
     private void restore() {
@@ -66,9 +64,7 @@ public final class RawTerminal implements AutoCloseable {
             ask("stty", former);
         } catch (IOException e) {
             // the terminal is gone, or stty does not work: there is no other way to restore the mode
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        } 
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.osmia.shell.internal.dashboard;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.osmia.api.program.Program;
 import io.osmia.client.connect.ManagerAddress;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -49,10 +51,7 @@ public final class DashboardCommand extends SessionCommand {
             return;
         }
         try {
-            new ProcessBuilder("xdg-open", url)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            Program.of("xdg-open", url).outputTo(Redirect.DISCARD).errorsTo(Redirect.DISCARD).start();
         } catch (IOException e) {
             session.err().println("xdg-open cannot be started; open the link in a browser.");
         }

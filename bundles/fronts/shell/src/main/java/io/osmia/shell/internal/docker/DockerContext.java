@@ -1,11 +1,12 @@
 package io.osmia.shell.internal.docker;
 
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.Words;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,12 +51,9 @@ final class DockerContext extends SessionCommand {
         List<String> command = new ArrayList<>(List.of("docker", "context"));
         command.addAll(List.of(words));
         command.addAll(List.of("--", name));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().putAll(session.surroundings().environment());
-        try {
-            Process docker = builder.start();
-            String output = new String(docker.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return docker.waitFor() == 0 ? Optional.empty() : Optional.of(output);
+        try { ProgramResult docker = Program.of(command).environment(session.surroundings().environment()).mergeErrors()
+.run(Program.NO_TIME_LIMIT);
+return docker.succeeded() ? Optional.empty() : Optional.of(docker.output().strip());
         } catch (IOException e) {
             throw Failure.refused("the docker command cannot be run: " + e.getMessage()
                     + "; install it, or use 'osmia docker env' for other clients");

@@ -1,18 +1,19 @@
 package io.osmia.shell.internal.quickstart;
 
 import io.grpc.StatusRuntimeException;
+import io.osmia.api.program.Program;
 import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.NodeStatus;
+import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The node that quickstart runs in the background. */
 final class QuickstartNode {
@@ -35,7 +36,7 @@ final class QuickstartNode {
 
     /** Starts the node in a new session, so that it outlives the terminal. */
     HostProcess start(Path launcher) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(List.of(
+        Program program = Program.of(
                 "setsid",
                 launcher.toString(),
                 "node",
@@ -43,14 +44,12 @@ final class QuickstartNode {
                 folder.dir().toString(),
                 "--listen-remote-api",
                 "127.0.0.1:0",
-                "--allow-host-processes"))
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.log().toFile()))
-                .redirectErrorStream(true);
-        // These variables are meant for another node of this user.
-        builder.environment().keySet().removeAll(Set.of("OSMIA_JOIN_TOKEN", "OSMIA_UNLOCK_KEY"));
+                "--allow-host-processes")
+.inputFrom(Redirect.from(new File("/dev/null")))
+.outputTo(Redirect.appendTo(folder.log().toFile())).mergeErrors()
+.unset("OSMIA_JOIN_TOKEN", "OSMIA_UNLOCK_KEY"); // they are meant for another node of this user
         // setsid and the launcher exec the node, so the process id stays the same.
-        long pid = builder.start().pid();
+        long pid = program.start().pid();
         HostProcess node = HostProcess.of(pid).orElseGet(() -> new HostProcess(pid, 0));
         folder.remember(node);
         return node;

@@ -1,16 +1,17 @@
 package io.osmia.shell.internal.registry;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import io.osmia.model.ImageReference;
 import io.osmia.model.RegistryAuth;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.text.VisibleText;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -50,15 +51,10 @@ record CredentialHelper(String name, Map<String, String> environment) {
     }
 
     private Optional<RegistryAuth> ask(String server) {
-        ProcessBuilder builder = new ProcessBuilder(program().toString(), "get")
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().putAll(environment);
-        try {
-            Process helper = builder.start();
-            write(helper, server);
-            String answer = new String(helper.getInputStream().readNBytes(LONGEST_ANSWER), UTF_8);
-            helper.getInputStream().close();
-            if (helper.waitFor() == 0) {
+        try { ProgramResult helper = Program.of(program().toString(), "get").environment(environment).input(server)
+.errorsTo(Redirect.INHERIT).limitOutput(LONGEST_ANSWER).run(Program.NO_TIME_LIMIT);
+String answer = helper.output();
+if (helper.succeeded()) {
                 return credentials(answer);
             }
             if (answer.contains("credentials not found")) {
@@ -73,13 +69,7 @@ record CredentialHelper(String name, Map<String, String> environment) {
         }
     }
 
-    private static void write(Process helper, String server) {
-        try (OutputStream input = helper.getOutputStream()) {
-            input.write(server.getBytes(UTF_8));
-        } catch (IOException endedEarly) {
-            // The helper's output and exit code give the reason.
-        }
-    }
+    
 
     private Optional<RegistryAuth> credentials(String answer) {
         try {

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.api.program.Program;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.shell.internal.command.Failure;
@@ -15,8 +16,8 @@ import io.osmia.text.VisibleText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,10 +59,7 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         List<String> words = new ArrayList<>(command);
         words.addAll(List.of("--tag", temporary));
         words.addAll(build.arguments());
-        Process process = command(words.toArray(String[]::new)).redirectErrorStream(true).start();
-        try (OutputStream input = process.getOutputStream()) {
-            input.write(build.input().getBytes(StandardCharsets.UTF_8));
-        }
+        Process process = command(words.toArray(String[]::new)).input(build.input()).mergeErrors().start();
         String last = "";
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -111,7 +109,7 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
     private InputStream save(String image) throws IOException {
         progress.println("copying " + image + " to the nodes");
         progress.flush();
-        return command("save", image).redirectError(ProcessBuilder.Redirect.DISCARD).start().getInputStream();
+        return command("save", image).errorsTo(Redirect.DISCARD).start().getInputStream();
     }
 
     private JsonElement inspect(String image) throws IOException {
@@ -122,7 +120,7 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         return new UserEngine(session.surroundings().environment()).run(words);
     }
 
-    private ProcessBuilder command(String... words) throws IOException {
+    private Program command(String... words) throws IOException {
         return new UserEngine(session.surroundings().environment()).command(words);
     }
 

@@ -1,22 +1,16 @@
 package io.osmia.network.internal.kernel;
 
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
 import io.osmia.loops.RunningTime;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Runs programs as child processes of the node, with a time limit. Thread-safe. */
 public final class LocalMachine implements Machine {
@@ -26,13 +20,7 @@ public final class LocalMachine implements Machine {
 
     private final Duration limit;
 
-    /**
-     * Threads for the pipes of the programs, since reading and writing a pipe can be neither interrupted nor limited in
-     * time.
-     */
-    private final ExecutorService pipes = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, 2, TimeUnit.SECONDS, new SynchronousQueue<>(),
-            Thread.ofPlatform().name("networks-pipe-", 0).daemon(true).factory());
+    
 
     public LocalMachine() {
         this(Duration.ofSeconds(20));
@@ -45,35 +33,15 @@ public final class LocalMachine implements Machine {
 
     @Override
     public String run(String input, List<String> command) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().clear();
-        builder.environment().put("PATH", PATH);
-        builder.environment().put("LC_ALL", "C");
-        Process process = builder.start();
-        String output;
-        try {
-            pipes.execute(() -> feed(process, input));
-            Future<byte[]> read = pipes.submit(() -> {
-                byte[] all = process.getInputStream().readAllBytes();
-                process.waitFor();
-                return all;
-            });
-            output = new String(RunningTime.get(read, limit), StandardCharsets.UTF_8);
-        } catch (TimeoutException e) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            throw new IOException(String.join(" ", command) + " has not ended within " + limit.toSeconds() + " s", e);
-        } catch (ExecutionException e) {
-            throw new IOException(String.join(" ", command) + ": " + e.getCause(), e);
-        } finally {
-            // Not Process.destroyForcibly, which would wait for a blocked write to close the input.
-            process.toHandle().destroyForcibly();
-        }
-        if (process.exitValue() != 0) {
-            String said = output.strip().replace('\n', ' ');
+        ProgramResult result = Program.of(command).clearEnvironment().environment(Map.of("PATH", PATH, "LC_ALL", "C"))
+.limitOutput(Integer.MAX_VALUE) // a firewall with block lists has a ruleset of any size
+.input(input).mergeErrors().clock(RunningTime::nanos).run(limit);
+if (result.timedOut()) { throw new IOException(String.join(" ", command) + " has not ended within " + limit.toSeconds() + " s"); }
+if (!result.succeeded()) { String said = result.output().strip().replace('\n', ' ');
             throw new IOException(String.join(" ", command) + ": "
                     + said.substring(0, Math.min(said.length(), LONGEST_MESSAGE)));
         }
-        return output;
+        return result.output();
     }
 
     @Override
@@ -125,11 +93,5 @@ public final class LocalMachine implements Machine {
         };
     }
 
-    private static void feed(Process process, String input) {
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            // The program has ended already; its exit code tells why.
-        }
-    }
+    
 }

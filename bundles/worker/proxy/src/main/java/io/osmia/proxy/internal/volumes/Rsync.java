@@ -1,5 +1,6 @@
 package io.osmia.proxy.internal.volumes;
 
+import io.osmia.api.program.Program;
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -53,7 +54,7 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
     static void requireProgram() throws IOException, InterruptedException {
-        Program.run("rsync", "--version");
+        VolumeTools.run("rsync", "--version");
     }
 
     /**
@@ -90,7 +91,7 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
     void receiveLive(String source, String since) throws IOException, InterruptedException, StatusException {
         // Writing in place to a hard link would change its other names too, so only the last pass makes links.
         receive(source, "--no-hard-links", LIVE_SUCCESSES);
-        Program.run("find", volume.incoming().toString(), "-type", "f", "-newermt", "@" + since, "-exec", "touch", "-d",
+        VolumeTools.run("find", volume.incoming().toString(), "-type", "f", "-newermt", "@" + since, "-exec", "touch", "-d",
                 "@1", "{}", "+");
     }
 
@@ -109,34 +110,33 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
             connect(Stream.concat(Stream.of("sh", "-c", CLIENT, "sh"), arguments.stream()).toList(),
                     successes::contains);
         } else {
-            try (Program local = new Program(Stream.concat(Stream.of("rsync"), arguments.stream()).toList())) {
-                local.await(successes::contains);
-            }
+            VolumeTools.run(Stream.concat(Stream.of("rsync"), arguments.stream()).toList(), successes::contains);
         }
         volume.flush();
     }
 
     private void connect(List<String> command, IntPredicate success)
             throws IOException, InterruptedException, StatusException {
-        try (Program program = new Program(command)) {
+        Process process = VolumeTools.start(command);
+try {
             BlockingClientCall<VolumeBytes, VolumeBytes> call =
                     ClientCalls.blockingBidiStreamingCall(manager, VolumeOrdersGrpc.getPipeMethod(),
                             CallOptions.DEFAULT);
             try {
                 call.write(VolumeBytes.newBuilder().setOrderId(order.getId()).build());
-                Thread.ofPlatform().daemon().name("volume-output").start(() -> upload(program, call));
-                Thread input = Thread.ofPlatform().daemon().name("volume-input").start(() -> download(call, program));
-                program.await(success);
+                Thread.ofPlatform().daemon().name("volume-output").start(() -> upload(process, call));
+                Thread input = Thread.ofPlatform().daemon().name("volume-input").start(() -> download(call, process));
+                VolumeTools.require(VolumeTools.program(command).awaitErrors(process, Program.NO_TIME_LIMIT), success);
                 input.join(); // until the leader has the last bytes, which cancelling would discard
             } finally {
                 call.cancel("the pass has ended", null);
             }
-        }
+        } finally { Program.kill(process); }
     }
 
-    private static void upload(Program from, BlockingClientCall<VolumeBytes, VolumeBytes> to) {
+    private static void upload(Process from, BlockingClientCall<VolumeBytes, VolumeBytes> to) {
         byte[] piece = new byte[PIECE];
-        try (InputStream in = from.process().getInputStream()) {
+        try (InputStream in = from.getInputStream()) {
             for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
                 to.write(VolumeBytes.newBuilder().setData(ByteString.copyFrom(piece, 0, count)).build());
             }
@@ -146,8 +146,8 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
         }
     }
 
-    private static void download(BlockingClientCall<VolumeBytes, VolumeBytes> from, Program to) {
-        try (OutputStream out = to.process().getOutputStream()) {
+    private static void download(BlockingClientCall<VolumeBytes, VolumeBytes> from, Process to) {
+        try (OutputStream out = to.getOutputStream()) {
             for (VolumeBytes next = from.read(); next != null; next = from.read()) {
                 next.getData().writeTo(out);
                 out.flush();

@@ -1,6 +1,5 @@
 package io.osmia.proxy.internal.volumes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import io.osmia.agent.MachineDisk;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.Times;
@@ -110,7 +109,7 @@ record VolumeFiles(String name, Path files, String operationId) {
         try (DirectoryStream<Path> former =
                 Files.newDirectoryStream(parent(), entry -> entry.getFileName().toString().startsWith(own(prefix)))) {
             for (Path folder : former) {
-                Program.run("rm", "-rf", "--one-file-system", folder.toString());
+                VolumeTools.run("rm", "-rf", "--one-file-system", folder.toString());
             }
         }
     }
@@ -128,11 +127,9 @@ record VolumeFiles(String name, Path files, String operationId) {
 
     /** The bytes on the disk, as a decimal number. */
     String measure() throws IOException, InterruptedException {
-        try (Program du = new Program(List.of("du", "-sk", files + (Files.isDirectory(files) ? "/" : "")))) {
-            du.await(code -> code <= 1); // the running task may delete files
-            String line = new String(du.process().getInputStream().readAllBytes(), UTF_8);
-            return Long.toString(Long.parseLong(line.split("\t", 2)[0]) << 10);
-        }
+        String line = VolumeTools.run(List.of("du", "-sk", files + (Files.isDirectory(files) ? "/" : "")),
+code -> code <= 1); // the running task may delete files
+return Long.toString(Long.parseLong(line.split("\t", 2)[0]) << 10);
     }
 
     void purge() throws IOException, InterruptedException {
@@ -167,10 +164,10 @@ record VolumeFiles(String name, Path files, String operationId) {
     }
 
     void flush() throws IOException, InterruptedException {
-        Program.run("sync", "-f", (Files.exists(files) ? files : parent()).toString());
+        VolumeTools.run("sync", "-f", (Files.exists(files) ? files : parent()).toString());
     }
 
     void clean() throws IOException, InterruptedException {
-        Program.run("rm", "-rf", "--one-file-system", staging().toString());
+        VolumeTools.run("rm", "-rf", "--one-file-system", staging().toString());
     }
 }
