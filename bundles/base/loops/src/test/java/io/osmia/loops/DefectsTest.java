@@ -16,15 +16,35 @@ class DefectsTest {
         Defects other = new Defects();
         one.begin("port", "no metrics");
         other.begin("port", "no dashboard");
-        assertThat(Defects.summary()).contains("no dashboard; no metrics");
+        assertThat(NodeFaults.current().defects()).contains("no dashboard; no metrics");
 
         one.clear();
-        assertThat(Defects.summary()).contains("no dashboard");
+        assertThat(NodeFaults.current().defects()).contains("no dashboard");
         other.end("port");
-        assertThat(Defects.summary()).isEmpty();
+        assertThat(NodeFaults.current().defects()).isEmpty();
     }
 
     @Test
+void aNodeSeesTheFaultsOfItsThreadsAndThoseOfNoNode() throws InterruptedException {
+Defects ofNoNode = new Defects();
+NodeFaults outside = NodeFaults.current();
+try (NodeFaults well = NodeFaults.beginNode(); NodeFaults ill = NodeFaults.beginNode()) {
+ofNoNode.begin("file", "no audit");
+Thread.startVirtualThread(() -> {
+new Defects().begin("port", "no metrics");
+LoopFailures loop = new LoopFailures("sweep");
+for (int i = 0; i < LoopFailures.LASTING; i++) { loop.add(new IllegalStateException()); }
+}).join();
+
+assertThat(ill.defects()).contains("no audit; no metrics").isEqualTo(outside.defects());
+assertThat(ill.failingLoops()).isPresent();
+assertThat(well.defects()).contains("no audit");
+assertThat(well.failingLoops()).isEmpty();
+} finally { ofNoNode.clear(); }
+assertThat(NodeFaults.current().defects()).isEmpty();
+}
+
+@Test
     void failuresCountAfterHalfAMinuteAndUntilTheyStop() {
         failAt(0, 10, 20);
         assertThat(recurrences.lasting()).isEmpty();

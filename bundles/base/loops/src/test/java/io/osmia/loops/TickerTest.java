@@ -37,7 +37,7 @@ class TickerTest {
         AtomicInteger runs = new AtomicInteger();
         List<String> seen = new ArrayList<>();
         try (var _ = new Ticker("sweep", Duration.ofMillis(1), () -> {
-            beforeEachRun.add(LoopFailures.summary().orElse(""));
+            beforeEachRun.add(NodeFaults.current().failingLoops().orElse(""));
             if (runs.incrementAndGet() <= 5) {
                 throw new IllegalStateException("password");
             }

@@ -5,6 +5,7 @@ import io.osmia.embed.NodeState.Phase;
 import io.osmia.embed.internal.CarrierWatchdog;
 import io.osmia.embed.internal.FelixRuntime;
 import io.osmia.embed.internal.NodeSetup;
+import io.osmia.loops.NodeFaults;
 import io.osmia.raft.StateException;
 import io.osmia.raft.node.StateDirectory;
 import java.io.IOException;
@@ -54,7 +55,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private void run(NodeSetup setup, StateDirectory directory) {
         CarrierWatchdog.acquire();
-        try (directory; FelixRuntime runtime = new FelixRuntime(setup, feed::isAborted)) {
+        try (directory; var _ = NodeFaults.beginNode(); FelixRuntime runtime = new FelixRuntime(setup, feed::isAborted)) {
             try {
                 directory.raiseFormat();
                 services.attach(runtime.init(this::stop));

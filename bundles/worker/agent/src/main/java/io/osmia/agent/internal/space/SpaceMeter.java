@@ -1,8 +1,7 @@
 package io.osmia.agent.internal.space;
 
 import io.osmia.agent.internal.session.MachineMemory;
-import io.osmia.loops.Defects;
-import io.osmia.loops.LoopFailures;
+import io.osmia.loops.NodeFaults;
 import io.osmia.model.NodeCondition;
 import io.osmia.wire.osmia.DiskSpace;
 import io.osmia.wire.osmia.NodeSpace;
@@ -31,6 +30,7 @@ final class SpaceMeter {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceMeter.class);
 
+    private final NodeFaults faults = NodeFaults.current();
     private final Path stateDir;
     private final Reserve disk;
     private final Reserve memory;
@@ -70,10 +70,10 @@ final class SpaceMeter {
             check(found, NodeCondition.DISK_FULL, name, one.getFreeBytes(), reserve);
         }
         check(found, NodeCondition.MEMORY_LOW, "the memory", availableMemory, memory.of(totalMemory));
-        Defects.summary().ifPresent(defects -> found.put(NodeCondition.DEGRADED.label(), defects));
+        faults.defects().ifPresent(defects -> found.put(NodeCondition.DEGRADED.label(), defects));
         engine().flatMap(folders -> folders.objectionTo(stateDir).stream())
                 .forEach(why -> found.merge(NodeCondition.DEGRADED.label(), why, (some, next) -> some + "; " + next));
-        LoopFailures.summary().ifPresent(loops -> found.put(NodeCondition.LOOP_FAILING.label(), loops));
+        faults.failingLoops().ifPresent(loops -> found.put(NodeCondition.LOOP_FAILING.label(), loops));
         conditions = found;
         return NodeSpace.newBuilder().addAllDisks(disks).setAvailableMemoryBytes(availableMemory)
                 .putAllConditions(found);
