@@ -190,7 +190,7 @@ final class Doctor {
     private static String synchronised() throws InterruptedException {
         try {
             return Program.of("timedatectl", "show", "--value", "--property=NTPSynchronized")
-.run(Duration.ofMillis(LIMIT_MILLIS)).output().strip();
+                    .run(Duration.ofMillis(LIMIT_MILLIS)).output().strip();
         } catch (IOException e) {
             return "";
         }

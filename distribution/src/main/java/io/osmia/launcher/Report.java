@@ -144,6 +144,6 @@ final class Report {
 
     private static String output(String... command) throws IOException, InterruptedException {
         ProgramResult result = Program.of(command).mergeErrors().run(Duration.ofSeconds(COMMAND_SECONDS));
-return result.succeeded() ? result.output() : result.output() + "(exit code " + result.code() + ")\n";
+        return result.succeeded() ? result.output() : result.output() + "(exit code " + result.code() + ")\n";
     }
 }

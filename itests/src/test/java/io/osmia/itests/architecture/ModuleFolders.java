@@ -37,19 +37,22 @@ final class ModuleFolders {
     }
 
     /** The Java files of all modules, without their tests. */
-static List<Path> sources() throws IOException {
-List<Path> sources = new ArrayList<>();
-for (String folder : List.of("bundles", "executors", "strategies", "distribution/src")) {
-try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) { files.filter(ModuleFolders::isSource).forEach(sources::add); } }
-return sources;
-}
+    static List<Path> sources() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        for (String folder : List.of("bundles", "executors", "strategies", "distribution/src")) {
+            try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
+                files.filter(ModuleFolders::isSource).forEach(sources::add);
+            }
+        }
+        return sources;
+    }
 
-private static boolean isSource(Path file) {
-String path = file.toString();
-return path.endsWith(".java") && path.contains("/src/main/java/") && !path.contains("/target/");
-}
+    private static boolean isSource(Path file) {
+        String path = file.toString();
+        return path.endsWith(".java") && path.contains("/src/main/java/") && !path.contains("/target/");
+    }
 
-private static String anyPackage(Path sources) throws IOException {
+    private static String anyPackage(Path sources) throws IOException {
         try (Stream<Path> files = Files.walk(sources.resolve("io/osmia"))) {
             Path file = files.filter(Files::isRegularFile).findAny().orElseThrow();
             return sources.relativize(file.getParent()).toString().replace('/', '.');

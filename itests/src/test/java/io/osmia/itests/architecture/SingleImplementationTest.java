@@ -2,7 +2,6 @@ package io.osmia.itests.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.tngtech.archunit.base.DescribedPredicate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,9 +32,11 @@ class SingleImplementationTest {
         assertThat(classesThatCatchErrors()).as("classes that catch errors; call plugins through PluginCode")
                 .containsExactlyInAnyOrder("PluginCode",
                         // The outermost handlers of Osmia's own threads.
-                        "EmbeddedNode", "Polls", "RatisLifecycle", "ReplicatedMachine", "StoreLoop", "TaskRunner", "Ticker",
+                        "EmbeddedNode", "Polls", "RatisLifecycle", "ReplicatedMachine", "StoreLoop", "TaskRunner",
+                        "Ticker",
                         // Method handles of C functions declare Throwable.
-                        "ForeignMount", "HookPipes", "LeasedWrite", "Libc", "NotifySocket", "Signals", "SparseFiles", "SystemCalls",
+                        "ForeignMount", "HookPipes", "LeasedWrite", "Libc", "NotifySocket", "Signals", "SparseFiles",
+                        "SystemCalls",
                         // A recursive parser, and the check of library versions.
                         "GogoSyntax", "LibraryCheck");
     }

@@ -43,6 +43,10 @@ class WarningsTest {
     private static Set<String> classesThatWarn() throws IOException {
         Set<String> names = new TreeSet<>();
         for (Path file : ModuleFolders.sources()) {
-if (WARNING.matcher(Files.readString(file)).find()) { names.add(file.getFileName().toString().replace(".java", "")); } }
-return names; }
+            if (WARNING.matcher(Files.readString(file)).find()) {
+                names.add(file.getFileName().toString().replace(".java", ""));
+            }
+        }
+        return names;
+    }
 }

@@ -29,9 +29,9 @@ class DegradedNodeIT {
             Awaitility.await().atMost(Node.SOON).untilAsserted(() -> assertThat(node.cli("status").out())
                     .contains("node m1", "node-degraded", "the metrics", "the Docker API", "the dashboard"));
 
-// A second node in this JVM has only its own defect.
-cluster.joinWorker("w1", "--listen-metrics", address);
-new Operator(node).awaits("status", "node w1: the metrics cannot be served on " + address + "\\s+\\(");
+            // A second node in this JVM has only its own defect.
+            cluster.joinWorker("w1", "--listen-metrics", address);
+            new Operator(node).awaits("status", "node w1: the metrics cannot be served on " + address + "\\s+\\(");
         }
     }
 

@@ -1,7 +1,6 @@
 package io.osmia.api.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -190,7 +189,7 @@ public final class Program {
     /** Kills a running process and its descendants. Does not wait, and leaves the streams open. */
     public static void kill(Process process) {
         if (process.isAlive()) {
-            Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList()
+            Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList()
                     .forEach(ProcessHandle::destroyForcibly);
         }
     }

@@ -3,7 +3,6 @@ package io.osmia.api.program;
 import static io.osmia.api.program.Program.NO_TIME_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -38,7 +37,8 @@ class ProgramTest {
 
     @Test
     void theResultHasTheCodeAndBothStreams() throws Exception {
-        Program program = sh("cat; echo $A$HOME; echo no >&2; exit 3").clearEnvironment("PATH").environment(Map.of("A", "a"));
+        Program program =
+                sh("cat; echo $A$HOME; echo no >&2; exit 3").clearEnvironment("PATH").environment(Map.of("A", "a"));
         assertThat(program.run(NO_TIME_LIMIT)).isEqualTo(new ProgramResult(3, "a\n", "no\n", false));
         assertThat(program.mergeErrors().input("in ").run(NO_TIME_LIMIT).output()).isEqualTo("in a\nno\n");
     }
@@ -86,8 +86,10 @@ class ProgramTest {
 
     @Test
     void tooMuchOutputFailsOrIsTruncated() throws Exception {
-        assertThatThrownBy(() -> Program.of("yes").limitOutput(4).run(NO_TIME_LIMIT)).hasMessage("yes prints more than 4 bytes");
-        assertThat(sh("seq 100000").truncateOutput(4).run(NO_TIME_LIMIT)).isEqualTo(new ProgramResult(0, "1\n2\n", "", false));
+        assertThatThrownBy(() -> Program.of("yes").limitOutput(4).run(NO_TIME_LIMIT))
+                .hasMessage("yes prints more than 4 bytes");
+        assertThat(sh("seq 100000").truncateOutput(4).run(NO_TIME_LIMIT))
+                .isEqualTo(new ProgramResult(0, "1\n2\n", "", false));
     }
 
     @Test

@@ -16,8 +16,6 @@ public final class LoopFailures {
         this.name = name;
     }
 
-    
-
     /** Returns the number of failures since the last {@link #clear}. */
     public long add(Throwable failure) {
         if (++count == LASTING) {

@@ -25,26 +25,30 @@ class DefectsTest {
     }
 
     @Test
-void aNodeSeesTheFaultsOfItsThreadsAndThoseOfNoNode() throws InterruptedException {
-Defects ofNoNode = new Defects();
-NodeFaults outside = NodeFaults.current();
-try (NodeFaults well = NodeFaults.beginNode(); NodeFaults ill = NodeFaults.beginNode()) {
-ofNoNode.begin("file", "no audit");
-Thread.startVirtualThread(() -> {
-new Defects().begin("port", "no metrics");
-LoopFailures loop = new LoopFailures("sweep");
-for (int i = 0; i < LoopFailures.LASTING; i++) { loop.add(new IllegalStateException()); }
-}).join();
+    void aNodeSeesTheFaultsOfItsThreadsAndThoseOfNoNode() throws InterruptedException {
+        Defects ofNoNode = new Defects();
+        NodeFaults outside = NodeFaults.current();
+        try (NodeFaults well = NodeFaults.beginNode(); NodeFaults ill = NodeFaults.beginNode()) {
+            ofNoNode.begin("file", "no audit");
+            Thread.startVirtualThread(() -> {
+                new Defects().begin("port", "no metrics");
+                LoopFailures loop = new LoopFailures("sweep");
+                for (int i = 0; i < LoopFailures.LASTING; i++) {
+                    loop.add(new IllegalStateException());
+                }
+            }).join();
 
-assertThat(ill.defects()).contains("no audit; no metrics").isEqualTo(outside.defects());
-assertThat(ill.failingLoops()).isPresent();
-assertThat(well.defects()).contains("no audit");
-assertThat(well.failingLoops()).isEmpty();
-} finally { ofNoNode.clear(); }
-assertThat(NodeFaults.current().defects()).isEmpty();
-}
+            assertThat(ill.defects()).contains("no audit; no metrics").isEqualTo(outside.defects());
+            assertThat(ill.failingLoops()).isPresent();
+            assertThat(well.defects()).contains("no audit");
+            assertThat(well.failingLoops()).isEmpty();
+        } finally {
+            ofNoNode.clear();
+        }
+        assertThat(NodeFaults.current().defects()).isEmpty();
+    }
 
-@Test
+    @Test
     void failuresCountAfterHalfAMinuteAndUntilTheyStop() {
         failAt(0, 10, 20);
         assertThat(recurrences.lasting()).isEmpty();

@@ -70,16 +70,18 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
     @Override
     public Exit execute(List<String> arguments) throws IOException, InterruptedException {
         Program restic = program(arguments);
-Process process = start(restic);
-try { ProgramResult result = restic.await(process, timeLimit);
-if (result.timedOut()) { String reason = Exit.reason(result.errors());
+        Process process = start(restic);
+        try {
+            ProgramResult result = restic.await(process, timeLimit);
+            if (result.timedOut()) {
+                String reason = Exit.reason(result.errors());
                 throw new IOException("restic " + arguments.getFirst() + " has not ended within "
                         + timeLimit.toSeconds()
                         + " s; check the connection to its repository" + (reason.isEmpty() ? "" : ": " + reason));
             }
             return new Exit(result.code(), result.output(), result.errors());
-} finally {
-// After an interrupt, restic gets the time to remove its lock.
+        } finally {
+            // After an interrupt, restic gets the time to remove its lock.
             process.destroy();
             CompletableFuture.delayedExecutor(STOP.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
         }
@@ -89,16 +91,16 @@ if (result.timedOut()) { String reason = Exit.reason(result.errors());
         // restic's cache has no bound, so it is used only where somebody has chosen a place for it.
         String cache = "--no-cache=" + !variables.containsKey("RESTIC_CACHE_DIR");
         return Program.of(Stream.concat(Stream.of("restic", cache), arguments.stream()).toList())
-.environment(variables).directory(folder).limitOutput(Integer.MAX_VALUE); // listings grow with the repository
-}
+                .environment(variables).directory(folder).limitOutput(Integer.MAX_VALUE); // listings grow with the repository
+    }
 
-private static Process start(Program restic) throws IOException { try { return restic.start();
+    private static Process start(Program restic) throws IOException {
+        try {
+            return restic.start();
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "; install restic on this machine", e);
         }
     }
-
-    
 
     @Override
     public String toString() {

@@ -31,10 +31,12 @@ public enum StopReason {
         }
         try {
             ProgramResult jobs = Program.of("systemctl", "list-jobs", "--no-legend", "--full").mergeErrors()
-.runUninterruptibly(Duration.ofSeconds(15));
-List<String> rows = jobs.output().lines().toList();
-if (!jobs.succeeded()) { throw new IOException("systemctl has failed: " + rows); }
-return of(rows, Files.readString(Path.of("/proc/self/cgroup")));
+                    .runUninterruptibly(Duration.ofSeconds(15));
+            List<String> rows = jobs.output().lines().toList();
+            if (!jobs.succeeded()) {
+                throw new IOException("systemctl has failed: " + rows);
+            }
+            return of(rows, Files.readString(Path.of("/proc/self/cgroup")));
         } catch (IOException e) {
             LoggerFactory.getLogger(StopReason.class).warn("node: cannot ask systemd why it stops: {}", e.getMessage());
             return OTHER;

@@ -89,7 +89,7 @@ public final class Main {
     private static int columns() {
         try {
             String[] rowsAndColumns = Program.of("stty", "size").inputFrom(Redirect.from(new File("/dev/tty")))
-.runUninterruptibly(Program.NO_TIME_LIMIT).output().strip().split(" ");
+                    .runUninterruptibly(Program.NO_TIME_LIMIT).output().strip().split(" ");
             return Math.max(AtTerminal.USUAL_WIDTH, Integer.parseInt(rowsAndColumns[rowsAndColumns.length - 1]));
         } catch (IOException | NumberFormatException e) {
             return AtTerminal.USUAL_WIDTH;

@@ -55,7 +55,9 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private void run(NodeSetup setup, StateDirectory directory) {
         CarrierWatchdog.acquire();
-        try (directory; var _ = NodeFaults.beginNode(); FelixRuntime runtime = new FelixRuntime(setup, feed::isAborted)) {
+        try (directory;
+                var _ = NodeFaults.beginNode();
+                FelixRuntime runtime = new FelixRuntime(setup, feed::isAborted)) {
             try {
                 directory.raiseFormat();
                 services.attach(runtime.init(this::stop));

@@ -96,7 +96,7 @@ public record MountedFiles(Path folder) {
     /** Mounts a tmpfs at the folder. Rarely needed, because {@code /run} is usually in memory. */
     private void mount(ExecutorTask task) throws ExecutorException, IOException, InterruptedException {
         ProgramResult mount = Program.of(mounting(folder)).mergeErrors().run(Program.NO_TIME_LIMIT);
-if (!mount.succeeded() || !inMemory()) {
+        if (!mount.succeeded() || !inMemory()) {
             throw ExecutorException.permanent("task " + task.id() + ": its secrets have to be in memory, but " + folder
                     + " is on a disk, and no tmpfs can be mounted there: " + mount.output().strip());
         }

@@ -1,7 +1,6 @@
 package io.osmia.addon.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.osmia.api.program.Program;
 import io.osmia.api.program.ProgramResult;
 import java.io.IOException;
@@ -22,8 +21,6 @@ import java.util.stream.Stream;
 
 /** Runs {@code git} for one remote, in a private folder, without the machine's settings, and within limits. For one thread. */
 final class GitProgram implements AutoCloseable {
-
-    
 
     /** Limits each written file to $0 blocks, and the memory to 1 GiB: a small pack can expand to any size. */
     private static final String LIMITED = "ulimit -c 0; ulimit -f $0; ulimit -v 1048576; exec git \"$@\"";
@@ -100,12 +97,19 @@ final class GitProgram implements AutoCloseable {
     byte[] run(String subject, int mostMib, Duration time, String... words) {
         try {
             ProgramResult result = program(mostMib, words).run(time);
-if (result.timedOut()) { throw new GitException(subject + " was not read within " + time.toSeconds() + " s" + proxyAdvice); }
-if (!result.succeeded()) { throw failure(subject, mostMib, result); }
+            if (result.timedOut()) {
+                throw new GitException(subject + " was not read within " + time.toSeconds() + " s" + proxyAdvice);
+            }
+            if (!result.succeeded()) {
+                throw failure(subject, mostMib, result);
+            }
             return Files.readAllBytes(folder.resolve("out"));
         } catch (IOException e) {
             throw new GitException("git cannot run on the leader: " + e);
-        } catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new CancellationException("the controller ends"); }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("the controller ends");
+        }
     }
 
     private Program program(int mostMib, String... words) {
@@ -113,13 +117,13 @@ if (!result.succeeded()) { throw failure(subject, mostMib, result); }
                 new ArrayList<>(List.of("sh", "-c", LIMITED, Long.toString((long) mostMib * BLOCKS_PER_MIB)));
         command.addAll(List.of(words));
         return Program.of(command).directory(folder)
-.clearEnvironment("PATH", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy").environment(environment)
-.outputTo(Redirect.to(folder.resolve("out").toFile()))
-.truncateOutput(1 << 16).hiding(Secrets.distinctive(secrets));
-}
+                .clearEnvironment("PATH", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy").environment(environment)
+                .outputTo(Redirect.to(folder.resolve("out").toFile()))
+                .truncateOutput(1 << 16).hiding(Secrets.distinctive(secrets));
+    }
 
-private GitException failure(String subject, int mostMib, ProgramResult result) throws IOException {
-String errors = Secrets.shortened(result.errors());
+    private GitException failure(String subject, int mostMib, ProgramResult result) throws IOException {
+        String errors = Secrets.shortened(result.errors());
         if (hasFileOf((long) mostMib << 20)) {
             return new GitException(subject + " is larger than " + mostMib + " MiB", true);
         }

@@ -25,13 +25,13 @@ final class Secrets {
     /** The message without the values, and short enough to store. */
     static String hidden(String message, Collection<String> values) {
         return shortened(Program.hide(message, distinctive(values)));
-}
+    }
 
-static List<String> distinctive(Collection<String> values) {
-return values.stream().filter(value -> value.length() >= SHORTEST_HIDDEN).toList();
-}
+    static List<String> distinctive(Collection<String> values) {
+        return values.stream().filter(value -> value.length() >= SHORTEST_HIDDEN).toList();
+    }
 
-static String shortened(String text) {
+    static String shortened(String text) {
         return text.length() > LONGEST_MESSAGE ? text.substring(0, LONGEST_MESSAGE) + "..." : text;
     }
 }

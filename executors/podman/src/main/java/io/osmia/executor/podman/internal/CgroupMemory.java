@@ -17,13 +17,16 @@ final class CgroupMemory {
     /** In bytes. Empty if this process does not see the container's group. */
     static OptionalLong withoutCache(ContainerState container) {
         ProcessGroups groups = ProcessGroups.of(Long.toString(container.pid()));
-for (String controller : List.of("memory", ProcessGroups.UNIFIED)) {
-// The process may be in a group below that of its container.
-Path group = Path.of("/sys/fs/cgroup", controller);
-for (String name : groups.path(controller).orElse("").split("/", -1)) {
-group = group.resolve(name);
-if (name.contains(container.id())) { return GroupMemory.withoutCache(group); }
-} }
-return OptionalLong.empty();
+        for (String controller : List.of("memory", ProcessGroups.UNIFIED)) {
+            // The process may be in a group below that of its container.
+            Path group = Path.of("/sys/fs/cgroup", controller);
+            for (String name : groups.path(controller).orElse("").split("/", -1)) {
+                group = group.resolve(name);
+                if (name.contains(container.id())) {
+                    return GroupMemory.withoutCache(group);
+                }
+            }
+        }
+        return OptionalLong.empty();
     }
 }

@@ -34,8 +34,6 @@ final class Execs implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Execs.class);
 
-    
-
     /** How much of a program's output is kept, in bytes. */
     private static final int KEPT_OUTPUT = 1024;
 
@@ -75,7 +73,7 @@ final class Execs implements AutoCloseable {
             }
         }
         Program program = program(taskId, run, request);
-return new ProcessSession(request.stdin() ? program.startInteractive() : program.start());
+        return new ProcessSession(request.stdin() ? program.startInteractive() : program.start());
     }
 
     /**
@@ -86,11 +84,13 @@ return new ProcessSession(request.stdin() ? program.startInteractive() : program
     boolean succeeds(String taskId, Run run, List<String> command, Duration timeout, ByteArrayOutputStream output)
             throws ExecutorException, IOException, InterruptedException {
         ExecRequest request = new ExecRequest(command, List.of(), "", "", false, false, 0, 0);
-        Program check = program(taskId, run, request).inputFrom(Supervisor.NO_INPUT).mergeErrors().truncateOutput(KEPT_OUTPUT);
-Process process = start(check);
-try { ProgramResult result = check.await(process, timeout);
-output.writeBytes(result.output().getBytes(StandardCharsets.UTF_8));
-return result.succeeded();
+        Program check =
+                program(taskId, run, request).inputFrom(Supervisor.NO_INPUT).mergeErrors().truncateOutput(KEPT_OUTPUT);
+        Process process = start(check);
+        try {
+            ProgramResult result = check.await(process, timeout);
+            output.writeBytes(result.output().getBytes(StandardCharsets.UTF_8));
+            return result.succeeded();
         } finally {
             if (process.isAlive()) {
                 Isolation.end(process);
@@ -102,7 +102,7 @@ return result.succeeded();
             throws ExecutorException, IOException, InterruptedException {
         return host.isolation().covers(taskId)
                 ? Supervisor.program(host.files(), isolated(taskId, request))
-                : plain( taskId, run.process().pid(), request);
+                : plain(taskId, run.process().pid(), request);
     }
 
     private Process start(Program program) throws IOException {
@@ -135,7 +135,7 @@ return result.succeeded();
         return words;
     }
 
-    private Program plain( String taskId, long pid, ExecRequest request)
+    private Program plain(String taskId, long pid, ExecRequest request)
             throws ExecutorException, IOException, InterruptedException {
         if (request.command().getFirst().contains("=")) {
             throw ProcessSpec.refused("command '" + request.command().getFirst() + "' has a '=' in its name");

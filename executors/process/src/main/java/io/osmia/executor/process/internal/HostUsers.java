@@ -102,7 +102,8 @@ record HostUsers(String own, boolean root, Set<String> allowed) {
     private static String lookup(String name, String... words) throws ExecutorException, InterruptedException {
         try {
             ProgramResult result = Program.of(words).mergeErrors().run(Program.NO_TIME_LIMIT);
-if (result.succeeded()) { return result.output().strip();
+            if (result.succeeded()) {
+                return result.output().strip();
             }
         } catch (IOException e) {
             throw ProcessSpec.refused("'" + name + "' cannot be looked up: " + e.getMessage());

@@ -144,7 +144,7 @@ record Isolation(
         try {
             long before = Files.exists(log) ? Files.size(log) : 0;
             int code = Supervisor.program(files, words).inputFrom(Supervisor.NO_INPUT)
-.outputTo(Redirect.appendTo(log.toFile())).mergeErrors().start().waitFor();
+                    .outputTo(Redirect.appendTo(log.toFile())).mergeErrors().start().waitFor();
             if (code != 0) {
                 throw new ExecutorException("osmia/host: task " + taskId + ": " + said(log, before), false);
             }
@@ -162,7 +162,7 @@ record Isolation(
     /** Ends a program that was started with {@link #exec}. */
     static void end(Process process) {
         Program.kill(process);
-process.destroyForcibly(); // closes the streams
+        process.destroyForcibly(); // closes the streams
         try {
             boolean ignored = process.waitFor(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

@@ -74,7 +74,7 @@ final class IsolationSupport {
     private static void loadOverlay() {
         try {
             boolean ignored = Program.of(Isolation.path("modprobe"), "overlay").mergeErrors().outputTo(Redirect.DISCARD)
-.start().waitFor(LOAD_BOUND);
+                    .start().waitFor(LOAD_BOUND);
         } catch (IOException e) {
             // The objection names the missing module.
         } catch (InterruptedException e) {

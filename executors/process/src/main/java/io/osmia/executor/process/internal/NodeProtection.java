@@ -14,11 +14,8 @@ final class NodeProtection {
 
     private static final Path OOM_SCORE = Path.of("/proc/self/oom_score_adj");
 
-    
-
     /** The CPU hierarchy of cgroup version 1. */
     private static final Path CPU = Path.of("/sys/fs/cgroup/cpu");
-    
 
     private NodeProtection() {}
 
@@ -67,10 +64,10 @@ final class NodeProtection {
     }
 
     private static Path ownGroup(Path hierarchy, String controller) {
-return hierarchy.resolve(ProcessGroups.of("self").path(controller).orElse("/").substring(1));
-}
+        return hierarchy.resolve(ProcessGroups.of("self").path(controller).orElse("/").substring(1));
+    }
 
-/** The number with which the file begins; otherwise -1. */
+    /** The number with which the file begins; otherwise -1. */
     private static long number(Path file) {
         String digits = read(file).split("\\D", 2)[0];
         return digits.isEmpty() ? -1 : Long.parseLong(digits);

@@ -35,14 +35,12 @@ record ServiceUnit(String name, String group, boolean ofUser, boolean inside) {
      * @param lines those of {@code /proc/PID/cgroup}
      */
     static Optional<ServiceUnit> of(List<String> lines) {
-ProcessGroups groups = new ProcessGroups(lines);
+        ProcessGroups groups = new ProcessGroups(lines);
         // If both cgroup versions are mounted, systemd manages its services in the hierarchy "name=systemd".
         return groups.path("name=systemd")
                 .flatMap(ServiceUnit::at)
                 .or(() -> groups.path(ProcessGroups.UNIFIED).flatMap(ServiceUnit::at));
     }
-
-    
 
     private static Optional<ServiceUnit> at(String path) {
         List<String> parts = Arrays.asList(path.split("/"));
@@ -78,7 +76,7 @@ ProcessGroups groups = new ProcessGroups(lines);
         words.addAll(List.of("show", "--property=" + property, "--value", "--", name));
         try {
             ProgramResult result = Program.of(words).run(Duration.ofSeconds(5));
-return result.timedOut() ? Optional.empty() : Optional.of(result.output().strip());
+            return result.timedOut() ? Optional.empty() : Optional.of(result.output().strip());
         } catch (IOException e) {
             return Optional.empty(); // systemctl is not available
         } catch (InterruptedException e) {

@@ -66,7 +66,8 @@ final class ShutdownStop {
                     ? Program.of("systemctl", "start", "--no-block", name).mergeErrors()
                     : createUnit(systemd);
             ProgramResult result = start.runUninterruptibly(Program.NO_TIME_LIMIT);
-if (!result.succeeded()) { throw new IOException(result.output().strip());
+            if (!result.succeeded()) {
+                throw new IOException(result.output().strip());
             }
         } catch (IOException e) {
             unitRequested.set(false);
@@ -76,7 +77,8 @@ if (!result.succeeded()) { throw new IOException(result.output().strip());
     }
 
     /** Unlike a command line, the working directory needs no quoting, and orders the unit after its mount. */
-    private static Program createUnit(TransientUnits systemd) { return systemd.systemdRun(systemd.stopService(), "--no-block",
+    private static Program createUnit(TransientUnits systemd) {
+        return systemd.systemdRun(systemd.stopService(), "--no-block",
                 "--description=Stop of Osmia's process tasks at shutdown",
                 "--remain-after-exit", "--working-directory=" + systemd.folder(),
                 "--property=ExecStop=/bin/sh " + SCRIPT,

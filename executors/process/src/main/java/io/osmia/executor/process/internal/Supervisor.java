@@ -25,7 +25,7 @@ final class Supervisor {
 
     static final Redirect NO_INPUT = Redirect.from(new File("/dev/null"));
 
-private static final String SCRIPT = "supervise.sh";
+    private static final String SCRIPT = "supervise.sh";
     private static final Duration FORK_BOUND = Duration.ofSeconds(10);
 
     /** Limit for waiting on a process without visible arguments: a program may hide them for ever. */
@@ -97,7 +97,8 @@ private static final String SCRIPT = "supervise.sh";
         words.addAll(environment.words());
         words.addAll(spec.argv());
         Program supervisor = program(files, words).environment(environment.carriers()).inputFrom(NO_INPUT)
-.outputTo(Redirect.DISCARD).errorsTo(Redirect.appendTo(files.folder(taskId).resolve("supervisor.log").toFile()));
+                .outputTo(Redirect.DISCARD)
+                .errorsTo(Redirect.appendTo(files.folder(taskId).resolve("supervisor.log").toFile()));
         try {
             if (!forked(supervisor.start())) {
                 throw new ExecutorException("osmia/host: task " + taskId + ": the supervisor did not start", true);
@@ -109,11 +110,12 @@ private static final String SCRIPT = "supervise.sh";
     }
 
     /** A program for a task, which gets neither the variables nor the working directory of the node. */
-static Program program(TaskFiles files, List<String> words) {
-return Program.of(words).directory(files.root()).clearEnvironment().environment(Map.of("PATH", ProcessSpec.PATH));
-}
+    static Program program(TaskFiles files, List<String> words) {
+        return Program.of(words).directory(files.root()).clearEnvironment()
+                .environment(Map.of("PATH", ProcessSpec.PATH));
+    }
 
-/**
+    /**
      * The command that sets resource limits. It runs before the user is changed, because only root may raise some
      * limits.
      */

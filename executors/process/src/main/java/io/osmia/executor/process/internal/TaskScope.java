@@ -79,7 +79,8 @@ final class TaskScope implements AutoCloseable {
     }
 
     /** The scope states the order itself: systemd would keep the name of an ended scope taken while another unit refers to it. */
-    private Program create() { return units.systemdRun(units.scope(), "--scope", "--slice=" + SLICE, "--description=Process tasks of Osmia",
+    private Program create() {
+        return units.systemdRun(units.scope(), "--scope", "--slice=" + SLICE, "--description=Process tasks of Osmia",
                 "--property=Before=" + units.stopService(), "--property=Delegate=yes", "--property=TasksMax=infinity",
                 "--property=TimeoutStopSec=10", "cat");
     }

@@ -32,7 +32,7 @@ public final class RawTerminal implements AutoCloseable {
 
     private static boolean isHere() throws IOException, InterruptedException {
         return Program.of("sh", "-c", "test -t 0 && test -t 1").inputFrom(Redirect.INHERIT).outputTo(Redirect.INHERIT)
-.run(Program.NO_TIME_LIMIT).succeeded();
+                .run(Program.NO_TIME_LIMIT).succeeded();
     }
 
     public ShellSize size() throws IOException, InterruptedException {
@@ -52,8 +52,9 @@ public final class RawTerminal implements AutoCloseable {
     }
 
     private static String ask(String... command) throws IOException {
-ProgramResult result = Program.of(command).inputFrom(Redirect.INHERIT).runUninterruptibly(Program.NO_TIME_LIMIT);
-if (!result.succeeded()) {
+        ProgramResult result =
+                Program.of(command).inputFrom(Redirect.INHERIT).runUninterruptibly(Program.NO_TIME_LIMIT);
+        if (!result.succeeded()) {
             throw new IOException(Arrays.toString(command) + " failed");
         }
         return result.output().strip();
@@ -64,7 +65,7 @@ if (!result.succeeded()) {
             ask("stty", former);
         } catch (IOException e) {
             // the terminal is gone, or stty does not work: there is no other way to restore the mode
-        } 
+        }
     }
 
     @Override

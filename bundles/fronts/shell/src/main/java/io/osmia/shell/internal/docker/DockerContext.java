@@ -51,9 +51,10 @@ final class DockerContext extends SessionCommand {
         List<String> command = new ArrayList<>(List.of("docker", "context"));
         command.addAll(List.of(words));
         command.addAll(List.of("--", name));
-        try { ProgramResult docker = Program.of(command).environment(session.surroundings().environment()).mergeErrors()
-.run(Program.NO_TIME_LIMIT);
-return docker.succeeded() ? Optional.empty() : Optional.of(docker.output().strip());
+        try {
+            ProgramResult docker = Program.of(command).environment(session.surroundings().environment()).mergeErrors()
+                    .run(Program.NO_TIME_LIMIT);
+            return docker.succeeded() ? Optional.empty() : Optional.of(docker.output().strip());
         } catch (IOException e) {
             throw Failure.refused("the docker command cannot be run: " + e.getMessage()
                     + "; install it, or use 'osmia docker env' for other clients");

@@ -45,9 +45,9 @@ final class QuickstartNode {
                 "--listen-remote-api",
                 "127.0.0.1:0",
                 "--allow-host-processes")
-.inputFrom(Redirect.from(new File("/dev/null")))
-.outputTo(Redirect.appendTo(folder.log().toFile())).mergeErrors()
-.unset("OSMIA_JOIN_TOKEN", "OSMIA_UNLOCK_KEY"); // they are meant for another node of this user
+                .inputFrom(Redirect.from(new File("/dev/null")))
+                .outputTo(Redirect.appendTo(folder.log().toFile())).mergeErrors()
+                .unset("OSMIA_JOIN_TOKEN", "OSMIA_UNLOCK_KEY"); // they are meant for another node of this user
         // setsid and the launcher exec the node, so the process id stays the same.
         long pid = program.start().pid();
         HostProcess node = HostProcess.of(pid).orElseGet(() -> new HostProcess(pid, 0));

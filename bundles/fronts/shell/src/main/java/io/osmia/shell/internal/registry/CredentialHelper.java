@@ -51,10 +51,11 @@ record CredentialHelper(String name, Map<String, String> environment) {
     }
 
     private Optional<RegistryAuth> ask(String server) {
-        try { ProgramResult helper = Program.of(program().toString(), "get").environment(environment).input(server)
-.errorsTo(Redirect.INHERIT).limitOutput(LONGEST_ANSWER).run(Program.NO_TIME_LIMIT);
-String answer = helper.output();
-if (helper.succeeded()) {
+        try {
+            ProgramResult helper = Program.of(program().toString(), "get").environment(environment).input(server)
+                    .errorsTo(Redirect.INHERIT).limitOutput(LONGEST_ANSWER).run(Program.NO_TIME_LIMIT);
+            String answer = helper.output();
+            if (helper.succeeded()) {
                 return credentials(answer);
             }
             if (answer.contains("credentials not found")) {
@@ -68,8 +69,6 @@ if (helper.succeeded()) {
             throw Failure.refused(command() + " was interrupted");
         }
     }
-
-    
 
     private Optional<RegistryAuth> credentials(String answer) {
         try {

@@ -26,18 +26,20 @@ record UserEngine(Map<String, String> environment) {
     /** The same, for an engine that may not answer. */
     String run(Duration bound, String... words) throws IOException {
         ProgramResult result = command(words).limitOutput(Integer.MAX_VALUE).runUninterruptibly(bound);
-if (!result.succeeded()) { throw new IOException(result.errors().strip()); }
-return result.output();
-}
+        if (!result.succeeded()) {
+            throw new IOException(result.errors().strip());
+        }
+        return result.output();
+    }
 
-Program command(String... words) throws IOException {
+    Program command(String... words) throws IOException {
         Path program = Stream.of("docker", "podman")
                 .flatMap(name -> Stream.of(environment.getOrDefault("PATH", "").split(":"))
                         .map(folder -> Path.of(folder, name)))
                 .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file)).findFirst()
                 .orElseThrow(() -> new IOException("neither docker nor podman is on the PATH"));
         return Program.of(Stream.concat(Stream.of(program.toString()), Stream.of(words)).toList()).clearEnvironment()
-.environment(Map.of("BUILDAH_FORMAT", "docker")) // Podman's own format drops HEALTHCHECK
-.environment(environment);
+                .environment(Map.of("BUILDAH_FORMAT", "docker")) // Podman's own format drops HEALTHCHECK
+                .environment(environment);
     }
 }

@@ -20,8 +20,6 @@ public final class LocalMachine implements Machine {
 
     private final Duration limit;
 
-    
-
     public LocalMachine() {
         this(Duration.ofSeconds(20));
     }
@@ -34,10 +32,13 @@ public final class LocalMachine implements Machine {
     @Override
     public String run(String input, List<String> command) throws IOException, InterruptedException {
         ProgramResult result = Program.of(command).clearEnvironment().environment(Map.of("PATH", PATH, "LC_ALL", "C"))
-.limitOutput(Integer.MAX_VALUE) // a firewall with block lists has a ruleset of any size
-.input(input).mergeErrors().clock(RunningTime::nanos).run(limit);
-if (result.timedOut()) { throw new IOException(String.join(" ", command) + " has not ended within " + limit.toSeconds() + " s"); }
-if (!result.succeeded()) { String said = result.output().strip().replace('\n', ' ');
+                .limitOutput(Integer.MAX_VALUE) // a firewall with block lists has a ruleset of any size
+                .input(input).mergeErrors().clock(RunningTime::nanos).run(limit);
+        if (result.timedOut()) {
+            throw new IOException(String.join(" ", command) + " has not ended within " + limit.toSeconds() + " s");
+        }
+        if (!result.succeeded()) {
+            String said = result.output().strip().replace('\n', ' ');
             throw new IOException(String.join(" ", command) + ": "
                     + said.substring(0, Math.min(said.length(), LONGEST_MESSAGE)));
         }
@@ -93,5 +94,4 @@ if (!result.succeeded()) { String said = result.output().strip().replace('\n', '
         };
     }
 
-    
 }

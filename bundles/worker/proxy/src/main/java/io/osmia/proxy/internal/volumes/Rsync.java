@@ -91,8 +91,8 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
     void receiveLive(String source, String since) throws IOException, InterruptedException, StatusException {
         // Writing in place to a hard link would change its other names too, so only the last pass makes links.
         receive(source, "--no-hard-links", LIVE_SUCCESSES);
-        VolumeTools.run("find", volume.incoming().toString(), "-type", "f", "-newermt", "@" + since, "-exec", "touch", "-d",
-                "@1", "{}", "+");
+        VolumeTools.run("find", volume.incoming().toString(), "-type", "f", "-newermt", "@" + since, "-exec", "touch",
+                "-d", "@1", "{}", "+");
     }
 
     void receiveLast(String source) throws IOException, InterruptedException, StatusException {
@@ -118,7 +118,7 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
     private void connect(List<String> command, IntPredicate success)
             throws IOException, InterruptedException, StatusException {
         Process process = VolumeTools.start(command);
-try {
+        try {
             BlockingClientCall<VolumeBytes, VolumeBytes> call =
                     ClientCalls.blockingBidiStreamingCall(manager, VolumeOrdersGrpc.getPipeMethod(),
                             CallOptions.DEFAULT);
@@ -131,7 +131,9 @@ try {
             } finally {
                 call.cancel("the pass has ended", null);
             }
-        } finally { Program.kill(process); }
+        } finally {
+            Program.kill(process);
+        }
     }
 
     private static void upload(Process from, BlockingClientCall<VolumeBytes, VolumeBytes> to) {

@@ -128,8 +128,8 @@ record VolumeFiles(String name, Path files, String operationId) {
     /** The bytes on the disk, as a decimal number. */
     String measure() throws IOException, InterruptedException {
         String line = VolumeTools.run(List.of("du", "-sk", files + (Files.isDirectory(files) ? "/" : "")),
-code -> code <= 1); // the running task may delete files
-return Long.toString(Long.parseLong(line.split("\t", 2)[0]) << 10);
+                code -> code <= 1); // the running task may delete files
+        return Long.toString(Long.parseLong(line.split("\t", 2)[0]) << 10);
     }
 
     void purge() throws IOException, InterruptedException {
