@@ -5,6 +5,7 @@ import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What a task does when the node with its {@link NamedVolumes} cannot take it (rule 4.9.3). */
@@ -42,19 +43,32 @@ public enum VolumePolicy {
                 : Optional.empty();
     }
 
-    /** The line for the creator of a service that could lose its data. */
-    public static Optional<String> advice(ServiceSpec service, Supplier<List<Cluster>> clusters) {
-        return advice(List.of(service), clusters);
+    /**
+     * The warning for a change after which a service can start without its data.
+     *
+     * @param before the default instance for a new service
+     */
+    public static Optional<String> advice(ServiceSpec before, ServiceSpec after, Supplier<List<Cluster>> clusters) {
+        return advice(_ -> before, List.of(after), clusters);
     }
 
-    /** One line for all new services of a deployment. */
-    public static Optional<String> advice(List<ServiceSpec> services, Supplier<List<Cluster>> clusters) {
-        List<String> names = services.stream()
-                .filter(spec -> spec.hasReplicated() && NamedVolumes.anyWritten(spec.getTask(), false)
-                        && of(spec, clusters) == UNSTATED)
-                .map(spec -> spec.getAnnotations().getName()).toList();
+    /**
+     * One warning for all services of a deployment.
+     *
+     * @param before the stored spec for a service's name, or the default instance
+     */
+    public static Optional<String> advice(Function<String, ServiceSpec> before, List<ServiceSpec> after,
+            Supplier<List<Cluster>> clusters) {
+        List<String> names = after.stream().filter(spec -> risksData(spec, clusters))
+                .map(spec -> spec.getAnnotations().getName())
+                .filter(name -> !risksData(before.apply(name), clusters)).toList();
         return names.isEmpty() ? Optional.empty()
                 : Optional.of("a task of " + String.join(", ", names) + " starts elsewhere with empty volumes when its"
                         + " node is down or drained; choose the label osmia.volumes=stay or osmia.volumes=disposable");
+    }
+
+    private static boolean risksData(ServiceSpec service, Supplier<List<Cluster>> clusters) {
+        return service.hasReplicated() && NamedVolumes.anyWritten(service.getTask(), false)
+                && of(service, clusters) == UNSTATED;
     }
 }

@@ -142,10 +142,11 @@ class ServiceUpdateTest {
                 "--env-add", "B=20", "--env-add", "D=4", "--env-rm", "A",
                 "--constraint-add", "node.id!=y", "--constraint-rm", "node.role==manager",
                 "--bind-add", "/c:/data:ro", "--tmpfs-add", "/t", "--volume-add", "v:/v", "--mount-rm", "/old",
-                "--ulimit-add", "nproc=5", "--ulimit-rm", "nofile",
+                "--volume-policy", "stay", "--ulimit-add", "nproc=5", "--ulimit-rm", "nofile",
                 "--generic-resources-add", "gpu=2,fpga=1").getSpec();
         assertThat(after.getAnnotations().getLabelsMap())
-                .containsOnly(Map.entry("osmia.strategy", "spread"), Map.entry("new", "2"));
+                .containsOnly(Map.entry("osmia.strategy", "spread"), Map.entry("new", "2"),
+                        Map.entry("osmia.volumes", "stay"));
         ContainerSpec container = after.getTask().getContainer();
         assertThat(container.getEnvList()).containsExactly("B=20", "C=3", "D=4");
         assertThat(container.getMountsList()).extracting(mount -> mount.getSource() + ":" + mount.getTarget())

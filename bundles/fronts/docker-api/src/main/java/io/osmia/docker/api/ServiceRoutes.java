@@ -111,17 +111,19 @@ final class ServiceRoutes {
         String id = request.control().withInterceptors(PolicyWarnings.to(warned::add))
                 .createService(CreateServiceRequest.newBuilder().setSpec(DockerSocket.mark(spec.build())).build())
                 .getService().getId();
-        ControlGrpc.ControlBlockingStub control = request.control();
-        VolumePolicy.advice(spec.build(),
-                () -> control.listClusters(ListClustersRequest.getDefaultInstance()).getClustersList())
-                .ifPresent(warned::add);
-        JsonObject answer = warnings(spec.build(), warned);
+        JsonObject answer = warnings(request, ServiceSpec.getDefaultInstance(), spec.build(), warned);
         answer.addProperty("ID", id);
         request.response().json(201, out -> out.jsonValue(answer.toString()));
     }
 
-    /** An answer with these texts and the unknown labels as its member Warnings, which the docker command prints. */
-    private static JsonObject warnings(ServiceSpec spec, JsonArray texts) {
+    /** An answer whose member Warnings, which the docker command prints, has these texts and those about the spec. */
+    private static JsonObject warnings(Request request, ServiceSpec before, ServiceSpec spec, JsonArray texts)
+            throws HttpException {
+        ControlGrpc.ControlBlockingStub control = request.control();
+        VolumePolicy
+                .advice(before, spec,
+                        () -> control.listClusters(ListClustersRequest.getDefaultInstance()).getClustersList())
+                .ifPresent(texts::add);
         ServiceSettings.TABLE.unknown(spec).forEach(label -> texts.add(label.text()));
         JsonObject answer = new JsonObject();
         if (!texts.isEmpty()) {
@@ -144,7 +146,7 @@ final class ServiceRoutes {
         JsonArray warned = new JsonArray();
         request.control().withInterceptors(PolicyWarnings.to(warned::add))
                 .updateService(update.setServiceId(service.getId()).build());
-        JsonObject answer = warnings(update.getSpec(), warned);
+        JsonObject answer = warnings(request, service.getSpec(), update.getSpec(), warned);
         request.response().json(answer.isEmpty() ? "{\"Warnings\":null}" : answer.toString());
     }
 

@@ -129,7 +129,8 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
         }
         Prompt.forSecondWriter(session, ServiceSpec.getDefaultInstance(), spec.build());
         Service created = create(spec.build());
-        VolumePolicy.advice(created.getSpec(), () -> session.client().clusters().list())
+        VolumePolicy
+                .advice(ServiceSpec.getDefaultInstance(), created.getSpec(), () -> session.client().clusters().list())
                 .ifPresent(advice -> Warning.print(session, advice));
         session.out().println(created.getId());
         session.out().flush();

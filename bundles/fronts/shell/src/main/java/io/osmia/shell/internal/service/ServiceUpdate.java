@@ -1,12 +1,14 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.OptimisticUpdate;
+import io.osmia.settings.VolumePolicy;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.UnsupportedFlags;
+import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.service.flags.ImageFlags;
@@ -96,6 +98,8 @@ final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFla
         if (!plan.isAsked()) {
             Prompt.forSecondWriter(session, found.getSpec(), spec.build());
         }
+        VolumePolicy.advice(found.getSpec(), spec.build(), () -> session.client().clusters().list())
+                .ifPresent(advice -> Warning.print(session, advice));
         return unchanged ? Optional.empty() : Optional.of(request(found, spec));
     }
 

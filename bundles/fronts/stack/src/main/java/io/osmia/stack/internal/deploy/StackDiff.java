@@ -180,15 +180,13 @@ public final class StackDiff {
     private void services(Completion completion, Map<String, Service> stored, OtherWriters writers) {
         List<ServiceSpec.Builder> wanted =
                 specs.services().stream().map(service -> withReferences(service.spec())).toList();
-        completion.complete(wanted,
-                name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec());
-        wanted.forEach(spec -> AutomaticPatches.note(spec,
-                stored.getOrDefault(spec.getAnnotations().getName(), Service.getDefaultInstance()).getSpec(),
-                findings::warn));
-        VolumePolicy.advice(wanted.stream().map(ServiceSpec.Builder::build)
-                .filter(spec -> !stored.containsKey(spec.getAnnotations().getName())).toList(),
-                () -> client.clusters().list())
-                .ifPresent(findings::warn);
+        Function<String, ServiceSpec> storedSpec =
+                name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec();
+        completion.complete(wanted, storedSpec);
+        wanted.forEach(
+                spec -> AutomaticPatches.note(spec, storedSpec.apply(spec.getAnnotations().getName()), findings::warn));
+        VolumePolicy.advice(storedSpec, wanted.stream().map(ServiceSpec.Builder::build).toList(),
+                () -> client.clusters().list()).ifPresent(findings::warn);
         writers.note(wanted, () -> client.services().list().stream()
                 .filter(other -> !left.contains(other.getSpec().getAnnotations().getName())
                         && !OneOffJobs.is(other.getSpec().getTask()))
