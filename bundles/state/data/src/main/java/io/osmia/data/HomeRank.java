@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Ranks the homes of a task's volumes, which may be on several nodes. The first rule that tells two apart decides. */
 enum HomeRank {
 
-    /** The slot starts on the copy, which is not just a conflicting one that stands in for a missing home. */
+    /** The copy is the slot's recorded home, and no substitute for one. */
     OWN,
     /** The slot has had a task with this volume. */
     MOUNTED_BEFORE,
