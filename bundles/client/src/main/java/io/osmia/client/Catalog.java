@@ -97,7 +97,8 @@ public class Catalog<T> {
 
     private void requireText(String reference) {
         if (reference.isEmpty()) {
-            throw new LookupException(LookupException.Reason.EMPTY, kind, "an empty word is no " + kind, "");
+            throw new LookupException(LookupException.Reason.EMPTY, kind, "the name or id of the " + kind + " is empty",
+                    "");
         }
     }
 

@@ -236,7 +236,7 @@ class LoginIT {
     @Test
     void aLoginKeepsAKeyThatItHasNotMade() throws Exception {
         administer("cluster certificate anna " + own.resolve("me"));
-        assertThat(login(signed(claims())).err()).contains("no login has made");
+        assertThat(login(signed(claims())).err()).contains("not from 'osmia login'");
     }
 
     @Test

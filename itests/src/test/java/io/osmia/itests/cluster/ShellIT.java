@@ -189,9 +189,9 @@ class ShellIT {
         assertThat(ssh("viewer", "service ls | grep web").out()).contains("web");
         Distribution.Result refused = ssh("viewer", "service rm web");
         assertThat(refused.code()).isEqualTo(1);
-        assertThat(refused.err()).contains("'service rm' is for the role operator");
+        assertThat(refused.err()).contains("'service rm' needs the role operator");
         assertThat(ssh("operator", "node leave").err()).contains("'osmia node leave' cannot run");
-        assertThat(ssh("viewer", "(service ls) getClass").err()).contains("for the role operator");
+        assertThat(ssh("viewer", "(service ls) getClass").err()).contains("needs the role operator");
         assertThat(node.running()).hasSize(3);
         assertThat(ssh("operator", "node update --label-add by=ssh " + node.id().orElseThrow()).err()).isEmpty();
         assertThat(ssh("operator", "audit").out())
@@ -247,7 +247,7 @@ class ShellIT {
             tmux.awaitText("osmia (viewer)>");
             tmux.type("service i", "Tab", "w", "Tab", "Enter");
             assertThat(tmux.awaitText("Template")).contains("service inspect web");
-            tmux.type("service rm web", "Enter").awaitText("is for the role operator");
+            tmux.type("service rm web", "Enter").awaitText("needs the role operator");
             tmux.type("exit", "Enter");
         }
         assertThat(node.running()).hasSize(3);

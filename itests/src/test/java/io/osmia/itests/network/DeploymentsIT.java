@@ -131,7 +131,7 @@ class DeploymentsIT {
 
         osmia("service rollback --wait shop_web");
 
-        assertThat(cli("service rollback shop_web").err()).contains("nothing to take back");
+        assertThat(cli("service rollback shop_web").err()).contains("nothing to roll back");
         assertThat(Load.ids(cluster, "shop_web")).hasSize(2).containsAll(before);
         assertThat(answersUntil(first)).containsOnly(first);
     }

@@ -99,6 +99,6 @@ class AlertsIT extends AlertScenario {
         provoke("rolled-back back", "service update back --command false");
         provoke("update-paused paused", "service update paused --command false");
         provoke("update-unpromoted canary", "service update canary --image osmia/host:2");
-        operator.awaits("status", "The update is paused: paused.1 has failed: .*exit");
+        operator.awaits("problem ls", "The update is paused: paused.1 has failed: .*exit");
     }
 }

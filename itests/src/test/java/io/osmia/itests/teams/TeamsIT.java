@@ -151,7 +151,7 @@ class TeamsIT {
         assertThat(succeed(teams.ssh("service scale shop_web=1 && service ls | get name"))).contains("shop_web")
                 .doesNotContain("rival");
         assertThat(teams.ssh("service rm rival_web").err()).contains("not found");
-        assertThat(teams.ssh("config create shop_file " + dir + "/data").err()).contains("is for the role operator");
+        assertThat(teams.ssh("config create shop_file " + dir + "/data").err()).contains("needs the role operator");
     }
 
     @Test

@@ -115,7 +115,7 @@ abstract class RunningMoveCase {
                 "at /uploads stays on n2", "port 8080/tcp of cafe_web also opens on n1", "give --yes");
         assertThat(user.stack(1, "", "up --yes -f ./compose.yaml -f ./elsewhere.yaml"))
                 .contains("service cafe_db would");
-        assertThat(user.stack(1, "", "run --rm web true")).contains("moves only as a whole");
+        assertThat(user.stack(1, "", "run --rm web true")).contains("can only take over together");
         hasAllOrders("docker-compose");
     }
 

@@ -45,6 +45,6 @@ final class ManagersFile {
             // reported below
         }
         throw new NotReachableException(
-                file + ":" + line.number() + ": '" + VisibleText.line(content(line)) + "' is no address" + REMEDY);
+                file + ":" + line.number() + ": '" + VisibleText.line(content(line)) + "' is not an address" + REMEDY);
     }
 }

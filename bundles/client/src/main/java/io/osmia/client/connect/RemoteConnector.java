@@ -81,7 +81,7 @@ final class RemoteConnector {
             return Stream.of(addresses.split(",", -1)).map(String::strip).map(HostPort::parse).toList();
         } catch (IllegalArgumentException e) {
             throw new NotReachableException(
-                    "'" + addresses + "' is no list of managers; write it like m1:4242,m2:4242");
+                    "'" + addresses + "' is not a list of managers; write it like m1:4242,m2:4242");
         }
     }
 
@@ -129,7 +129,7 @@ final class RemoteConnector {
                         "the address needs a port too, such as " + text + ":4242");
             }
         }
-        throw new NotReachableException(Reason.UNKNOWN_HOST, "no machine is known as '" + text + "'");
+        throw new NotReachableException(Reason.UNKNOWN_HOST, "cannot resolve the host name '" + text + "'");
     }
 
     private static SslContext context(NodeIdentity identity) {

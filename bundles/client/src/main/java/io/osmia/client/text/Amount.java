@@ -31,7 +31,7 @@ public final class Amount {
         boolean isFraction = power == 0 && bytes.stripTrailingZeros().scale() > 0;
         if (isFraction || (bytes.signum() > 0 && bytes.compareTo(BigDecimal.ONE) < 0)) {
             throw new IllegalArgumentException(
-                    "invalid size: '" + text + "' is no whole number of bytes; add a unit, as in " + number + "g");
+                    "invalid size: '" + text + "' is not a whole number of bytes; add a unit, as in " + number + "g");
         }
         try {
             return bytes.setScale(0, RoundingMode.DOWN).longValueExact();

@@ -103,7 +103,7 @@ public final class FileReferenceText {
         } catch (NumberFormatException notOctal) {
             // Reported below, like a number out of range.
         }
-        throw new IllegalArgumentException("mode '" + text + "' is no octal number up to 777");
+        throw new IllegalArgumentException("mode '" + text + "' is not an octal number up to 777");
     }
 
     private static IllegalArgumentException malformed(String kind, String text, String forms) {

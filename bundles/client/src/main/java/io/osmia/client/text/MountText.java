@@ -103,6 +103,6 @@ public final class MountText {
         } catch (NumberFormatException notOctal) {
             // Reported below, like a number out of range.
         }
-        throw new IllegalArgumentException("tmpfs mode '" + text + "' is no octal number up to 7777");
+        throw new IllegalArgumentException("tmpfs mode '" + text + "' is not an octal number up to 7777");
     }
 }

@@ -59,7 +59,7 @@ public final class NetworkText {
     private static String address(String word, String text) {
         if (word.contains("/") || Subnet.address(word).isEmpty()) {
             throw new IllegalArgumentException(
-                    "malformed network '" + text + "': '" + word + "' is no IPv4 address such as 10.0.1.9");
+                    "malformed network '" + text + "': '" + word + "' is not an IPv4 address such as 10.0.1.9");
         }
         return word;
     }

@@ -43,7 +43,7 @@ public final class PointInTime {
                     : LocalDateTime.parse(text).atZone(zone).toInstant();
         } catch (DateTimeException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no time; write it like 2026-01-31T12:00:00Z, or 10m for the last ten minutes",
+                    "'" + text + "' is not a time; write it like 2026-01-31T12:00:00Z, or 10m for the last ten minutes",
                     e);
         }
     }

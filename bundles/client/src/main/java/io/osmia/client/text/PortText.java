@@ -83,7 +83,8 @@ public final class PortText {
         int targetMore = target.last() - target.first();
         if (!published.equals(Range.ANY) && targetMore > 0 && publishedMore != targetMore) {
             throw new IllegalArgumentException(
-                    "malformed port '" + text + "': " + published + " and " + target + " are not equally many ports");
+                    "malformed port '" + text + "': " + published + " and " + target
+                            + " are ranges of different lengths");
         }
         return IntStream.rangeClosed(0, Math.max(publishedMore, targetMore)).mapToObj(i -> port
                 .setPublishedPort(Math.min(published.first() + i, published.last()))
@@ -175,7 +176,7 @@ public final class PortText {
         int number = word.matches("[0-9]{1,5}") ? Integer.parseInt(word) : -1;
         if (number < least || number > HIGHEST) {
             throw new IllegalArgumentException(
-                    "malformed port '" + text + "': '" + word + "' is no number from " + least + " to " + HIGHEST);
+                    "malformed port '" + text + "': '" + word + "' is not a number from " + least + " to " + HIGHEST);
         }
         return number;
     }

@@ -28,6 +28,6 @@ class ManagersFileTest {
         Files.writeString(file, "# none\n");
         assertThatThrownBy(() -> ManagersFile.read(folder)).hasMessageStartingWith(file + " names no manager");
         Files.writeString(file, "a:1\nb\n");
-        assertThatThrownBy(() -> ManagersFile.read(folder)).hasMessageStartingWith(file + ":2: 'b' is no address");
+        assertThatThrownBy(() -> ManagersFile.read(folder)).hasMessageStartingWith(file + ":2: 'b' is not an address");
     }
 }

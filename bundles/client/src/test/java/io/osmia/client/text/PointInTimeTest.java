@@ -34,7 +34,7 @@ class PointInTimeTest {
     void anythingElseIsRefusedWithAnExample(String text) {
         assertThatThrownBy(() -> PointInTime.parse(text, NOW, ZONE))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("'" + text + "' is no time; write it like 2026-01-31T12:00:00Z");
+                .hasMessageStartingWith("'" + text + "' is not a time; write it like 2026-01-31T12:00:00Z");
     }
 
     @Test

@@ -88,7 +88,7 @@ class ClusterLogsTest {
                             + ": its output has no times; ask for the last lines instead"));
         }
         assertThat(cli.refusal(1, "task", "logs", "--since", "10m", "--timestamps", "web.1")).isEqualTo(
-                "some output is not shown: plain processes print without times; give --tail N instead of --since");
+                "some output is not shown: the output of osmia/host tasks has no timestamps; give --tail N instead of --since");
     }
 
     @Test

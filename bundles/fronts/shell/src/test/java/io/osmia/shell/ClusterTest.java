@@ -294,18 +294,18 @@ class ClusterTest {
         assertThat(cli.manager.transfers)
                 .containsExactly(TransferLeadershipRequest.newBuilder().setNodeId("node2id").build());
         fails(1, "node two leads already", "cluster", "leader", "two");
-        fails(1, "node three is no manager; 'osmia node promote three' makes it one", "cluster", "leader", "three");
+        fails(1, "node three is not a manager; 'osmia node promote three' makes it one", "cluster", "leader", "three");
         Node.Builder three = cli.control.nodes.get(2).toBuilder();
         three.getSpecBuilder().setDesiredRole(NodeRole.MANAGER);
         cli.control.nodes.set(2, three.build());
-        fails(1, "node three becomes a manager", "cluster", "leader", "three");
+        fails(1, "node three is still joining the managers", "cluster", "leader", "three");
     }
 
     @Test
     void aTransferWithoutAnAnswerSucceedsOnlyIfTheLeaderHasChanged() {
         Exception lost = Status.UNAVAILABLE.withDescription("no answer").asException();
         cli.manager.transferAnswer = observer -> observer.onError(lost);
-        fails(3, "the node went away: no answer", "cluster", "leader", "two");
+        fails(3, "the connection to the node was lost: no answer", "cluster", "leader", "two");
         cli.manager.transferAnswer = observer -> {
             cli.control.nodes.set(0, Samples.leader(cli.control.nodes.get(0)));
             cli.control.nodes.set(1, manager(cli.control.nodes.get(1), "127.0.0.1:4242"));
@@ -317,7 +317,7 @@ class ClusterTest {
     @Test
     void leadershipThatDoesNotMoveIsToldOf() {
         fails(4, "leadership was handed over, but node1id leads after 10 s", "cluster", "leader", "--move");
-        fails(2, "--move takes any manager", "cluster", "leader", "--move", "two");
+        fails(2, "give either a node or --move", "cluster", "leader", "--move", "two");
     }
 
     @Test
@@ -338,8 +338,9 @@ class ClusterTest {
     void aBackupGoesToStandardOutputAndReplacesOnlyFiles() {
         cli.manager.backup.add(ByteString.copyFromUtf8("state"));
         cli.prints("state", "cluster", "backup", "-");
-        fails(1, cli.folder() + " is no regular file", "cluster", "backup", "--force", cli.folder().toString());
-        fails(2, "--age and --force are for a FILE, such as ./now", "cluster", "backup", "--force", "now");
+        fails(1, cli.folder() + " is not a regular file", "cluster", "backup", "--force", cli.folder().toString());
+        fails(2, "--age and --force only apply when you write a backup to a file, such as ./now", "cluster", "backup",
+                "--force", "now");
     }
 
     @Test

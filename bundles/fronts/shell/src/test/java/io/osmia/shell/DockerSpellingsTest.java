@@ -111,7 +111,7 @@ class DockerSpellingsTest {
             --host manager:4242 i | --host needs --certificates
             --entrypoint a --command b i | either --command or --entrypoint
             --entrypoint "a i | is not closed
-            --args a i b | either with --args or behind the image
+            --args a i b | either with --args or after the image
             --wait -d i | either --wait or --detach
             --credential-spec file://a i | is not supported
             """)
@@ -124,7 +124,7 @@ class DockerSpellingsTest {
     void atATerminalAFlagBehindTheImageNeedsTwoDashes() {
         cli.atTerminal = true;
 
-        assertThat(cli.run("service", "create", "--name", "web", "i", "--plan").err()).contains("--plan stands behind");
+        assertThat(cli.run("service", "create", "--name", "web", "i", "--plan").err()).contains("--plan comes after");
         assertThat(cli.control.changes).isEmpty();
         assertThat(cli.run("service", "create", "--name", "web", "--", "i", "--plan").err()).doesNotContain("--plan");
         assertThat(cli.control.onlyChange(CreateServiceRequest.class).getSpec().getTask().getContainer().getArgsList())
@@ -134,7 +134,7 @@ class DockerSpellingsTest {
     @Test
     void aFlagBehindTheImageIsAnArgumentWithAWarning() {
         assertThat(cli.run("service", "create", "--name", "web", "i", "--replicas", "3").err())
-                .contains("warning: --replicas stands behind the image");
+                .contains("warning: --replicas comes after the image");
         assertThat(cli.control.onlyChange(CreateServiceRequest.class).getSpec().getTask().getContainer().getArgsList())
                 .containsExactly("--replicas", "3");
     }

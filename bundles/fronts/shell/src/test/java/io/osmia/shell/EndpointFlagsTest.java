@@ -138,11 +138,11 @@ class EndpointFlagsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
         "--publish | 1:80:80 | malformed port '1:80:80', write it as 8080:80, 80, 53:53/udp or 127.0.0.1:8080:80, or as",
-        "--publish | 80: | malformed port '80:': '' is no number from 1 to 65535",
-        "--publish | 0 | malformed port '0': '0' is no number from 1 to 65535",
-        "--publish | 65536:80 | malformed port '65536:80': '65536' is no number from 0 to 65535",
+        "--publish | 80: | malformed port '80:': '' is not a number from 1 to 65535",
+        "--publish | 0 | malformed port '0': '0' is not a number from 1 to 65535",
+        "--publish | 65536:80 | malformed port '65536:80': '65536' is not a number from 0 to 65535",
         "--publish | 80/icmp | malformed port '80/icmp': the protocol is tcp, udp or sctp, not 'icmp'",
-        "--publish | 8000-:80 | malformed port '8000-:80': '' is no number from 8000 to 65535",
+        "--publish | 8000-:80 | malformed port '8000-:80': '' is not a number from 8000 to 65535",
         "--publish | published=80 | malformed port 'published=80': add target=PORT",
         "--publish | target=80,mode=all | malformed port 'target=80,mode=all': the mode is ingress or host, not 'all'",
         "--publish | target=80,host | malformed part of port 'host', write it as published=8080,target=80,",
@@ -152,8 +152,8 @@ class EndpointFlagsTest {
         "--network | alias=x | malformed network 'alias=x', write it as back or name=back,alias=db,ip=10.0.1.9",
         "--network | name=back,alias= | malformed network 'name=back,alias=', write it as",
         "--network | name=back,mac=1 | malformed network 'name=back,mac=1', write it as",
-        "--network | name=back,ip=10.0.1 | malformed network 'name=back,ip=10.0.1': '10.0.1' is no IPv4 address",
-        "--network | \"\" | an empty word is no network",
+        "--network | name=back,ip=10.0.1 | malformed network 'name=back,ip=10.0.1': '10.0.1' is not an IPv4 address",
+        "--network | \"\" | the name or id of the network is empty",
         "--endpoint-mode | both | Invalid value for option '--endpoint-mode'"
     })
     void whatMeansNothingIsRefusedWhenItIsTyped(String flag, String value, String refusal) {
@@ -265,8 +265,8 @@ class EndpointFlagsTest {
         assertThat(spec.getEndpoint().getPortsList())
                 .containsExactly(tcp(8000, 9000), tcp(8001, 9001), tcp(0, 70), tcp(0, 71), tcp(81, 80), tcp(82, 80));
         assertThat(cli.run("service", "inspect", "web").out()).contains("*:8000-8001->9000-9001/tcp", "*:?->70-71/tcp");
-        assertThat(create("-p", "1-3:1-2").err()).contains("not equally many");
-        assertThat(create("-p", "3-1").err()).contains("no number from 3");
+        assertThat(create("-p", "1-3:1-2").err()).contains("ranges of different lengths");
+        assertThat(create("-p", "3-1").err()).contains("not a number from 3");
     }
 
     @Test

@@ -135,8 +135,8 @@ class ErrorsTest {
     @CsvSource(delimiter = '|', textBlock = """
             UNKNOWN | | 1 | this was not carried out: the leader changed, or was too busy; try again
             UNKNOWN | ' (the log did not advance for 30 s)' | 1 | this was not carried out: the leader changed, or was too busy; try again
-            UNAVAILABLE | ' (outcome unknown: the next leader may still commit it; look before trying again)' | 3 | nobody knows whether this was carried out: the leader changed, or was too busy; look before you try again
-            FAILED_PRECONDITION | | 1 | nobody knows whether this was carried out: the leader changed, or was too busy; look before you try again
+            UNAVAILABLE | ' (outcome unknown: the next leader may still commit it; look before trying again)' | 3 | this may or may not have been carried out: the leader changed, or was too busy; check the result before you try again
+            FAILED_PRECONDITION | | 1 | this may or may not have been carried out: the leader changed, or was too busy; check the result before you try again
             """)
     void whileTheLeaderChangesItIsSaidWhetherToTryAgain(Status.Code code, String more, int exit, String said) {
         cli.control.refusal = code.toStatus()
@@ -231,7 +231,8 @@ class ErrorsTest {
     @Test
     void aWordWithBlanksIsQuotedWhereItIsToBeTypedAgain() {
         assertThat(fails(2, "service", "create", "--name", "a", "--image", "i", "echo it's"))
-                .startsWith("'echo it's' needs a flag beside --image: --args 'echo it'\\''s'");
+                .startsWith(
+                        "'echo it's' is unexpected after --image; to pass arguments to the program, write --args 'echo it'\\''s'");
     }
 
     @ParameterizedTest
@@ -260,7 +261,7 @@ class ErrorsTest {
     @Test
     void aTimeoutWithoutWaitIsRefusedBeforeAnythingIsDone() {
         cli.control.services.add(Samples.service("id", "a", 1));
-        String message = "--timeout says how long --wait waits; give --wait as well";
+        String message = "--timeout only applies to --wait; add --wait, or leave out --timeout";
         assertThat(fails(2, "service", "create", "--name", "b", "--image", "i", "--timeout", "5s")).isEqualTo(message);
         assertThat(fails(2, "service", "update", "a", "--force", "--timeout", "5s")).isEqualTo(message);
         assertThat(fails(2, "service", "scale", "a=2", "--timeout", "5s")).isEqualTo(message);
@@ -292,7 +293,7 @@ class ErrorsTest {
                 .startsWith("--host needs --certificates DIR");
         assertThat(fails(2, "node", "ls", "--certificates", "/c")).contains("name the manager with --host HOST:PORT");
         assertThat(fails(2, "node", "ls", "--host", "h:1", "--certificates", "/c", "-s", "/s"))
-                .isEqualTo("--host and --socket name two places; give one of them");
+                .isEqualTo("give either --host, for a remote manager, or --socket, for a node on this machine");
         assertThat(fails(3, "node", "ls", "--host", "127.0.0.1:1", "--certificates", "/none"))
                 .startsWith("there is no file /none/swarm-node.crt;");
     }

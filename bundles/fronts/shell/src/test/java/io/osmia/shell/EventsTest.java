@@ -206,7 +206,7 @@ class EventsTest {
     void missedChangesAreAFailure() {
         cli.watch.end = Status.OUT_OF_RANGE.withDescription("requested index is unavailable due to compaction");
         Cli.Result result = cli.run("events", "--since", "1");
-        assertThat(result.err()).isEqualTo("osmia: the manager does not have the changes that would come next"
+        assertThat(result.err()).isEqualTo("osmia: the manager no longer has all of these events"
                 + " (requested index is unavailable due to compaction); without --since it shows new ones\n");
         assertThat(result.code()).isEqualTo(1);
     }

@@ -98,8 +98,8 @@ class FileFlagsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "target=a            | malformed secret 'target=a', write it as pw or source=pw,",
-        "source=pw,mode=999  | mode '999' is no octal number up to 777",
-        "source=pw,mode=4755 | mode '4755' is no octal number up to 777",
+        "source=pw,mode=999  | mode '999' is not an octal number up to 777",
+        "source=pw,mode=4755 | mode '4755' is not an octal number up to 777",
         "source=pw,uid=root  | uid takes a whole number, not 'root'",
         "source=pw,color=red | malformed secret 'source=pw,color=red', write it as",
         "pw,mode=0400        | malformed part of secret 'pw', write it as",

@@ -55,7 +55,7 @@ class FriendlyTest {
         "service create --mode job nginx | give replicated, global, replicated-job or global-job, not 'job'",
         "service logs web --tail many | give a whole number, not 'many'",
         "service logs -n 2 | service 2 not found",
-        "service stop web | stop and start all with 'scale SERVICE=N'",
+        "service stop web | To stop or start all replicas, use 'osmia service scale SERVICE=N'",
         "node stop node-1 | has no command 'stop' (see"})
     void aUsualMistakeGetsAdvice(String line, String advice) {
         assertThat(refusal(line.split(" ")).replace('\n', ' ')).contains(advice);

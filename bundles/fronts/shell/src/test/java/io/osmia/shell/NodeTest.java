@@ -135,16 +135,16 @@ class NodeTest {
     @Test
     void aRefusalThatNamesNoNodeIsToldWithItAndWithWhatToDo() {
         cli.control.refusal = Status.NOT_FOUND.withDescription("can't find manager in raft memberlist");
-        fails("can't find manager in raft memberlist: node one has not joined the managers yet, then try again; "
-                + "or it is lost for good, then 'osmia node rm --force one' removes it", "node", "demote", "one");
+        fails("can't find manager in raft memberlist: node one has not joined the managers yet. Try again later; "
+                + "if it is lost for good, 'osmia node rm --force one' removes it", "node", "demote", "one");
         cli.control.refusal = Status.FAILED_PRECONDITION.withDescription(
                 "attempting to demote the last manager of the swarm");
         fails("attempting to demote the last manager of the swarm: node one; promote another one first",
                 "node", "demote", "one");
         cli.control.refusal = Status.FAILED_PRECONDITION.withDescription(
                 "node node2id is not down and can't be removed");
-        fails("node node2id is not down and can't be removed; end it with 'osmia node leave' on its machine, "
-                + "or say --force", "node", "rm", "two");
+        fails("node node2id is not down and can't be removed; run 'osmia node leave' on its machine, "
+                + "or add --force", "node", "rm", "two");
     }
 
     @Test

@@ -105,7 +105,7 @@ class PayloadTest {
         expected.getSpecBuilder().getDriverBuilder().setName("vault");
         assertThat(cli.control.onlyChange(CreateSecretRequest.class)).isEqualTo(expected.build());
         assertThat(cli.run("secret", "create", "--driver", "vault", "s", "-").err())
-                .startsWith("osmia: the payload comes from a file or a driver, not both");
+                .startsWith("osmia: give either a file or --driver for the value of the secret, not both");
     }
 
     @Test

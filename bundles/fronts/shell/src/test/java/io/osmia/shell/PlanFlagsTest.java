@@ -67,7 +67,7 @@ class PlanFlagsTest {
     @Test
     void wrongUsageIsRefused() {
         assertThat(cli.refusal(2, "service", "scale", "web=3", "--plan", "--wait")).contains("either --plan or --wait");
-        assertThat(cli.refusal(2, "service", "rm", "web", "--format", "json")).contains("give --plan as well");
+        assertThat(cli.refusal(2, "service", "rm", "web", "--format", "json")).contains("add --plan");
         assertThat(cli.refusal(2, "cluster", "what-if", "--add-nodes", "1")).contains("--like");
         assertThat(cli.refusal(2, "cluster", "what-if", "--strategy", "binpack")).contains("moves no task");
         assertThat(cli.control.changes).isEmpty();

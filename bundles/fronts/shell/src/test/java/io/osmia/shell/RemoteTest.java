@@ -153,7 +153,7 @@ class RemoteTest {
     void anAddressIsHostAndPort() {
         for (String host : List.of(":1", "127.0.0.1:http", "127.0.0.1:99999")) {
             Cli.Result result = cli.run("node", "ls", "--host", host, "--certificates", certificates.toString());
-            assertThat(result.err()).startsWith("osmia: no machine is known as '" + host + "'");
+            assertThat(result.err()).startsWith("osmia: cannot resolve the host name '" + host + "'");
         }
         assertThat(cli.run("node", "ls", "--host", "manager-1", "--certificates", certificates.toString()).err())
                 .startsWith("osmia: --host needs a port too, such as manager-1:4242");

@@ -145,7 +145,7 @@ abstract class RolloutSuite {
         Cli.Result unclear = run("plugin", "rollback", "--all", "process");
         assertThat(unclear.code()).isEqualTo(1);
         assertThat(unclear.err()).contains(
-                "plugin process is not the same everywhere: 1.0.0 on three, two; 2.0.0 on one; say with --version");
+                "plugin process is not the same everywhere: 1.0.0 on three, two; 2.0.0 on one; choose the version to undo");
         assertThat(cli.nodePlugins.asked).isEmpty();
         assertThat(run("plugin", "rollback", "--all", "--version", "2.0.0", "process").out())
                 .contains("one: executor process", "three: passed over, it has 1.0.0", "two: passed over");
@@ -187,7 +187,7 @@ abstract class RolloutSuite {
         assertThat(run("plugin", "update", "--parallelism", "2", jar.toString()).err()).contains("--node or --all");
         assertThat(run("plugin", "rollback", "--version", "2.0.0", "process").err()).contains("--node or --all");
         assertThat(run("plugin", "update", "--all", "--parallelism", "0", jar.toString()).err()).contains("at least 1");
-        assertThat(run("plugin", "ls", "--all", "--node", "one").err()).contains("leave --node out");
+        assertThat(run("plugin", "ls", "--all", "--node", "one").err()).contains("either --all or --node");
         assertThat(cli.nodePlugins.asked).isEmpty();
     }
 }

@@ -83,7 +83,7 @@ class BadInputTest {
             ports: 80:80                               | 'ports' needs a list
             ports: ['[::1]:80:80']                     | '[::1]' is no IPv4 address or subnet
             ports: [{target: 80, host_ip: localhost}]  | 'localhost' is no IPv4 address or subnet
-            ports: ['80:99999']                        | no number from 1 to 65535
+            ports: ['80:99999']                        | not a number from 1 to 65535
             ports: ['1-65535:1-65535']                 | more than 20000 ports
             environment: [A: b]                        | put a text that contains ': '
             command: echo a: b                         | put a text that contains ': ' in quotes

@@ -83,7 +83,7 @@ final class ViewerSyntax {
         if (!plain) {
             throw new LineRefusal(ExitCode.REFUSED,
                     "'" + token
-                            + "' is for the role operator: a viewer can only run commands and pipes; put special"
+                            + "' needs the role operator: a viewer can only run commands and pipes; put special"
                             + " characters between single quotes");
         }
     }

@@ -80,7 +80,7 @@ class NodeShellTest {
     void whatIsNoTableIsNotTakenForOne() throws IOException {
         assertThat(consoles.run(VIEWER, "version | get name").err()).contains("the command before it printed none");
         assertThat(consoles.run(VIEWER, "service ls | get nothing").err()).contains("no column 'nothing'", "Name");
-        assertThat(consoles.run(VIEWER, "get name").err()).contains("takes what another command lists");
+        assertThat(consoles.run(VIEWER, "get name").err()).contains("put it after a pipe");
     }
 
     @Test
@@ -120,7 +120,7 @@ class NodeShellTest {
         TestConsoles.Result result = consoles.run(VIEWER, "service rm web");
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err()).isEqualTo(
-                "osmia: 'service rm' is for the role operator, and this is a shell of a viewer\n");
+                "osmia: 'service rm' needs the role operator, and you have the role viewer\n");
         assertThat(manager.services).hasSize(2);
         assertThat(consoles.run(OPERATOR, "service rm web").code()).isZero();
         assertThat(manager.services).hasSize(1);
@@ -168,7 +168,7 @@ class NodeShellTest {
         TestConsoles.Result result = consoles.run(VIEWER, line);
         assertThat(result.code()).isNotZero();
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).containsAnyOf("for the role operator", "no command", "not understood");
+        assertThat(result.err()).containsAnyOf("needs the role operator", "no command", "not understood");
         assertThat(Path.of("/tmp/osmia-viewer")).doesNotExist();
         assertThat(manager.services).hasSize(2);
     }
@@ -198,7 +198,7 @@ class NodeShellTest {
         assertThat(consoles.run(OPERATOR, "quickstart").err()).contains("'quickstart' cannot run");
         assertThat(consoles.run(OPERATOR, "node leave").err()).contains("'osmia node leave' cannot run");
         assertThat(consoles.run(VIEWER, "look here").out()).isEqualTo("called with [here]\n");
-        assertThat(consoles.run(VIEWER, "acme:turn it").err()).contains("is for the role operator");
+        assertThat(consoles.run(VIEWER, "acme:turn it").err()).contains("needs the role operator");
         assertThat(consoles.run(OPERATOR, "acme:turn it").out()).isEqualTo("called with [it]\n");
     }
 
@@ -251,7 +251,7 @@ class NodeShellTest {
         assertThat(no.code()).isZero();
         assertThat(consoles.run(OPERATOR, "try { service inspect none } { echo otherwise }").out())
                 .isEqualTo("otherwise\n");
-        assertThat(consoles.run(VIEWER, "echo a").err()).contains("'gogo:echo' is for the role operator");
+        assertThat(consoles.run(VIEWER, "echo a").err()).contains("'gogo:echo' needs the role operator");
     }
 
     @Test
@@ -313,7 +313,7 @@ class NodeShellTest {
     @Test
     void aPastedLineRunsWithTheRightsOfTheSession() throws IOException {
         assertThat(consoles.run(VIEWER, "osmia service ls | count && osmia --version").out()).startsWith("2\nosmia ");
-        assertThat(consoles.run(VIEWER, "osmia service rm web").err()).contains("is for the role operator");
+        assertThat(consoles.run(VIEWER, "osmia service rm web").err()).contains("needs the role operator");
         assertThat(consoles.run(VIEWER, "osmia source file").err()).contains("there is no command");
         assertThat(consoles.run(OPERATOR, "osmia quickstart").err()).contains("cannot run");
         assertThat(consoles.run(OPERATOR, "osmia --context other service rm web").code()).isEqualTo(2);

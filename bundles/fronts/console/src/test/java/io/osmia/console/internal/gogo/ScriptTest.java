@@ -3,7 +3,6 @@ package io.osmia.console.internal.gogo;
 import static io.osmia.wire.ClientRole.OPERATOR;
 import static io.osmia.wire.ClientRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.console.internal.gogo.TestConsoles.Result;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -157,7 +156,7 @@ class ScriptTest {
                 .isEqualTo(new Result(0, "4\n", ""));
         Result block = consoles.run(VIEWER, "", "try {\n  version\n}\n");
         assertThat(block.out()).isEmpty();
-        assertThat(block.err()).contains("for the role operator");
+        assertThat(block.err()).contains("needs the role operator");
     }
 
     @Test
@@ -195,7 +194,7 @@ class ScriptTest {
     void aSourcedFileGetsArgumentsAndSharesTheSession() throws IOException {
         Files.writeString(folder.resolve("lib"), "# a comment\r\nseen = $2\r\ntry { service inspect $1 }\r\n");
         assertThat(script("source lib nobody 1.10 || echo $seen").out()).isEqualTo("1.10\n");
-        assertThat(consoles.run(VIEWER, "source lib").err()).contains("for the role operator");
+        assertThat(consoles.run(VIEWER, "source lib").err()).contains("needs the role operator");
 
         Files.writeString(folder.resolve("lib"), "service rm db\n}\n");
         assertThat(script("source lib\nservice rm web").err()).contains("lib, line 2: unexpected token");

@@ -96,7 +96,7 @@ final class AddedCommand extends SessionCommand {
 
     private String value(CommandSyntax.Parameter parameter, String word) {
         if (parameter.getChoicesCount() > 0 && !parameter.getChoicesList().contains(word)) {
-            throw Failure.usage(parameter.getName() + " is one of " + String.join(", ", parameter.getChoicesList())
+            throw Failure.usage(parameter.getName() + " must be one of " + String.join(", ", parameter.getChoicesList())
                     + ", not '" + word + "'");
         }
         return parameter.getKind().equals("FILE") ? content(word) : word;

@@ -15,7 +15,8 @@ public record UserInput(NodeConnection session) {
 
     public RawTerminal terminal() throws IOException, InterruptedException {
         return (isOwn() ? RawTerminal.open() : Optional.<RawTerminal>empty())
-                .orElseThrow(() -> Failure.usage("--tty needs a terminal, outside of 'osmia shell'; leave it out"));
+                .orElseThrow(() -> Failure.usage(
+                        "--tty needs a terminal, and does not work in a pipe or in 'osmia shell'; leave out -t"));
     }
 
     /** False in a shell of the node, where the terminal of this process is not the user's. */

@@ -34,10 +34,10 @@ final class AuthorityFlags {
     void check() {
         if (cert != null && !rotate) {
             throw new IllegalArgumentException(
-                    "--ca-cert needs --rotate-ca: a new root means new certificates for all");
+                    "--ca-cert needs --rotate-ca: with a new root CA, each node gets a new certificate");
         }
         if (key != null && cert == null) {
-            throw new IllegalArgumentException("--ca-key needs --ca-cert, the root that the key belongs to");
+            throw new IllegalArgumentException("--ca-key needs --ca-cert, the root certificate of that key");
         }
         mergeInto(CAConfig.newBuilder());
     }

@@ -71,11 +71,11 @@ final class ClusterBackup extends SessionCommand {
     protected void run() throws IOException {
         String word = file.toString();
         if (verified == null ? identity != null : !word.equals("verify")) {
-            throw Failure.usage("a second file and --identity belong to 'osmia cluster backup verify BACKUP'");
+            throw Failure.usage("only 'osmia cluster backup verify BACKUP' takes a second argument or --identity");
         }
         if ((force || !recipients.isEmpty()) && Set.of("ls", "now", "verify").contains(word)) {
-            throw Failure.usage("--age and --force are for a FILE, such as ./" + word
-                    + "; the managers' backups follow 'osmia cluster update --backup-age'");
+            throw Failure.usage("--age and --force only apply when you write a backup to a file, such as ./" + word
+                    + "; to encrypt the backups that the managers keep, use 'osmia cluster update --backup-age'");
         }
         switch (word) {
             case "ls" -> new ScheduledBackups(session).list(output);
@@ -131,7 +131,7 @@ final class ClusterBackup extends SessionCommand {
     private void download(List<AgeKey> keys) throws IOException {
         Path target = file.toAbsolutePath().normalize();
         if (target.startsWith("/dev/stdout") || (Files.exists(target) && !Files.isRegularFile(target))) {
-            throw Failure.refused(file + " is no regular file; give a file, or - for standard output");
+            throw Failure.refused(file + " is not a regular file; give a file, or - for standard output");
         }
         if (Files.exists(target) && !force) {
             throw Failure.refused(file + " already exists; give another name, or --force to replace it");

@@ -40,7 +40,8 @@ final class ClusterLeader extends SessionCommand {
     @Override
     protected void run() {
         if (move && node != null) {
-            throw Failure.usage("--move takes any manager and " + node + " is one; give one of them");
+            throw Failure.usage("give either a node or --move: 'osmia cluster leader " + node
+                    + "' makes that node the leader, and --move picks another manager for you");
         }
         if (!move && node == null) {
             session.out().println(leader().orElseThrow(
@@ -78,10 +79,11 @@ final class ClusterLeader extends SessionCommand {
         Node found = session.node(given);
         if (!found.hasManagerStatus() && found.getSpec().getDesiredRole() == NodeRole.MANAGER) {
             throw Failure
-                    .refused("node " + given + " becomes a manager and is not yet one of those that vote; try again");
+                    .refused("node " + given + " is still joining the managers; try again in a few seconds");
         }
         if (!found.hasManagerStatus()) {
-            throw Failure.refused("node " + given + " is no manager; 'osmia node promote " + given + "' makes it one");
+            throw Failure
+                    .refused("node " + given + " is not a manager; 'osmia node promote " + given + "' makes it one");
         }
         return found.getId();
     }

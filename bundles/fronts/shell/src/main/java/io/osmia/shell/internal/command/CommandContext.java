@@ -71,6 +71,6 @@ public record CommandContext(@Nullable ClientRole role, List<Entry> more, Consum
                             + "' cannot run in a shell of the node; run it at the command line");
         }
         throw Failure.refused(
-                "'" + command + "' is for the role " + needed.word() + ", and this is a shell of a " + own.word());
+                "'" + command + "' needs the role " + needed.word() + ", and you have the role " + own.word());
     }
 }

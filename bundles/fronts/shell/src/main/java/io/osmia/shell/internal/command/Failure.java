@@ -69,7 +69,8 @@ public final class Failure extends RuntimeException {
                     ExitCode.UNREACHABLE,
                     text.contains("try again") || answered(reason)
                             ? text // the node answered, and said what to do
-                            : "the node went away: " + text + "; see whether it still runs, then try again");
+                            : "the connection to the node was lost: " + text
+                                    + "; see whether it still runs, then try again");
             case DEADLINE_EXCEEDED -> new Failure(
                     ExitCode.UNREACHABLE,
                     answered(reason) ? text : "the node does not answer in time; look at its log, then try again");
@@ -93,7 +94,7 @@ public final class Failure extends RuntimeException {
             case LEADER_CHANGED, OUTCOME_UNKNOWN ->
                 reason.code() == RefusalCode.LEADER_CHANGED && status.getCode() == Status.Code.UNKNOWN
                         ? "this was not carried out: the leader changed, or was too busy; try again"
-                        : "nobody knows whether this was carried out: the leader changed, or was too busy; look before you try again";
+                        : "this may or may not have been carried out: the leader changed, or was too busy; check the result before you try again";
             case UNKNOWN_METHOD -> "this node does not offer that: " + text;
             case WRONG_ROLE -> "this certificate does not allow that; the socket of a manager does, or a certificate"
                     + " with another role ('osmia cluster certificate')";

@@ -23,7 +23,8 @@ public final class GateOverride {
 
     public void refuseInPlan() {
         if (asked) {
-            throw Failure.usage("a plan keeps the limits of services; give either --plan or --allow-unavailable");
+            throw Failure.usage(
+                    "--plan cannot preview the effect of --allow-unavailable; give either --plan or --allow-unavailable");
         }
     }
 }

@@ -126,7 +126,7 @@ public final class GlobalOptions implements Runnable {
             return new ManagerAddress.Socket(SocketPath.chosen(socket, environment), tls);
         }
         if (socket != null) {
-            throw Failure.usage("--host and --socket name two places; give one of them");
+            throw Failure.usage("give either --host, for a remote manager, or --socket, for a node on this machine");
         }
         String folder = environment.getOrDefault("OSMIA_CERTIFICATES", "");
         if (certificates == null && folder.isEmpty()) {

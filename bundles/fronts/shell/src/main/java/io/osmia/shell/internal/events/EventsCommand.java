@@ -88,7 +88,7 @@ public final class EventsCommand extends SessionCommand {
         Status.Code code = e.getStatus().getCode();
         String text = Objects.requireNonNullElse(e.getStatus().getDescription(), code.toString());
         return switch (code) {
-            case OUT_OF_RANGE -> Failure.refused("the manager does not have the changes that would come next (" + text
+            case OUT_OF_RANGE -> Failure.refused("the manager no longer has all of these events (" + text
                     + "); without --since it shows new ones");
             case UNAVAILABLE -> last == 0
                     ? e

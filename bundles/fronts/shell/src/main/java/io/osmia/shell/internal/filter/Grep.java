@@ -52,7 +52,7 @@ final class Grep extends PipeFilter {
             return Pattern.compile(extended ? withJavaClasses() : pattern,
                     ignoreCase ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
         } catch (PatternSyntaxException e) {
-            throw Failure.usage("'" + pattern + "' is no regular expression: " + e.getDescription());
+            throw Failure.usage("'" + pattern + "' is not a regular expression: " + e.getDescription());
         }
     }
 

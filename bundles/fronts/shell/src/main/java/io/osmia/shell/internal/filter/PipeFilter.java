@@ -30,7 +30,8 @@ abstract class PipeFilter implements Callable<Integer> {
     @Override
     public final Integer call() throws IOException {
         if (!(session.surroundings().in() instanceof TableSource in) || !in.isPiped()) {
-            throw Failure.usage("takes what another command lists, as in: service ls | where replicas=0/*");
+            throw Failure.usage(
+                    "this command filters the output of another one; put it after a pipe, as in: service ls | where replicas=0/*");
         }
         return filter() ? ExitCode.DONE : ExitCode.REFUSED;
     }
@@ -48,7 +49,8 @@ abstract class PipeFilter implements Callable<Integer> {
     final TextTable table() {
         return ((TableSource) session.surroundings().in())
                 .table()
-                .orElseThrow(() -> Failure.usage("takes a table, and the command before it printed none"));
+                .orElseThrow(() -> Failure.usage(
+                        "this filter needs a table, and the command before it printed none; 'grep' filters text"));
     }
 
     final BufferedReader lines() {

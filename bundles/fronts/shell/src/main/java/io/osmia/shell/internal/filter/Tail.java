@@ -29,7 +29,7 @@ final class Tail extends PipeFilter {
     boolean filter() throws IOException {
 
         if (!count.matches("[+-]?[0-9]{1,9}")) {
-            throw Failure.usage("'" + count + "' is no number of lines");
+            throw Failure.usage("'" + count + "' is not a number of lines");
         }
         int number = Math.abs(Integer.parseInt(count));
         try (BufferedReader lines = lines()) {

@@ -56,7 +56,8 @@ final class Login extends SessionCommand {
     @Override
     protected void run() throws GeneralSecurityException, InterruptedException {
         if (!(session.address() instanceof ManagerAddress.Remote(String address, Path folder))) {
-            throw Failure.usage("a login needs --host HOST:PORT, and --certificates DIR for its result");
+            throw Failure.usage(
+                    "a login needs --host HOST:PORT, and --certificates DIR, the folder in which to save your certificate");
         }
         if (Files.exists(folder.resolve(ClientKey.KEY_FILE)) || Files.exists(folder.resolve("key.pem"))) {
             requireMark(folder);
@@ -94,7 +95,8 @@ final class Login extends SessionCommand {
 
     private static void requireMark(Path folder) {
         if (!Files.isRegularFile(folder.resolve(MARK))) {
-            throw Failure.refused(folder + " has a key that no login has made; name another folder");
+            throw Failure.refused(folder
+                    + " already has a key that is not from 'osmia login', and would be overwritten; name another folder");
         }
     }
 

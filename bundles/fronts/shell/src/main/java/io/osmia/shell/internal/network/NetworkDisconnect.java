@@ -43,7 +43,7 @@ final class NetworkDisconnect extends SessionCommand {
         List<Task> connected = connected(found.getId());
         if (connected.isEmpty()) {
             throw Failure.refused("container " + container + " of this machine is not in network " + network
-                    + "; 'osmia network inspect " + network + "' shows who is");
+                    + "; 'osmia network inspect " + network + "' lists its members");
         }
         for (Task task : connected) {
             session.attachments()
@@ -53,7 +53,7 @@ final class NetworkDisconnect extends SessionCommand {
         while (!connected(found.getId()).isEmpty()) {
             if (!session.now().isBefore(end)) {
                 throw Failure.timedOut("container " + container + " is still in network " + network
-                        + "; it leaves when the agent of this node has time for it");
+                        + "; the node is busy, and will disconnect it later");
             }
             session.surroundings().pause().accept(NetworkConnect.POLL);
         }

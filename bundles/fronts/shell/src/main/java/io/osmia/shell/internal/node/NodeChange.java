@@ -87,7 +87,7 @@ abstract class NodeChange extends SessionCommand {
                 override.refuseInPlan();
                 if (moveVolumes) {
                     throw Failure
-                            .usage("a plan moves no volumes; without --move-volumes it names the tasks that have some");
+                            .usage("give either --plan or --move-volumes; --plan alone lists the tasks that have local volumes");
                 }
                 exitWith(plan.show(session, () -> Changes.drains(session, super.nodes)));
                 return;

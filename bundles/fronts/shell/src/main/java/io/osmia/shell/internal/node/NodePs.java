@@ -40,7 +40,7 @@ final class NodePs extends TaskListCommand {
     private String answeringNode() {
         String id = OptionalQueries.nodeId(session);
         if (id.isEmpty()) {
-            throw Failure.refused("the node that answers does not tell its id; name a node");
+            throw Failure.refused("this manager does not report its own id; name a node, as in 'osmia node ps NODE'");
         }
         return id;
     }

@@ -54,7 +54,7 @@ class PayloadCreate extends SessionCommand {
     @Override
     protected void run() {
         if (file != null && alsoFile != null) {
-            throw Failure.usage("give the file once, as second word or with --file");
+            throw Failure.usage("give the file either as the second argument or with --file, not both");
         }
         String from = file != null ? file : alsoFile;
         create(spec().setData(data(from == null ? "-" : from)));

@@ -34,7 +34,7 @@ final class SecretCreate extends PayloadCreate {
             return;
         }
         if (hasFile()) {
-            throw Failure.usage("the payload comes from a file or a driver, not both");
+            throw Failure.usage("give either a file or --driver for the value of the secret, not both");
         }
         Driver.Builder provider = Driver.newBuilder().setName(driver);
         options.stream().map(option -> Pairs.parse(option, "option", "KEY=VALUE"))

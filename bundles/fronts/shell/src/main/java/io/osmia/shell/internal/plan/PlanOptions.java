@@ -31,7 +31,7 @@ public final class PlanOptions {
     /** Also validates the flags. */
     public boolean isAsked() {
         if (!plan && output.isJson()) {
-            throw Failure.usage("--format says how --plan prints; give --plan as well");
+            throw Failure.usage("--format only applies to --plan; add --plan, or leave out --format");
         }
         return plan;
     }

@@ -35,7 +35,7 @@ final class NodeChoice {
     /** The selected nodes, sorted by name. */
     List<Node> nodes(NodeConnection session) {
         if (all && !given.isEmpty()) {
-            throw Failure.usage("--all names every node; leave --node out");
+            throw Failure.usage("give either --all or --node");
         }
         Map<String, Node> chosen = new TreeMap<>();
         if (all) {

@@ -51,7 +51,7 @@ final class PluginRollback extends SessionCommand {
             return;
         }
         if (!version.isEmpty()) {
-            throw Failure.usage("--version goes with --node or --all");
+            throw Failure.usage("--version needs --node or --all");
         }
         rollout.trial.confirm(session, List.of(() -> session.pluginChanges().rollbackPlugin(dry).getImpactsList()));
         rollout.trial.print(session, session.pluginChanges().rollbackPlugin(request));
@@ -69,7 +69,7 @@ final class PluginRollback extends SessionCommand {
                     + where.entrySet().stream()
                             .map(entry -> entry.getKey() + " on " + entry.getValue())
                             .collect(Collectors.joining("; "))
-                    + "; say with --version which of them is to be taken back; nothing was changed");
+                    + "; choose the version to undo with --version; nothing was changed");
         }
     }
 

@@ -29,7 +29,7 @@ final class RolloutOptions {
     /** Whether flags select nodes; otherwise only the connected node is changed. */
     boolean isRollout() {
         if (!nodes.isMade() && (parallelism != null || onFailure != null)) {
-            throw Failure.usage("--parallelism and --on-failure go with --node or --all");
+            throw Failure.usage("--parallelism and --on-failure need --node or --all");
         }
         return nodes.isMade();
     }

@@ -30,12 +30,14 @@ final class PolicyMode extends SessionCommand {
     @Override
     protected void run() {
         if (!policy.matches("[\\w.-]{1,100}")) {
-            throw Failure.usage("'" + policy + "' is no name of a policy; see 'osmia policy ls'");
+            throw Failure.usage("'" + policy + "' is not a valid name for a policy; see 'osmia policy ls'");
         }
         Clusters.update(session, Clusters.NAME, spec -> {
             Set<String> names = new TreeSet<>(PolicyTexts.inShadow(spec));
             if (!(shadow ? names.add(policy) : names.remove(policy))) {
-                throw Failure.refused("policy " + policy + (shadow ? " is in shadow already" : " is not in shadow"));
+                throw Failure.refused("policy " + policy
+                        + (shadow ? " is already in shadow mode, in which it only records what it would refuse"
+                                : " is already enforced"));
             }
             spec.getAnnotationsBuilder().removeLabels(PolicyTexts.SHADOW_LABEL);
             if (!names.isEmpty()) {

@@ -132,8 +132,9 @@ public final class QuickstartCommand extends SessionCommand {
             return;
         }
         if (!folder.isOurs()) {
-            throw Failure.refused("state directory " + folder.dir() + " was not made by quickstart, so it stays; "
-                    + "name the right one with --state-dir");
+            throw Failure
+                    .refused("state directory " + folder.dir() + " was not made by quickstart, so it is not removed; "
+                            + "name the right one with --state-dir");
         }
         new QuickstartStop(atNode, folder).run();
         session.out().println("Stopped; " + folder.dir() + " is removed.");

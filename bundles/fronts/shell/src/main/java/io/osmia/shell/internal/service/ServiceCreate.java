@@ -142,9 +142,10 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
 
     private void takeWords() {
         if (flags.namesImage()) {
-            throw Failure.usage("'" + words.getFirst() + "' needs a flag beside --image: "
-                    + words.stream().takeWhile(isOwnFlag.negate()).map(word -> "--args " + Words.typed(word))
-                            .collect(Collectors.joining(" ")));
+            throw Failure.usage(
+                    "'" + words.getFirst() + "' is unexpected after --image; to pass arguments to the program, write "
+                            + words.stream().takeWhile(isOwnFlag.negate()).map(word -> "--args " + Words.typed(word))
+                                    .collect(Collectors.joining(" ")));
         }
         List<String> typed = arguments.get();
         if (!typed.subList(0, typed.size() - words.size()).contains("--")) {
@@ -156,9 +157,9 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
     /** Scripts that pass such a word keep working. */
     private void objectTo(String flag) {
         String problem = flag.split("=", 2)[0]
-                + " stands behind the image, so it is an argument of the program; flags come before the image";
+                + " comes after the image, so it is an argument of the program; flags come before the image";
         if (AtTerminal.is(session.out()) || AtTerminal.is(session.err())) {
-            throw Failure.usage(problem + ", and -- before the image passes it on");
+            throw Failure.usage(problem + ". If it is meant for the program, write -- before the image");
         }
         Warning.print(session, problem);
     }

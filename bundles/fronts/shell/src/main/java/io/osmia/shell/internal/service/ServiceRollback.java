@@ -99,7 +99,7 @@ final class ServiceRollback extends ServiceChangeCommand {
         if (!found.hasPreviousSpec()) {
             throw Failure.refused("service " + found.getSpec().getAnnotations().getName()
                     + (found.hasUpdateStatus() ? " keeps no former version" : " was never updated")
-                    + ", so there is nothing to take back");
+                    + ", so there is nothing to roll back");
         }
         return ServiceUpdate.request(found, found.getSpec().toBuilder()).toBuilder()
                 .setRollback(UpdateServiceRequest.Rollback.PREVIOUS)

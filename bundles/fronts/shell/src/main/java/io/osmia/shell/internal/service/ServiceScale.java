@@ -99,7 +99,7 @@ public final class ServiceScale extends SessionCommand {
     private void checkSane(String service, long wanted) {
         if (!force && Long.compareUnsigned(wanted, MOST) > 0) {
             throw Failure.refused("service " + service + " would get " + Long.toUnsignedString(wanted)
-                    + " replicas; if more than 100,000 are meant, say so with --force");
+                    + " replicas; add --force if you really want more than 100,000");
         }
     }
 
@@ -108,7 +108,7 @@ public final class ServiceScale extends SessionCommand {
             throw Failure.refused("service " + service.getSpec().getAnnotations().getName()
                     + " is not replicated, so it cannot be scaled"
                     + (service.getSpec().hasReplicatedJob()
-                            ? "; 'osmia service update --replicas N' runs the job again with other completions"
+                            ? "; 'osmia service update --replicas N' runs the job again, with N tasks"
                             : ""));
         }
         ServiceSpec.Builder spec = service.getSpec().toBuilder();

@@ -30,7 +30,7 @@ record ServiceSlot(NodeConnection session, Service service, long number) {
         if (!parts.matches()) {
             throw Failure
                     .usage("'" + name
-                            + "' is no slot; give one such as db.2, or stop and start all with 'scale SERVICE=N'");
+                            + "' does not name a replica; write SERVICE.NUMBER, such as db.2. To stop or start all replicas, use 'osmia service scale SERVICE=N'");
         }
         return new ServiceSlot(session, session.client().services().get(parts.group(1)),
                 Long.parseLong(parts.group(2)));

@@ -75,7 +75,7 @@ final class ComposeMove {
     /** Containers and services do not reach each other by name. */
     void refusePart() {
         throw Failure.refused("the Compose project " + steps.name()
-                + " still has containers, and moves only as a whole; run 'osmia stack up' without services first");
+                + " still has containers, which Osmia can only take over together; first run 'osmia stack up' without naming services");
     }
 
     Map<String, RunningService> running() {

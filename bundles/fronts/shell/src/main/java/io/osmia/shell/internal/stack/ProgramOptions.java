@@ -54,7 +54,8 @@ final class ProgramOptions {
         boolean input = interactive == null ? !session.isInNode() : interactive;
         boolean atTerminal = session.surroundings().in().equals(System.in) && Terminal.is(0) && Terminal.is(1);
         if (tty && !atTerminal) {
-            throw Failure.usage("--tty needs a terminal, outside of 'osmia shell'; leave it out");
+            throw Failure
+                    .usage("--tty needs a terminal, and does not work in a pipe or in 'osmia shell'; leave out -t");
         }
         return ExecStart.newBuilder().addAllCommand(command).setDir(dir).setUser(user).setStdin(input)
                 .setTty(atTerminal && input && !noTty)

@@ -73,7 +73,8 @@ class ProjectOptions {
                 || name.equals(reading(session, () -> Stack.projectName(input(session, true))));
         if (!own) {
             Warning.print(session,
-                    "the project here has another name than " + name + ", so its files are not used; -f names them");
+                    "the Compose project in this folder is not called " + name
+                            + ", so its files are not used; to use them, add -f FILE");
         }
         return own;
     }

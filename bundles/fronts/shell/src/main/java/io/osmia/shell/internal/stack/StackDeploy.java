@@ -129,7 +129,7 @@ final class StackDeploy extends SessionCommand {
         boolean namesStack = words.size() == 1 && files.name.isEmpty() && !files.namesProjectFiles();
         String given = namesStack ? words.getFirst() : files.name;
         if (given.isEmpty() && !files.isCompose()) {
-            throw Failure.usage("give the name of the stack, or --compose for that of the project");
+            throw Failure.usage("give the name of the stack, or add --compose to use the name of the Compose project");
         }
         keys.addAll(namesStack ? List.of() : words);
         Stack stack = files.readAsDeployed(given.isEmpty() ? given : StackName.checked(given), session,

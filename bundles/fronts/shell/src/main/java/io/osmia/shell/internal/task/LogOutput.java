@@ -116,7 +116,7 @@ public final class LogOutput implements LogListener {
             case LogGap.Reported(String reason) -> missing(printer.named(reason));
             case LogGap.NodeDown(String node) -> missing("node " + printer.nodes().get(node) + " is not available");
             case LogGap.NoTimestamps() ->
-                missing("plain processes print without times; give --tail N instead of --since");
+                missing("the output of osmia/host tasks has no timestamps; give --tail N instead of --since");
             case LogGap.Reconnected() -> missing("lines without a time that were printed while the leader changed");
             case LogGap.OnOtherNodes(List<Task> tasks) -> {
                 onOtherNodes.addAll(tasks);
@@ -146,6 +146,6 @@ public final class LogOutput implements LogListener {
                 .collect(Collectors.joining(", "));
         int more = tasks.size() - TASKS_IN_MESSAGE;
         return "not shown: " + named + (more > 0 ? " and " + more + " more" : "")
-                + "; a manager has the output of its own tasks alone, and --host asks another one";
+                + "; this manager can only read the output of its own tasks; ask another manager with --host";
     }
 }

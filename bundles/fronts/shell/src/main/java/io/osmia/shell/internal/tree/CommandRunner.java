@@ -125,7 +125,7 @@ public final class CommandRunner {
             case NotReachableException unreachable ->
                 say(UnreachableText.of(unreachable, session), ExitCode.UNREACHABLE);
             case StatusRuntimeException status -> failed(Failure.of(status), session);
-            case InvalidPathException path -> say("this locale has no letters for '" + path.getInput()
+            case InvalidPathException path -> say("your locale cannot encode the path '" + path.getInput()
                     + "'; set LC_ALL=C.UTF-8", ExitCode.USAGE);
             default -> say("internal error: " + e, ExitCode.REFUSED);
         };

@@ -170,7 +170,8 @@ abstract class SlotCommand extends SessionCommand {
     final SlotVolumesRequest.Builder request(String node) {
         Matcher parts = SLOT.matcher(name);
         if (!parts.matches()) {
-            throw Failure.usage("'" + name + "' is no slot; give one such as db.1, as 'osmia volume local' lists them");
+            throw Failure.usage("'" + name
+                    + "' does not name a replica; write SERVICE.NUMBER, such as db.1. 'osmia volume local' lists them");
         }
         return SlotVolumesRequest.newBuilder().setServiceId(session.client().services().get(parts.group(1)).getId())
                 .setSlot(Long.parseLong(parts.group(2)))

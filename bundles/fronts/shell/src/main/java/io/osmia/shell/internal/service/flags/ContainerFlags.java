@@ -61,7 +61,7 @@ final class ContainerFlags {
     /** Takes the words behind the flags as Docker does: the image, then the arguments of its entry point. */
     void take(List<String> words) {
         if (args != null && words.size() > 1) {
-            throw Failure.usage("give the arguments either with --args or behind the image");
+            throw Failure.usage("give the arguments either with --args or after the image");
         }
         image = words.getFirst();
         if (words.size() > 1) {

@@ -49,7 +49,7 @@ public final class EntryText {
         long hard = colon < 0 ? soft : limit(limits.substring(colon + 1));
         if (hard != -1 && (soft > hard || soft == -1)) {
             throw new IllegalArgumentException(
-                    "malformed ulimit '" + text + "': the first number may not be above the second");
+                    "malformed ulimit '" + text + "': the soft limit must not exceed the hard limit");
         }
         return Ulimit.newBuilder().setName(pair.key()).setSoft(soft).setHard(hard).build();
     }

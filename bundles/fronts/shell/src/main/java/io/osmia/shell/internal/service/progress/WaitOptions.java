@@ -52,7 +52,7 @@ public final class WaitOptions {
         }
         wait |= Boolean.FALSE.equals(detach);
         if (timeout != null && !wait) {
-            throw Failure.usage("--timeout says how long --wait waits; give --wait as well");
+            throw Failure.usage("--timeout only applies to --wait; add --wait, or leave out --timeout");
         }
     }
 
