@@ -2,9 +2,9 @@ package io.osmia.settings;
 
 import io.osmia.model.ServiceDefaults;
 import io.osmia.wire.Times;
-import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.HealthConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import java.time.Duration;
 import java.util.Collections;
@@ -54,12 +54,16 @@ public record UpdateTimes(ServiceSpec spec, boolean unattended) {
 
     /** The longest time for which an update or a rollback does nothing on purpose between two ready tasks. */
     public Duration pauses() {
-        ContainerSpec container = spec.getTask().getContainer();
-        Duration grace = container.hasStopGracePeriod() ? Times.of(container.getStopGracePeriod())
-                : ServiceDefaults.STOP_GRACE_PERIOD;
-        return Collections.max(List.of(pauses(spec.getUpdate()), pauses(spec.getRollback()))).plus(grace)
+        return Collections.max(List.of(pauses(spec.getUpdate()), pauses(spec.getRollback())))
+                .plus(gracePeriod(spec.getTask()))
                 .plus(StopDelay.of(spec))
                 .plus(Times.of(spec.getTask().getRestart().getDelay()));
+    }
+
+    /** How long a task may take to stop. */
+    public static Duration gracePeriod(TaskSpec task) {
+        return task.getContainer().hasStopGracePeriod() ? Times.of(task.getContainer().getStopGracePeriod())
+                : ServiceDefaults.STOP_GRACE_PERIOD;
     }
 
     /** The last task is monitored for another delay, and then once more by whoever waits. */

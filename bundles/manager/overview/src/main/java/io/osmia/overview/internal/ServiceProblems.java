@@ -9,12 +9,12 @@ import io.osmia.data.PinnedTasks;
 import io.osmia.data.StopGate;
 import io.osmia.loops.Ticker;
 import io.osmia.model.GoDuration;
-import io.osmia.model.ServiceDefaults;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.UpdateTimes;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
@@ -29,11 +29,8 @@ import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
-import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,7 +125,8 @@ final class ServiceProblems {
     boolean isFinishingWork() {
         return !Census.isServer(service.getSpec()) && tasks.stopping.values().stream()
                 .anyMatch(task -> task.getStatus().getState() == TaskState.RUNNING && !Ticker
-                        .hasPassed(gracePeriod(task.getSpec()), Times.of(task.getMeta().getUpdatedAt()), facts.now()));
+                        .hasPassed(UpdateTimes.gracePeriod(task.getSpec()), Times.of(task.getMeta().getUpdatedAt()),
+                                facts.now()));
     }
 
     /**
@@ -223,23 +221,12 @@ final class ServiceProblems {
 
     /** The longest time for which an update may do nothing on purpose. */
     private Duration updatePauses() {
-        ServiceSpec spec = service.getSpec();
-        UpdateConfig config =
-                service.getUpdateStatus().getState() == UpdateStatus.UpdateState.UPDATING ? spec.getUpdate()
-                        : spec.getRollback();
-        // The last task is monitored for another delay.
-        return Times.of(config.getDelay()).multipliedBy(2).plus(Times.of(config.getMonitor()))
-                .plus(gracePeriod(spec.getTask()))
-                .plus(restartDelay()).plus(ServiceSettings.PROMOTE_AFTER.find(spec).orElse(Duration.ZERO));
+        return new UpdateTimes(service.getSpec(), true).pauses()
+                .plus(ServiceSettings.PROMOTE_AFTER.find(service.getSpec()).orElse(Duration.ZERO));
     }
 
     private Duration restartDelay() {
         return Times.of(service.getSpec().getTask().getRestart().getDelay());
-    }
-
-    private static Duration gracePeriod(TaskSpec spec) {
-        return spec.getContainer().hasStopGracePeriod() ? Times.of(spec.getContainer().getStopGracePeriod())
-                : ServiceDefaults.STOP_GRACE_PERIOD;
     }
 
     /** A held task has a problem with a better text. */
@@ -356,7 +343,8 @@ final class ServiceProblems {
     /** A node that is not ready cannot report a stop, and has a problem of its own. */
     private Optional<Concern> notStopping() {
         return tasks.stopping.values().stream()
-                .filter(task -> isLongAgo(Times.of(task.getMeta().getUpdatedAt()), gracePeriod(task.getSpec()))
+                .filter(task -> isLongAgo(Times.of(task.getMeta().getUpdatedAt()),
+                        UpdateTimes.gracePeriod(task.getSpec()))
                         && facts.view().get(Table.NODES, task.getNodeId()) instanceof Node node
                         && node.getStatus().getState() == NodeStatus.State.READY)
                 .findFirst()
