@@ -36,9 +36,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -84,13 +82,8 @@ public final class AlertService extends UnaryService {
         if (request.hasDuration()) {
             note.setUntil(Times.of(clock.now().plus(checked("the duration", request.getDuration()))));
         }
-        List<Concern> present = overview.problems(TeamScope.of(store.view(), Caller.currentRole()));
-        Set<String> named = present.stream()
-                .filter(problem -> List.of(problem.getKey(), problem.getName(), problem.getCode())
-                        .contains(request.getName()))
-                .map(Concern::getKey).collect(Collectors.toSet());
-        List<Concern> changed = present.stream()
-                .filter(problem -> named.contains(problem.getKey()) || named.contains(problem.getCausedBy()))
+        List<Concern> changed = overview.problems(TeamScope.of(store.view(), Caller.currentRole())).stream()
+                .filter(problem -> isNamed(problem, request.getName()))
                 .map(problem -> problem.toBuilder()
                         .setSince(problem.hasSince() ? problem.getSince() : Times.of(clock.now())))
                 .map(problem -> (request.getUndo() ? problem.clearAcknowledgement() : problem.setAcknowledgement(note))
@@ -108,6 +101,12 @@ public final class AlertService extends UnaryService {
             }
         }
         return LiveOverview.listOf(changed).build();
+    }
+
+    /** The key of a cause also names its effects, because people see them as one problem. */
+    private static boolean isNamed(Concern problem, String name) {
+        return List.of(problem.getKey(), problem.getName(), problem.getCode()).contains(name)
+                || (!name.isEmpty() && problem.getCausedBy().equals(name));
     }
 
     private AlertStatus add(Alert alert) {
