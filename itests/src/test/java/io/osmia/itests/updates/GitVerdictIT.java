@@ -79,6 +79,8 @@ class GitVerdictIT {
         Files.createFile(dir.resolve("web1"));
         osmia.awaits("git ls", later + " +failed .*service shop_web");
         assertThat(versions()).contains("VERSION=api2");
+        osmia.awaits("status", "\n  Effect on stack shop: Commit " + later + " has failed .git-commit-failed");
+        assertThat(osmia.runs("git list")).contains(later);
     }
 
     private String commit(String web, String api) throws Exception {

@@ -28,6 +28,7 @@ public final class KnownTexts {
                 new Text(RefusalCode.INGRESS_EXISTS, "ingress network \\((\\S+)\\) is already present"),
                 new Text(RefusalCode.NOT_ATTACHABLE, "network \\S+ not manually attachable"),
                 new Text(RefusalCode.COMPARISON_SIGN, "value '[^<>]*[<>].*' is invalid \\(constraint .*"),
+                new Text(RefusalCode.TOO_LITTLE_MEMORY, "invalid memory value .*"),
                 new Text(RefusalCode.NO_DRIVER, "plugin \"([^\"]+)\" not found"),
                 new Text(RefusalCode.NO_PLUGIN, "plugin [^\" ]+ not found"),
                 new Text(RefusalCode.NO_TERMINAL, ".* (?:a|no) terminal.*"),

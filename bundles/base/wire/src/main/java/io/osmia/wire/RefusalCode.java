@@ -20,6 +20,8 @@ public enum RefusalCode {
     OVER_QUOTA,
     /** A constraint compares with a sign that its language lacks. */
     COMPARISON_SIGN,
+    /** A limit or reservation is below the minimum, most often because its unit was left out. */
+    TOO_LITTLE_MEMORY,
     /** Object: the name of the secret driver. */
     NO_DRIVER,
     NO_PLUGIN,

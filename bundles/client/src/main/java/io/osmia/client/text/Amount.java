@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 /** Parses and formats sizes, CPU amounts and ratios. */
 public final class Amount {
 
+    /** The advice for a size that is refused as too small. */
+    public static final String UNIT_ADVICE = "a number without a unit means bytes; add k, m, g or t, as in 512m or 2g";
+
     private static final String UNITS = "kmgtp";
     private static final Pattern SIZE =
             Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)\\s*(?:([kmgtp])(?:i?b)?|b)?", Pattern.CASE_INSENSITIVE);

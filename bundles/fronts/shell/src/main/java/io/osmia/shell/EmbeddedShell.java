@@ -134,9 +134,9 @@ public final class EmbeddedShell {
     * is a built-in one that lists objects.
     */
     public List<String> columns(List<String> words) {
-        boolean lists = words.size() > 1 && LISTS.contains(words.get(1)) && CommandTree.entries(context).stream()
-                .filter(group -> group.name().equals(words.getFirst())).flatMap(group -> group.children().stream())
-                .anyMatch(command -> command.name().equals(words.get(1)));
+        boolean lists = words.size() > 1 && CommandTree.entries(context).stream()
+                .filter(group -> group.isIn(Set.of(words.getFirst()))).flatMap(group -> group.children().stream())
+                .anyMatch(command -> LISTS.contains(command.name()) && command.isIn(Set.of(words.get(1))));
         if (!lists) {
             return List.of();
         }

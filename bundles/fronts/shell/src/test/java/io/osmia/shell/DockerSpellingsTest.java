@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command and flag spellings of {@code docker service} (rule 10.3.12). */
 class DockerSpellingsTest {
@@ -172,6 +173,26 @@ class DockerSpellingsTest {
                 .isEqualTo(UpdateServiceRequest.Rollback.PREVIOUS);
         assertThat(cli.refusal(2, "service", "update", "--rollback", "--replicas", "5", "web"))
                 .contains("cannot be combined");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"service", "node", "network", "volume", "secret", "config", "stack", "plugin", "task",
+        "team"})
+    void listAndRemoveAreAliases(String group) {
+        assertThat(cli.run(group, "list", "--help").out()).contains("Usage: osmia " + group + " ls");
+        assertThat(cli.run(group, "remove", "--help")).isEqualTo(cli.run(group, "rm", "--help"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"service inspect, -f, --format", "node inspect, -f, --format", "network inspect, -f, --format",
+        "volume inspect, -f, --format",
+        "secret inspect, -f, --format", "plugin inspect, -f, --format", "network create, -d, --driver",
+        "config create, -l, --label"})
+    void shortFlagsAreDockers(String command, String brief, String full) {
+        cli.control.services.add(Samples.service("id1", "web", 1));
+
+        assertThat(cli.run((command + " " + brief + " json web").split(" ")))
+                .isEqualTo(cli.run((command + " " + full + " json web").split(" ")));
     }
 
     @Test

@@ -120,7 +120,7 @@ class ErrorsTest {
     @Test
     void aNodeThatGoesAwayIsNotReachable() {
         cli.control.refusal = Status.UNAVAILABLE.withDescription("gone");
-        assertThat(fails(3, "service", "create", "--name", "a", "--image", "i")).contains("went away: gone");
+        assertThat(fails(3, "service", "create", "--name", "a", "--image", "i")).contains("was lost: gone");
     }
 
     @Test

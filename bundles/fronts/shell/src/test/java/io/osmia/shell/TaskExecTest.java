@@ -43,6 +43,21 @@ class TaskExecTest {
     }
 
     @Test
+    void aServiceStandsForItsOnlyTask() {
+        Service web = cli.control.services.getFirst();
+        cli.control.tasks.add(Samples.task("successor", web, 1, TaskState.READY));
+        cli.control.tasks.add(Samples.task("webbing", Samples.service("dbid", "db", 1), 1, TaskState.RUNNING));
+        assertThat(cli.run("task", "exec", "web", "true").code()).isZero();
+        assertThat(cli.execs.started).extracting(ExecStart::getTaskId).containsExactly("t1");
+
+        cli.control.tasks.add(Samples.task("t2", web, 2, TaskState.RUNNING));
+        assertThat(cli.refusal(1, "task", "exec", "web", "true"))
+                .isEqualTo("service web has 2 tasks; name one of them: web.1, web.2");
+        cli.control.tasks.clear();
+        assertThat(cli.refusal(1, "task", "exec", "web", "true")).startsWith("service web has no task");
+    }
+
+    @Test
     void standardInputIsPassedOnWhenItIsAskedFor() {
         cli.input = "héllo\n";
         assertThat(cli.run("task", "exec", "-i", "t1", "cat")).isEqualTo(new Cli.Result(0, "héllo\n", "oops\n"));

@@ -209,7 +209,7 @@ class VolumeTest {
     @Test
     void aNodeThatGoesAwayIsNoRefusal() {
         cli.control.refusal = Status.UNAVAILABLE.withDescription("gone");
-        assertThat(cli.refusal(3, "volume", "rm", "data", "another")).contains("went away: gone");
+        assertThat(cli.refusal(3, "volume", "rm", "data", "another")).contains("was lost: gone");
         assertThat(cli.control.changes).hasSize(1);
     }
 

@@ -314,6 +314,8 @@ class NodeShellTest {
     void aPastedLineRunsWithTheRightsOfTheSession() throws IOException {
         assertThat(consoles.run(VIEWER, "osmia service ls | count && osmia --version").out()).startsWith("2\nosmia ");
         assertThat(consoles.run(VIEWER, "osmia service rm web").err()).contains("needs the role operator");
+        assertThat(consoles.run(VIEWER, "service remove web").err()).contains("needs the role operator");
+        assertThat(consoles.run(VIEWER, "service list | get name").out()).contains("web");
         assertThat(consoles.run(VIEWER, "osmia source file").err()).contains("there is no command");
         assertThat(consoles.run(OPERATOR, "osmia quickstart").err()).contains("cannot run");
         assertThat(consoles.run(OPERATOR, "osmia --context other service rm web").code()).isEqualTo(2);

@@ -2,7 +2,9 @@ package io.osmia.shell.internal.command;
 
 import io.osmia.wire.ClientRole;
 import io.osmia.wire.MethodRoles;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -26,6 +28,8 @@ public record Entry(
         List<Entry> children,
         @Nullable String method) {
 
+    private static final Map<String, String> DOCKER_ALIASES = Map.of("ls", "list", "rm", "remove");
+
     public Entry {
         aliases = List.copyOf(aliases);
         children = List.copyOf(children);
@@ -41,8 +45,23 @@ public record Entry(
         return new Entry(name, List.of(aliases), description, "", builder, List.of(), null);
     }
 
+    /** Each {@code ls} and {@code rm} among the children gets Docker's alias, unless another child has that name. */
     public static Entry group(String name, String description, List<Entry> children, String... aliases) {
-        return new Entry(name, List.of(aliases), description, "", session -> session, children, null);
+        List<Entry> aliased = new ArrayList<>();
+        for (Entry child : children) {
+            aliased.add(child.withDockerAlias(children));
+        }
+        return new Entry(name, List.of(aliases), description, "", session -> session, aliased, null);
+    }
+
+    private Entry withDockerAlias(List<Entry> siblings) {
+        String alias = DOCKER_ALIASES.get(name);
+        if (alias == null || siblings.stream().anyMatch(sibling -> sibling.isIn(Set.of(alias)))) {
+            return this;
+        }
+        List<String> more = new ArrayList<>(aliases);
+        more.add(alias);
+        return new Entry(name, more, description, footer, builder, children, method);
     }
 
     public Entry withFooter(String line) {

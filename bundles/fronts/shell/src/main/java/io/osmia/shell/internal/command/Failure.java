@@ -3,6 +3,7 @@ package io.osmia.shell.internal.command;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.LookupException;
+import io.osmia.client.text.Amount;
 import io.osmia.shell.process.ExitCode;
 import io.osmia.text.Nearest;
 import io.osmia.wire.RefusalCode;
@@ -106,6 +107,7 @@ public final class Failure extends RuntimeException {
             case NOT_ATTACHABLE -> text + "; containers can only join a network that was created with --attachable";
             case COMPARISON_SIGN ->
                 text + "; write lt, le, gt or ge for <, <=, > or >=, as in 'where==node.labels.cores ge 16'";
+            case TOO_LITTLE_MEMORY -> text + "; " + Amount.UNIT_ADVICE;
             case NO_DRIVER ->
                 text + "; start it on each manager, with the socket /run/docker/plugins/" + reason.object() + ".sock";
             case NO_PLUGIN -> text + "; 'osmia plugin ls' lists them";

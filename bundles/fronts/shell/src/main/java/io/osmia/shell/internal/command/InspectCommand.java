@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 public abstract class InspectCommand<T extends Message> extends SessionCommand {
 
     @Mixin
-    private final OutputOptions output = new OutputOptions();
+    private final OutputOptions.WithShortFlag output = new OutputOptions.WithShortFlag();
 
     protected InspectCommand(NodeConnection session) {
         super(session);

@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** {@code --format}: a table or JSON. Each method returns whether it has printed. */
-public final class OutputOptions {
+public class OutputOptions {
 
     public enum Format {
         TABLE,
@@ -24,10 +24,10 @@ public final class OutputOptions {
 
     /** Prints an array if the format is JSON; otherwise the caller prints its table. */
     public boolean printedJson(PrintStream out, Collection<? extends Message> messages) {
-        if (format == Format.JSON) {
+        if (isJson()) {
             ProtoJson.printArray(out, messages);
         }
-        return format == Format.JSON;
+        return isJson();
     }
 
     /** Prints the objects if the format is JSON; a single object is printed without an array. */
@@ -37,17 +37,29 @@ public final class OutputOptions {
 
     /** Prints the object as one line if the format is JSON, so that a stream can be parsed line by line. */
     public boolean printedLine(PrintStream out, Message message) {
-        if (format == Format.JSON) {
+        if (isJson()) {
             out.println(ProtoJson.line(message));
         }
-        return format == Format.JSON;
+        return isJson();
     }
 
     /** Prints the object if the format is JSON. */
     public boolean printedJson(PrintStream out, Message message) {
-        if (format == Format.JSON) {
+        if (isJson()) {
             out.println(ProtoJson.object(message));
         }
-        return format == Format.JSON;
+        return isJson();
+    }
+
+    /** With Docker's {@code inspect -f}. Lists have that letter for {@code --filter}. */
+    public static final class WithShortFlag extends OutputOptions {
+
+        @Option(names = "-f", paramLabel = "table|json", description = "Short for --format.")
+        private Format brief = Format.TABLE;
+
+        @Override
+        public boolean isJson() {
+            return brief == Format.JSON || super.isJson();
+        }
     }
 }

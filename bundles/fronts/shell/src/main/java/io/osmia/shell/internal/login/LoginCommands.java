@@ -14,8 +14,8 @@ public final class LoginCommands {
     public static final Entry ISSUERS = Entry.group("issuer",
             "Trust the tokens of a CI system or an identity provider.", List.of(
                     Entry.command("set", IssuerSet::new).calling("Logins/SetIssuer"),
-                    Entry.command("ls", IssuerLs::new, "list").calling("Logins/ListIssuers"),
-                    Entry.command("rm", IssuerRm::new, "remove").calling("Logins/RemoveIssuer")));
+                    Entry.command("ls", IssuerLs::new).calling("Logins/ListIssuers"),
+                    Entry.command("rm", IssuerRm::new).calling("Logins/RemoveIssuer")));
 
     private LoginCommands() {}
 

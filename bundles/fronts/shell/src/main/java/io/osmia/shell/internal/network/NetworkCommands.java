@@ -15,7 +15,7 @@ public final class NetworkCommands {
                     Entry.command("inspect", NetworkInspect::new).calling("Control/GetNetwork"),
                     Entry.command("connect", NetworkConnect::new).calling("Control/UpdateService"),
                     Entry.command("disconnect", NetworkDisconnect::new).calling("Control/UpdateService"),
-                    Entry.command("rm", NetworkRm::new, "remove").calling("Control/RemoveNetwork")));
+                    Entry.command("rm", NetworkRm::new).calling("Control/RemoveNetwork")));
 
     private NetworkCommands() {}
 }

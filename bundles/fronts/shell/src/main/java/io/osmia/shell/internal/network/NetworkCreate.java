@@ -30,7 +30,8 @@ final class NetworkCreate extends SessionCommand {
     @Parameters(paramLabel = "NAME", description = "Name, at most 63 letters, digits and any of -_.")
     private String name = "";
 
-    @Option(names = "--driver", paramLabel = "NAME", defaultValue = "overlay", description = "Default and only choice: overlay, which spans the nodes.")
+    @Option(names = {"-d",
+        "--driver"}, paramLabel = "NAME", defaultValue = "overlay", description = "Default and only choice: overlay, which spans the nodes.")
     private String driver = "overlay";
 
     @Option(names = "--subnet", paramLabel = "SUBNET", description = "Such as 10.9.0.0/24. Default: a free subnet.")

@@ -30,7 +30,7 @@ final class NetworkInspect extends SessionCommand {
     private List<String> networks = new ArrayList<>();
 
     @Mixin
-    private final OutputOptions output = new OutputOptions();
+    private final OutputOptions.WithShortFlag output = new OutputOptions.WithShortFlag();
 
     NetworkInspect(NodeConnection session) {
         super(session);

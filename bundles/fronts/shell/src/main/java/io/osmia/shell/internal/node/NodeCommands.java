@@ -22,7 +22,7 @@ public final class NodeCommands {
                     Entry.command("promote", NodeChange.Promote::new).calling("Control/UpdateNode"),
                     Entry.command("demote", NodeChange.Demote::new).calling("Control/UpdateNode"),
                     Entry.command("prune", NodePrune::new).calling("Machines/PruneImages"),
-                    Entry.command("rm", NodeRm::new, "remove").calling("Control/RemoveNode"),
+                    Entry.command("rm", NodeRm::new).calling("Control/RemoveNode"),
                     Entry.command("doctor", session -> new OfflineCommand.Doctor()),
                     Entry.command("report", session -> new OfflineCommand.Report()),
                     Entry.command("log-level", session -> new OfflineCommand.LogLevel()),

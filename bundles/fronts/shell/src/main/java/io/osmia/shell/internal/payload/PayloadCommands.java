@@ -34,6 +34,6 @@ public final class PayloadCommands {
                 Entry.described("update", "Change the labels of a " + one + " and print its id.",
                         session -> new PayloadUpdate(session, kind)).calling("Control/Update" + type),
                 Entry.described("rm", "Remove " + many + " that no service uses.",
-                        session -> new PayloadRm(session, kind), "remove").calling("Control/Remove" + type)));
+                        session -> new PayloadRm(session, kind)).calling("Control/Remove" + type)));
     }
 }

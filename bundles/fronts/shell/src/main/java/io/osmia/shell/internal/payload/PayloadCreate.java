@@ -38,7 +38,7 @@ class PayloadCreate extends SessionCommand {
     @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "The same as the argument FILE.")
     private @Nullable String alsoFile;
 
-    @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label. Repeatable.")
+    @Option(names = {"-l", "--label"}, paramLabel = "KEY=VALUE", description = "Label. Repeatable.")
     private List<String> labels = new ArrayList<>();
 
     @Option(names = "--template-driver", paramLabel = "TYPE", description = "Expand the payload for each task. The type of the template is golang.")

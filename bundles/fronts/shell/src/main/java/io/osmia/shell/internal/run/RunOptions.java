@@ -57,7 +57,11 @@ final class RunOptions {
 
     /** 0 for no limit. */
     long memoryBytes() {
-        return Failure.parsing(() -> Amount.bytes(memory));
+        long bytes = Failure.parsing(() -> Amount.bytes(memory));
+        if (bytes > 0 && bytes < 1 << 20) { // no engine starts such a container, and their errors name no unit
+            throw Failure.refused("--memory " + memory + " is too little for any program; " + Amount.UNIT_ADVICE);
+        }
+        return bytes;
     }
 
     List<NetworkAttachmentConfig> networks(NodeConnection session) {

@@ -28,7 +28,7 @@ public final class ServiceCommands {
                     Entry.command("ps", ServicePs::new).calling("Control/ListTasks"),
                     Entry.command("top", ServiceTop::new).calling("Statistics/ListUsage"),
                     Entry.command("logs", ServiceLogs::new, "log").calling("Logs/SubscribeLogs"),
-                    Entry.command("rm", ServiceRm::new, "remove").calling("Control/RemoveService")),
+                    Entry.command("rm", ServiceRm::new).calling("Control/RemoveService")),
             "svc");
 
     private ServiceCommands() {}

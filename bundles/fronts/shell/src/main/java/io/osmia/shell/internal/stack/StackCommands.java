@@ -8,7 +8,7 @@ public final class StackCommands {
 
     public static final Entry GROUP = Entry.group("stack", "Deploy Compose files as stacks of services.", List.of(
             Entry.command("deploy", StackDeploy::new, "up").calling("Control/CreateService"),
-            Entry.command("ls", StackLs::new, "list").calling("Control/ListServices"),
+            Entry.command("ls", StackLs::new).calling("Control/ListServices"),
             Entry.command("ps", StackPs::new).calling("Control/ListTasks"),
             Entry.command("services", StackServices::new).calling("Control/ListServices"),
             Entry.command("logs", StackLogs::new, "log").calling("Logs/SubscribeLogs"),
@@ -24,7 +24,7 @@ public final class StackCommands {
             Entry.command("rollback", StackRollbackCommand::new).calling("Control/UpdateService"),
             Entry.command("promote", StackPromote::new).calling("Promotions/PromoteService"),
             Entry.command("down", StackDown::new).calling("Control/RemoveService"),
-            Entry.command("rm", StackRm::new, "remove").calling("Control/RemoveService"),
+            Entry.command("rm", StackRm::new).calling("Control/RemoveService"),
             // In the shell of a node it reads files of that machine, which viewers may not do.
             Entry.command("config", StackConfig::new).calling("Control/CreateService"),
             Entry.command("export", StackExport::new).calling("Control/ListServices")));

@@ -14,7 +14,7 @@ public final class TaskCommands {
                     Entry.command("inspect", TaskInspect::new).calling("Control/GetTask"),
                     Entry.command("logs", TaskLogs::new, "log").calling("Logs/SubscribeLogs"),
                     Entry.command("exec", TaskExecCommand::new).calling("TaskExecs/Exec"),
-                    Entry.command("rm", TaskRm::new, "remove").calling("Control/RemoveTask")));
+                    Entry.command("rm", TaskRm::new).calling("Control/RemoveTask")));
 
     private TaskCommands() {}
 }

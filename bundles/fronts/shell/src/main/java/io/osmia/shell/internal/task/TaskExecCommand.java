@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.task;
 
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.TaskLookup;
 import io.osmia.wire.osmia.ExecStart;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ final class TaskExecCommand implements Callable<Integer> {
     @Option(names = {"-u", "--user"}, paramLabel = "USER", description = "User. Default: that of the task.")
     private String user = "";
 
-    @Parameters(index = "0", paramLabel = "TASK", description = "Id, start of an id, or service.slot.")
+    @Parameters(index = "0", paramLabel = "TASK", description = "Id, start of an id, service.slot, or a service with one task.")
     private String task = "";
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")
@@ -54,7 +55,7 @@ final class TaskExecCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         return new TaskProgram(session, ExecStart.newBuilder()
-                .setTaskId(session.client().tasks().get(task).getId())
+                .setTaskId(TaskLookup.get(session, task).getId())
                 .addAllCommand(command)
                 .addAllEnv(env)
                 .setDir(dir)

@@ -7,6 +7,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.ProbeTexts;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.shell.internal.command.TaskLookup;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.Summary;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "inspect", description = "Show all about a task, and the other tasks of its slot.")
 final class TaskInspect extends InspectCommand<Task> {
 
-    @Parameters(paramLabel = "TASK", description = "Id, start of an id, or service.slot.")
+    @Parameters(paramLabel = "TASK", description = "Id, start of an id, service.slot, or a service with one task.")
     private String task = "";
 
     @Option(names = {"-a", "--all"}, description = "Also tasks of the slot that are not meant to run any more.")
@@ -35,7 +36,7 @@ final class TaskInspect extends InspectCommand<Task> {
 
     @Override
     protected Task find() {
-        return session.client().tasks().get(task);
+        return TaskLookup.get(session, task);
     }
 
     @Override

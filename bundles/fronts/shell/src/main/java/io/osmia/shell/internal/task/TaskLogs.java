@@ -2,6 +2,7 @@ package io.osmia.shell.internal.task;
 
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.TaskLookup;
 import io.osmia.wire.osmia.ReadLogsRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "logs", description = "Show what tasks print.")
 final class TaskLogs extends SessionCommand {
 
-    @Parameters(paramLabel = "TASK", arity = "1..*", description = "Ids, starts of ids, or service.slot.")
+    @Parameters(paramLabel = "TASK", arity = "1..*", description = "Ids, starts of ids, service.slot, or services with one task.")
     private List<String> tasks = new ArrayList<>();
 
     @Mixin
@@ -26,7 +27,7 @@ final class TaskLogs extends SessionCommand {
     protected void run() {
         ReadLogsRequest.Builder request = options.request();
         for (String given : tasks) {
-            request.addTaskIds(session.client().tasks().get(given).getId());
+            request.addTaskIds(TaskLookup.get(session, given).getId());
         }
         new LogOutput(session, options, request.build()).print();
     }

@@ -14,9 +14,9 @@ public final class TeamCommands {
             Entry.described("create", "Create a team.", session -> new TeamSet(session, true)).calling("Teams/SetTeam"),
             Entry.described("update", "Change a team. A flag replaces its list, and '' empties it.",
                     session -> new TeamSet(session, false)).calling("Teams/SetTeam"),
-            Entry.command("ls", TeamLs::new, "list").calling("Teams/ListTeams"),
+            Entry.command("ls", TeamLs::new).calling("Teams/ListTeams"),
             Entry.command("inspect", TeamInspect::new).calling("Teams/ListTeams"),
-            Entry.command("rm", TeamRm::new, "remove").calling("Teams/RemoveTeam")));
+            Entry.command("rm", TeamRm::new).calling("Teams/RemoveTeam")));
 
     private TeamCommands() {}
 

@@ -19,7 +19,7 @@ final class TeamInspect extends SessionCommand {
     private String name = "";
 
     @Mixin
-    private final OutputOptions output = new OutputOptions();
+    private final OutputOptions.WithShortFlag output = new OutputOptions.WithShortFlag();
 
     TeamInspect(NodeConnection session) {
         super(session);

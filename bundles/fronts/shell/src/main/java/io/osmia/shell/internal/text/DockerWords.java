@@ -9,7 +9,7 @@ import java.util.Optional;
 public final class DockerWords {
 
     private static final Map<String, String> CALLED_HERE = Map.ofEntries(
-            Map.entry("list", "ls"),
+            Map.entry("list", "service ls"),
             Map.entry("delete", "rm"),
             Map.entry("add", "create"),
             Map.entry("show", "inspect"),
@@ -32,7 +32,6 @@ public final class DockerWords {
             Map.entry("join", "cluster join-token"),
             Map.entry("swarm", "cluster"),
             Map.entry("-v", "--volume"),
-            Map.entry("-d", "--driver"),
             Map.entry("--tail", "--tail N"), // from -n5
             Map.entry("-m", "--memory-limit"),
             Map.entry("--memory", "--memory-limit"),

@@ -14,7 +14,7 @@ public final class VolumeCommands {
                     Entry.command("ls", VolumeLs::new).calling("Control/ListVolumes"),
                     Entry.command("inspect", VolumeInspect::new).calling("Control/GetVolume"),
                     Entry.command("update", VolumeUpdate::new).calling("Control/UpdateVolume"),
-                    Entry.command("rm", VolumeRm::new, "remove").calling("Control/RemoveVolume"),
+                    Entry.command("rm", VolumeRm::new).calling("Control/RemoveVolume"),
                     Entry.command("local", VolumeLocal::new).calling("LocalVolumes/ListSlotVolumes"),
                     Entry.command("move", SlotCommand.Move::new).calling("LocalVolumes/MoveVolumes"),
                     Entry.command("discard", SlotCommand.Discard::new).calling("LocalVolumes/DiscardVolumes"),

@@ -27,7 +27,7 @@ final class VolumeInspect extends SessionCommand {
     private List<String> volumes = new ArrayList<>();
 
     @Mixin
-    private final OutputOptions output = new OutputOptions();
+    private final OutputOptions.WithShortFlag output = new OutputOptions.WithShortFlag();
 
     VolumeInspect(NodeConnection session) {
         super(session);

@@ -6,6 +6,7 @@ import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.shell.internal.command.TaskLookup;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
@@ -29,7 +30,7 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
     public static final Entry ENTRY = Entry.command("why", TaskWhy::new).calling("Placements/ListObjections");
 
-    @Parameters(paramLabel = "TASK", description = "Id, start of an id, or service.slot.")
+    @Parameters(paramLabel = "TASK", description = "Id, start of an id, service.slot, or a service with one task.")
     private String given = "";
 
     private Task task = Task.getDefaultInstance();
@@ -40,7 +41,7 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
     @Override
     protected ListObjectionsResponse find() {
-        task = session.client().tasks().get(given);
+        task = TaskLookup.get(session, given);
         return session.placements()
                 .listObjections(
                         ListObjectionsRequest.newBuilder().setTaskId(task.getId()).setRanks(isPlaced()).build());

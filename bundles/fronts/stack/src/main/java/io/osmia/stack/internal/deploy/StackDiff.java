@@ -3,6 +3,7 @@ package io.osmia.stack.internal.deploy;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.text.Amount;
 import io.osmia.client.trial.PayloadKind;
 import io.osmia.client.trial.Trial;
 import io.osmia.model.PolicyTexts;
@@ -248,12 +249,14 @@ public final class StackDiff {
             List<PolicyFinding> found = response.get().getFindingsList();
             found.forEach(finding -> report(position.apply(change, finding), change, finding, findings));
             String refusal = response.get().getRefusal();
+            RefusalCode code = RefusalReason.of(response.get()).code();
             if (refusal.isEmpty()) {
                 ids.put(change, response.get().getId());
             } else if (found.stream().noneMatch(PolicyFinding::getRefuses)
-                    && RefusalReason.of(response.get()).code() != RefusalCode.STALE_VERSION) {
+                    && code != RefusalCode.STALE_VERSION) {
                 findings.add(new StackException((change.origin().isEmpty() ? "" : change.origin() + ": ") + "cannot "
-                        + change + ": " + refusal));
+                        + change + ": " + refusal
+                        + (code == RefusalCode.TOO_LITTLE_MEMORY ? "; " + Amount.UNIT_ADVICE : "")));
             }
         }
     }

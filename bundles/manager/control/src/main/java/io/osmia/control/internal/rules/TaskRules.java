@@ -4,6 +4,7 @@ import com.google.protobuf.Any;
 import io.osmia.control.ConstraintRules;
 import io.osmia.control.Refusal;
 import io.osmia.model.ContainerTasks;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.GenericRuntimeSpec;
 import io.osmia.wire.swarmkit.Placement;
@@ -43,7 +44,8 @@ final class TaskRules {
                         "invalid cpu value " + cores(cpus) + ": Must be at least 0.001"),
                 () -> Refusal.when(
                         memory != 0 && memory < LEAST_MEMORY,
-                        "invalid memory value " + memory + ": Must be at least 4MiB"));
+                        "invalid memory value " + memory + ": Must be at least 4MiB")
+                        .map(refusal -> refusal.because(RefusalCode.TOO_LITTLE_MEMORY, "")));
     }
 
     /** Formats cores with the fewest digits that parse back to the number: 0.0005, 4.2e-08, -1e+06. */

@@ -1,0 +1,48 @@
+package io.osmia.shell.internal.command;
+
+import io.osmia.model.TaskFacts;
+import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds the task that a word of the user names (rule 10.1.4). */
+public final class TaskLookup {
+
+    private static final int NAMES_IN_MESSAGE = 3;
+
+    private TaskLookup() {}
+
+    /** The name of a service stands for its only task, even if the id of another task begins with that name. */
+    public static Task get(NodeConnection session, String given) {
+        Optional<Service> service =
+                given.isEmpty() || given.contains(".") ? Optional.empty() : session.client().services().named(given);
+        return service.map(found -> onlyTask(session, found)).orElseGet(() -> session.client().tasks().get(given));
+    }
+
+    private static Task onlyTask(NodeConnection session, Service service) {
+        List<Task> all = session.control().listTasks(ListTasksRequest.newBuilder()
+                .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(service.getId())).build())
+                .getTasksList();
+        boolean ended = all.stream().noneMatch(TaskFacts::isWanted);
+        List<Task> tasks =
+                all.stream().filter(task -> ended || TaskFacts.isWanted(task)).sorted(TaskFacts.BY_SLOT).toList();
+        String name = service.getSpec().getAnnotations().getName();
+        if (tasks.isEmpty()) {
+            throw Failure.refused("service " + name + " has no task; see 'osmia service ls'");
+        }
+        Slots slots = new Slots(session);
+        NodeNames nodes = NodeNames.ask(session);
+        List<String> names =
+                tasks.stream().map(task -> slots.name(task, nodes.get(task.getNodeId()))).distinct().toList();
+        if (names.size() > 1) {
+            throw Failure.refused("service " + name + " has " + names.size() + " tasks; name one of them: "
+                    + names.stream().limit(NAMES_IN_MESSAGE).collect(Collectors.joining(", "))
+                    + (names.size() > NAMES_IN_MESSAGE ? ", ..." : ""));
+        }
+        // During an update, the slot also has the successor of the running task.
+        return tasks.stream().filter(TaskFacts::isRunning).findFirst().orElse(tasks.getFirst());
+    }
+}
