@@ -56,7 +56,7 @@ class CrashLoopIT {
                       Effect on service shop_web: The update is paused .update-paused.*service rollback shop_web'
                       Effect on stack shop: The deployment by .* has failed .deployment-failed.*
                     """);
-            System.out.println(operator.runs("status") + operator.runs("task why shop_web"));
+
             List<Concern> problems = ProblemsGrpc.newBlockingStub(operator.manager().channel())
                     .listProblems(ListProblemsRequest.getDefaultInstance()).getProblemsList();
             assertThat(problems).extracting(Concern::getCode).contains("tasks-failing", "update-paused",
