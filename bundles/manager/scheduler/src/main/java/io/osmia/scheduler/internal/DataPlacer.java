@@ -32,7 +32,7 @@ record DataPlacer(DataRound data, DataFit fit, BiFunction<Task, String, Optional
             switch (answer.placement()) {
                 case Anywhere anywhere -> free.computeIfAbsent(anywhere, _ -> new ArrayList<>()).add(answer.task());
                 case OnNode home -> confirm.apply(answer.task(), home.nodeId()).ifPresent(decisions::add);
-                case Wait wait -> decisions.addAll(Placer.refuse(List.of(answer.task()), wait.reason()));
+                case Wait wait -> decisions.addAll(TaskStatuses.noNode(List.of(answer.task()), wait.reason(), false));
             }
         }
         free.forEach((anywhere, rest) -> decisions.addAll(placeFreely(rest, anywhere.exclusions())));

@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.data.DataAssignment;
+import io.osmia.model.TaskFacts;
 import io.osmia.model.VolumeWait;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
 import io.osmia.scheduler.internal.preemption.Room;
@@ -61,7 +62,7 @@ sealed interface Decision {
     private static boolean waits(Task task, Task decided) {
         boolean pending = task.getStatus().getState() == TaskState.PENDING;
         boolean samePlace = task.getNodeId().isEmpty() || task.getNodeId().equals(decided.getNodeId());
-        return pending && samePlace && TaskStatuses.wanted(task) == TaskStatuses.wanted(decided);
+        return pending && samePlace && TaskFacts.isWanted(task) == TaskFacts.isWanted(decided);
     }
 
     /** The decision in a few words, with the ids that it concerns, for a line in the log. */

@@ -46,6 +46,11 @@ record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strateg
         return new Group(some, service, strategy, forPlugins(some, service), underlay);
     }
 
+    /** The tasks that are left when so many have a node. Tasks are placed in order. */
+    List<Task> after(int placed) {
+        return tasks.subList(placed, tasks.size());
+    }
+
     /** The group with another strategy. */
     Group with(StrategyChoice other) {
         return new Group(tasks, service, other, forPlugins, underlay);

@@ -51,10 +51,14 @@ record GroupOutcome(
         return new GroupOutcome(serviceId, serviceName, strategy, List.copyOf(byTask.values()), dropped, again);
     }
 
-    /** The outcome for a group that waits for a measurement. */
-    static GroupOutcome postponed(Group group) {
-        return new GroupOutcome(group.serviceId(), group.serviceName(), Strategies.BUILT_IN, List.of(), List.of(),
-                false);
+    /** The outcome with these decisions before its own. */
+    GroupOutcome after(List<Decision> earlier) {
+        List<Decision> all = Stream.concat(earlier.stream(), decisions.stream()).toList();
+        return new GroupOutcome(serviceId, serviceName, strategy, all, dropped, again);
+    }
+
+    static GroupOutcome of(Group group, Strategies.Ready strategy, List<Decision> decisions, List<Task> dropped) {
+        return new GroupOutcome(group.serviceId(), group.serviceName(), strategy, decisions, dropped, false);
     }
 
     /** The outcome for a group whose placement a plugin's fault has ended. */

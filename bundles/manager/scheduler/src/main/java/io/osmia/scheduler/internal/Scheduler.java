@@ -4,6 +4,7 @@ import io.osmia.containment.Attempts;
 import io.osmia.containment.Containment;
 import io.osmia.data.DataScheduling;
 import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
@@ -86,7 +87,7 @@ public final class Scheduler implements Reconciler {
 
     /** False in a dry run, which logs no placements and has to come to an end. */
     private final boolean live;
-    private final Placer placer;
+    private final Round.Setup setup;
     private Accounting accounting = new Accounting();
     private TentativePlacement tentative = accounting.tentative();
     private Instant notBefore = Instant.EPOCH;
@@ -128,7 +129,7 @@ public final class Scheduler implements Reconciler {
         PluginCalls calls =
                 new PluginCalls(containment, plugins, attempts, "'osmia plugin ls --all' says why", loads);
         this.faults = calls.faults();
-        this.placer = new Placer(failures, calls, time, former, priorities);
+        this.setup = new Round.Setup(failures, calls, time, former, priorities);
     }
 
     @Override
@@ -150,7 +151,7 @@ public final class Scheduler implements Reconciler {
         view.find(Table.NODES, By.ALL).forEach(accounting::put);
         for (Task task : view.find(Table.TASKS, By.ALL)) {
             // rule 4.1.1
-            boolean stale = task.getStatus().getState() == TaskState.PENDING && !TaskStatuses.wanted(task);
+            boolean stale = task.getStatus().getState() == TaskState.PENDING && !TaskFacts.isWanted(task);
             if (!stale && !Rejections.isOver(task)) {
                 fold(task, now);
             }
@@ -279,7 +280,7 @@ public final class Scheduler implements Reconciler {
         @Nullable Task former = accounting.get(task.getId());
         if (former != null) {
             failures.ended(former.getNodeId(), task, now);
-            if (!awaitsReplacement && priorities.outranksAny(task) && TaskStatuses.wanted(task)
+            if (!awaitsReplacement && priorities.outranksAny(task) && TaskFacts.isWanted(task)
                     && !(queue.isEmpty() && preassigned.isEmpty())) {
                 awaitsReplacement = true;
                 notBefore = now.plus(REPLACEMENT_TIME);
@@ -334,19 +335,18 @@ public final class Scheduler implements Reconciler {
         notBefore = queue.anyDue() ? now : now.plus(SPACING);
         SortedSet<Integer> levels = new TreeSet<>(groups.keySet());
         levels.addAll(withNodes.keySet());
-        placer.begin(view, tentative);
+        Placer placer = new Placer(new Round(setup, view, tentative, now));
         for (int priority : levels.reversed()) {
-            decisions.addAll(confirm(view, withNodes.getOrDefault(priority, List.of()), now));
-            place(view, groups.getOrDefault(priority, List.of()), now);
+            decisions.addAll(confirm(placer, withNodes.getOrDefault(priority, List.of())));
+            place(placer, groups.getOrDefault(priority, List.of()));
         }
-        placer.end();
         List<Edit> edits = new ArrayList<>(DecisionBatch.edits(decisions));
         edits.addAll(labels.takeEdits());
         return Result.of(edits);
     }
 
-    private void place(View view, List<List<Task>> groups, Instant now) {
-        List<GroupOutcome> outcomes = placer.place(view, tentative, groups, now);
+    private void place(Placer placer, List<List<Task>> groups) {
+        List<GroupOutcome> outcomes = placer.place(groups);
         for (int i = 0; i < groups.size(); i++) {
             decisions.addAll(outcomes.get(i).decisions());
             settle(outcomes.get(i), groups.get(i));
@@ -366,8 +366,8 @@ public final class Scheduler implements Reconciler {
     }
 
     /** Tasks that have their node already come first within their priority (rule 4.1.3). */
-    private List<Decision> confirm(View view, List<Task> due, Instant now) {
-        List<Placer.Confirmation> confirmations = placer.confirm(view, tentative, due, now);
+    private List<Decision> confirm(Placer placer, List<Task> due) {
+        List<Placer.Confirmation> confirmations = placer.confirm(due);
         List<Decision> confirmed = new ArrayList<>();
         for (int i = 0; i < due.size(); i++) {
             confirmations.get(i).decision().ifPresent(confirmed::add);

@@ -40,7 +40,7 @@ final class ShadowPlacer {
     private final ShadowRecord decisions;
     private final PluginCalls plugins;
     private final Supplier<Instant> time;
-    private final Placer placer;
+    private final Round.Setup setup;
 
     /**
      * @param decisions gets the results
@@ -50,7 +50,7 @@ final class ShadowPlacer {
         this.decisions = decisions;
         this.plugins = plugins;
         this.time = time;
-        this.placer = new Placer(failures, plugins, time, FormerNodes.NONE, new Priorities());
+        this.setup = new Round.Setup(failures, plugins, time, FormerNodes.NONE, new Priorities());
     }
 
     /** Applies a change of a task, node or service. */
@@ -104,7 +104,7 @@ final class ShadowPlacer {
             decisions.failed(pair, obstacle.get());
             return;
         }
-        GroupOutcome outcome = placer.place(view, tentative, shadowed, now);
+        GroupOutcome outcome = new Placer(new Round(setup, view, tentative, now)).place(shadowed);
         tentative.undo();
         if (outcome.again()) {
             decisions.failed(pair, obstacle(shadowed).orElse("a plugin failed, see the log of this manager"));

@@ -6,24 +6,21 @@ import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.FormerNodes;
-import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Ranking;
 import io.osmia.scheduler.internal.cluster.Shortlist;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.plugin.GuardedRank;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Narrows the nodes for a group with the kept rankings of a single strategy. */
-record Shortlists(FailureMemory failures, Supplier<Instant> time, FormerNodes former) {
+record Shortlists(Round.Setup setup) {
 
     /** The strategy number of the built-in order in rankings; installed strategies use their service id. */
     private static final long BUILT_IN = -1;
@@ -40,15 +37,15 @@ record Shortlists(FailureMemory failures, Supplier<Instant> time, FormerNodes fo
             CallTracker tracker) {
         @Nullable ToLongFunction<Candidate> rank = strategy == null
                 ? Candidate::activeTasks
-                : GuardedRank.of(strategy, tracker, time).orElse(null);
+                : GuardedRank.of(strategy, tracker, setup.time()).orElse(null);
         // A shortlist breaks ties by node id, so it could leave out a former node.
-        if (rank == null || !former.equals(FormerNodes.NONE)) {
+        if (rank == null || !setup.former().equals(FormerNodes.NONE)) {
             return tentative.nodes();
         }
         long number = strategy == null ? BUILT_IN : strategy.serviceId();
         boolean byRoom = strategy != null && strategy.plugin() instanceof PackingStrategy;
         Shortlist shortlist = pipeline.shortlist(group.sample(), group.tasks().size());
-        Set<NodeState> failed = group.failed(tentative, failures);
+        Set<NodeState> failed = group.failed(tentative, setup.failures());
         Set<NodeState> hosts = tentative.hosts(group.serviceId());
         // With preferences the list must include every node of the service, to count the tasks of each branch.
         if (hosts.size() > FEW && shortlist.preferences().isEmpty()) {

@@ -5,6 +5,7 @@ import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
+import java.util.List;
 import java.util.Optional;
 
 /** Builds the task states that the scheduler writes (rule 2.3). The time stamp is set when they are written. */
@@ -14,11 +15,6 @@ final class TaskStatuses {
     static final String CONFIRMED = "scheduler confirmed task can run on preassigned node";
 
     private TaskStatuses() {}
-
-    /** Whether the task's desired state lets it run. */
-    static boolean wanted(Task task) {
-        return task.getDesiredState().getNumber() <= TaskState.COMPLETE.getNumber();
-    }
 
     /** The task on its node, with the generic resources it gets there (rule 4.5.4). */
     static Task assigned(Task task, NodeState node, String message) {
@@ -40,12 +36,21 @@ final class TaskStatuses {
                         task.toBuilder().setStatus(VolumeWait.set(status, error, volumeWait)).build()));
     }
 
-    /** The task in state SHUTDOWN, for a pending task that is no longer wanted. */
-    static Task retired(Task task) {
-        return task.toBuilder()
-                .setStatus(task.getStatus().toBuilder()
-                        .setState(TaskState.SHUTDOWN)
-                        .clearErr())
-                .build();
+    /** The refusals for tasks that fit on no node. */
+    static List<Decision> noNode(List<Task> tasks, String explanation, boolean volumeWait) {
+        String error = "no suitable node" + (explanation.isEmpty() ? "" : " (" + explanation + ")");
+        return tasks.stream().flatMap(task -> refusal(task, error, volumeWait).stream()).toList();
+    }
+
+    /** Adds the first reason why tasks of a lower priority did not give way. */
+    static String withVeto(String explanation, List<String> vetoes) {
+        return vetoes.isEmpty() ? explanation : explanation + "; " + vetoes.getFirst();
+    }
+
+    /** The decision to shut down a pending task that is no longer wanted. */
+    static Decision retirement(Task task) {
+        return new Decision.Retire(task.toBuilder()
+                .setStatus(task.getStatus().toBuilder().setState(TaskState.SHUTDOWN).clearErr())
+                .build());
     }
 }

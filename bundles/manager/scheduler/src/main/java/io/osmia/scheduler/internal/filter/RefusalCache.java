@@ -18,12 +18,6 @@ public final class RefusalCache {
     private long changes;
     private @Nullable Boolean unusableDisk;
 
-    /** Forgets everything: plugins may have changed. */
-    public void clear() {
-        reasons.clear();
-        unusableDisk = null;
-    }
-
     /** Whether the disk of any node is nearly full. */
     public boolean hasUnusableDisk(TentativePlacement tentative) {
         if (unusableDisk == null) {
