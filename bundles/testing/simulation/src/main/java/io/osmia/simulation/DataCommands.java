@@ -97,8 +97,8 @@ final class DataCommands {
         return lastError;
     }
 
-    Optional<Agent> machine(String id) {
-        return cluster.agents().stream().filter(agent -> agent.id().equals(id)).findFirst();
+    Optional<Machine> machine(String id) {
+        return cluster.machines().stream().filter(machine -> machine.id().equals(id)).findFirst();
     }
 
     private void control(VolumeSlot slot, Consumer<SlotControl> change) {
@@ -140,7 +140,7 @@ final class DataCommands {
         SlotVolumes present = slot.read(cluster.view());
         if (present.getOperation().getStep() != Step.ENDED) {
             write(tx -> new SlotEdits(tx, slot).end(present, "it was cancelled"));
-        } else if (machine(SlotRelease.wayBack(cluster.view(), slot)).orElse(null) instanceof Agent former) {
+        } else if (machine(SlotRelease.wayBack(cluster.view(), slot)).orElse(null) instanceof Machine former) {
             write(tx -> new SlotRelease(tx, slot).goBack());
             SortedSet<String> own = meantVolumes(present);
             SortedSet<String> volumes = new TreeSet<>(own);
@@ -168,7 +168,7 @@ final class DataCommands {
         StoreAccess access = new StoreAccess(cluster.store(), term, cluster.clock(), cluster.ids());
         new StaleCopies(access, (node, order) -> {
             transmit(node, term);
-            String output = carryOut(cluster.agent(node), order.build());
+            String output = carryOut(cluster.machine(node), order.build());
             transmit(node, term);
             return output;
         }, slot).discard();
@@ -183,7 +183,7 @@ final class DataCommands {
         }
     }
 
-    private String carryOut(Agent machine, VolumeOrder order) {
+    private String carryOut(Machine machine, VolumeOrder order) {
         Disk disk = machine.disk.in(order.getEngine());
         String volume = order.getVolume();
         if (order.getUnused() && machine.workloads().stream()
@@ -204,7 +204,7 @@ final class DataCommands {
 
     /** A restore takes the slots of nodes that are away to one other node. */
     private void beginStack(String stack, VolumeOperation.Builder operation) {
-        String other = cluster.chance().of(List.copyOf(cluster.agents())).id();
+        String other = cluster.chance().of(List.copyOf(cluster.machines())).id();
         Map<VolumeSlot, String> targets = new LinkedHashMap<>();
         for (VolumeSlot slot : VolumeSlot.ofStack(cluster.view(), cluster.view(), stack)) {
             String home = slot.read(cluster.view()).getNodeId();
@@ -305,12 +305,12 @@ final class DataCommands {
     }
 
     private boolean isReachable(String node) {
-        return machine(node).filter(Agent::isReachable).isPresent();
+        return machine(node).filter(Machine::isReachable).isPresent();
     }
 
     /** By the names of the operation's data, the engine that its orders name. */
     private Map<String, Disk> sources(SlotVolumes begun) {
-        Disk disk = cluster.agent(begun.getOperation().getSourceNodeId()).disk;
+        Disk disk = cluster.machine(begun.getOperation().getSourceNodeId()).disk;
         Map<String, Disk> sources = new TreeMap<>();
         begun.getOperation().getVolumesList().forEach(volume -> sources.put(volume, disk));
         DataGroup.of(cluster.view(), begun).copies()
@@ -320,7 +320,7 @@ final class DataCommands {
 
     /** The engine that the leader knows as that of the node. */
     private Disk disk(String node) {
-        return cluster.agent(node).disk.in(ReportedVolumes.engine(cluster.view(), node));
+        return cluster.machine(node).disk.in(ReportedVolumes.engine(cluster.view(), node));
     }
 
     private void move(SlotVolumes begun) {

@@ -90,8 +90,8 @@ final class DataOperator {
         }
         Task task = chance.of(writers);
         String slot = TaskFacts.name(task, "");
-        Agent any = anyMachine();
-        Agent own = commands.machine(task.getNodeId()).orElse(any);
+        Machine any = anyMachine();
+        Machine own = commands.machine(task.getNodeId()).orElse(any);
         users.attempt(() -> {
             switch (chance.below(16)) {
                 case 0, 1, 2 -> commands.run("move " + slot + " " + any.id());
@@ -135,7 +135,7 @@ final class DataOperator {
 
     /** A single container mounts a volume that its node has. */
     void runContainer() {
-        Agent machine = anyMachine();
+        Machine machine = anyMachine();
         List<String> volumes = machine.disk.present().stream().filter(name -> !NamedVolumes.isFolder(name)).toList();
         if (!volumes.isEmpty() && machine.isReachable() && machine.disk.reported.containsAll(volumes)) {
             String volume = chance.of(volumes);
@@ -147,8 +147,8 @@ final class DataOperator {
         }
     }
 
-    private Agent anyMachine() {
-        return chance.of(List.copyOf(cluster.agents()));
+    private Machine anyMachine() {
+        return chance.of(List.copyOf(cluster.machines()));
     }
 
     private List<String> someServices() {
@@ -172,13 +172,13 @@ final class DataOperator {
     }
 
     /** Reboots the machine without a volume that one of its workloads writes. */
-    void rebootWithout(Agent machine, String volume) {
+    void rebootWithout(Machine machine, String volume) {
         Task writer = machine.workloads().stream().filter(task -> Disk.written(task).contains(volume)).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("nothing writes " + volume + " on " + machine.id()));
         delete(machine, writer.getSlot(), volume);
     }
 
-    private void delete(Agent machine, long slot, String volume) {
+    private void delete(Machine machine, long slot, String volume) {
         List<Task> tasks = cluster.view().find(Table.TASKS, By.node(machine.id())).stream()
                 .filter(task -> WriteOracle.isWanted(cluster, task) && Disk.written(task).contains(volume)).toList();
         boolean established =
@@ -194,7 +194,7 @@ final class DataOperator {
     }
 
     /** Whether the task and its successor write data that count, in the machine's present engine. */
-    private boolean keeps(Agent machine, Task task, String volume) {
+    private boolean keeps(Machine machine, Task task, String volume) {
         Service service = Objects.requireNonNull(cluster.view().get(Table.SERVICES, task.getServiceId()));
         return WriteOracle.policy(cluster, service.getSpec()) != VolumePolicy.DISPOSABLE
                 && WriteOracle.wouldWrite(service, task.getSlot(), volume) && machine.tasks().contains(task.getId())
@@ -202,8 +202,8 @@ final class DataOperator {
     }
 
     /** The new node is the old machine, or has an empty disk. */
-    private void replaceMachine(Agent old) {
-        Agent next = cluster.agent("n" + ++serial);
+    private void replaceMachine(Machine old) {
+        Machine next = cluster.machine("n" + ++serial);
         users.removeNode(old.id());
         if (!old.disk.engine.isEmpty()) {
             next.useEngine(old.disk.engine);
@@ -304,7 +304,7 @@ final class DataOperator {
             START_ADVICE.matcher(message).results().forEach(match -> attempt(match.group(1)));
             RESTART_ADVICE.matcher(message).results().forEach(match -> restart(match.group(1)));
             ENGINE_ADVICE.matcher(message).results().filter(_ -> chance.in(4))
-                    .forEach(match -> cluster.agent(match.group(1)).useEngine(match.group(2)));
+                    .forEach(match -> cluster.machine(match.group(1)).useEngine(match.group(2)));
             if (late && lines.isEmpty() && message.contains("osmia.volumes=disposable")) {
                 users.set(id(service), "volume-policy=disposable");
             }

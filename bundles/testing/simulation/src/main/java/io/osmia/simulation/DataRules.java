@@ -40,7 +40,7 @@ final class DataRules {
         return givenUp.contains(task.getId());
     }
 
-    void started(SimulatedCluster cluster, Agent machine, Task task) {
+    void started(SimulatedCluster cluster, Machine machine, Task task) {
         for (String volume : Disk.written(task)) {
             oneWriter(machine, task, volume);
             machine.diskOf(task).write(volume, Disk.file(task, volume), cluster.now());
@@ -53,7 +53,7 @@ final class DataRules {
         oracle.started(cluster, machine, task);
     }
 
-    private void oneWriter(Agent machine, Task task, String volume) {
+    private void oneWriter(Machine machine, Task task, String volume) {
         for (Task other : machine.workloads()) {
             if (!other.getId().equals(task.getId()) && Disk.written(other).contains(volume)
                     && TaskFacts.name(other, "").equals(TaskFacts.name(task, ""))) {
@@ -65,7 +65,7 @@ final class DataRules {
     }
 
     private void oneCopy(SimulatedCluster cluster, Task task, String volume) {
-        for (Task other : cluster.agents().stream().flatMap(agent -> agent.workloads().stream()).toList()) {
+        for (Task other : cluster.machines().stream().flatMap(machine -> machine.workloads().stream()).toList()) {
             if (!other.getServiceId().equals(task.getServiceId()) && !other.getNodeId().equals(task.getNodeId())
                     && (Disk.written(task).contains(volume) || Disk.written(other).contains(volume))
                     && Disk.names(other).contains(volume) && sharesData(cluster, task) && sharesData(cluster, other)) {

@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 final class Engine {
 
     private final SimulatedCluster cluster;
-    private final Agent machine;
+    private final Machine machine;
 
     /** By the id of the task, as the node had it when it created the container. */
     private final SortedMap<String, EngineContainer> containers = new TreeMap<>();
@@ -35,7 +35,7 @@ final class Engine {
 
     private boolean refusing;
 
-    Engine(SimulatedCluster cluster, Agent machine, BiConsumer<Task, List<Task>> onCreation) {
+    Engine(SimulatedCluster cluster, Machine machine, BiConsumer<Task, List<Task>> onCreation) {
         this.cluster = cluster;
         this.machine = machine;
         this.onCreation = onCreation;

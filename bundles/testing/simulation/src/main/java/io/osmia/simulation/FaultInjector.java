@@ -29,7 +29,7 @@ final class FaultInjector {
     }
 
     String anyNode() {
-        return chance.of(List.copyOf(cluster.agents())).id();
+        return chance.of(List.copyOf(cluster.machines())).id();
     }
 
     /**
@@ -41,7 +41,7 @@ final class FaultInjector {
         NodeRole role = chance.of(List.of(NodeRole.MANAGER, NodeRole.WORKER));
         cluster.history().add("node %s becomes a %s", node, role);
         users.role(node, role);
-        cluster.agent(node).describe(same -> same);
+        cluster.machine(node).describe(same -> same);
         if (role == NodeRole.WORKER && chance.in(2)) {
             leader();
         }
@@ -62,24 +62,24 @@ final class FaultInjector {
     }
 
     void machine() {
-        Agent agent = cluster.agent(anyNode());
+        Machine machine = cluster.machine(anyNode());
         switch (chance.below(5)) {
             case 0 -> {
-                cluster.history().add("the agent of %s is killed", agent.id());
-                agent.kill();
+                cluster.history().add("the agent of %s is killed", machine.id());
+                machine.kill();
             }
             case 1 -> {
-                cluster.history().add("the machine %s fails", agent.id());
-                agent.killMachine();
+                cluster.history().add("the machine %s fails", machine.id());
+                machine.killMachine();
             }
             case 2 -> {
-                cluster.history().add("%s is cut off", agent.id());
-                agent.cutOff(true);
+                cluster.history().add("%s is cut off", machine.id());
+                machine.cutOff(true);
             }
             default -> {
-                cluster.history().add("%s is well", agent.id());
-                agent.cutOff(false);
-                agent.start();
+                cluster.history().add("%s is well", machine.id());
+                machine.cutOff(false);
+                machine.start();
             }
         }
     }
@@ -95,7 +95,7 @@ final class FaultInjector {
 
     void workload() {
         cluster.history().add("a workload dies");
-        cluster.agent(anyNode()).killWorkload();
+        cluster.machine(anyNode()).killWorkload();
     }
 
     /** Ends all faults: machines and network work, and all nodes accept tasks. */
@@ -111,41 +111,42 @@ final class FaultInjector {
     void heal() {
         cluster.history().add("the trouble ends");
         cluster.faults(Faults.NONE);
-        cluster.agents().forEach(agent -> {
-            agent.cutOff(false);
-            agent.start();
+        cluster.machines().forEach(machine -> {
+            machine.cutOff(false);
+            machine.start();
         });
     }
 
     void activateNodes() {
-        cluster.agents().forEach(agent -> users.change(agent.id(), spec -> spec.setAvailability(Availability.ACTIVE)));
+        cluster.machines()
+                .forEach(machine -> users.change(machine.id(), spec -> spec.setAvailability(Availability.ACTIVE)));
     }
 
     /** Injects one more fault, possibly with a crash of the leader. The cluster has to recover without users. */
     void once() {
-        Agent agent = cluster.agent(anyNode());
+        Machine machine = cluster.machine(anyNode());
         cluster.faults(new Faults(2, 0, 3 + chance.below(50)));
         switch (chance.below(4)) {
             case 0 -> {
-                cluster.history().add("the machine %s starts anew", agent.id());
-                agent.killMachine();
+                cluster.history().add("the machine %s starts anew", machine.id());
+                machine.killMachine();
                 cluster.run(chance.millis(0, 30_000));
-                agent.start();
+                machine.start();
             }
             case 1 -> {
-                cluster.history().add("the agent of %s starts anew", agent.id());
-                agent.kill();
+                cluster.history().add("the agent of %s starts anew", machine.id());
+                machine.kill();
                 cluster.run(chance.millis(0, 30_000));
-                agent.start();
+                machine.start();
             }
             case 2 -> {
                 cluster.history().add("a workload dies");
-                agent.killWorkload();
+                machine.killWorkload();
             }
             default -> {
                 // The next leader has never had a session with this node.
-                cluster.history().add("the machine %s and the leader are lost for good", agent.id());
-                agent.killMachine();
+                cluster.history().add("the machine %s and the leader are lost for good", machine.id());
+                machine.killMachine();
                 cluster.leaderFails();
             }
         }

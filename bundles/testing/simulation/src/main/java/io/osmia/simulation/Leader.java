@@ -128,8 +128,8 @@ final class Leader implements AutoCloseable {
 
     void runDataTracker() {
         add("volume-homes", mortal, new DataTracker(term, (_, _) -> {},
-                node -> cluster.agents().stream().filter(agent -> agent.id().equals(node))
-                        .forEach(Agent::reportVolumes)));
+                node -> cluster.machines().stream().filter(machine -> machine.id().equals(node))
+                        .forEach(Machine::reportVolumes)));
     }
 
     private void measured() {

@@ -41,12 +41,12 @@ final class Load implements ClusterUsage {
 
     List<MachineLoad> machines() {
         List<MachineLoad> loads = new ArrayList<>();
-        for (Agent agent : cluster.agents()) {
+        for (Machine machine : cluster.machines()) {
             UsageReport.Builder report = UsageReport.newBuilder();
-            if (!silentNodes.contains(agent.id())) {
-                report.getMachineBuilder().setCpu(busyShares.getOrDefault(agent.id(), 0.0));
+            if (!silentNodes.contains(machine.id())) {
+                report.getMachineBuilder().setCpu(busyShares.getOrDefault(machine.id(), 0.0));
             }
-            MachineLoads.of(cluster.view(), agent.id(), report.build(), cluster.clock().now()).ifPresent(loads::add);
+            MachineLoads.of(cluster.view(), machine.id(), report.build(), cluster.clock().now()).ifPresent(loads::add);
         }
         return loads;
     }
@@ -63,7 +63,7 @@ final class Load implements ClusterUsage {
 
     @Override
     public Map<String, TaskUsage> measure(List<Task> tasks, Set<String> fresh) {
-        List<Task> running = cluster.agents().stream().flatMap(agent -> agent.workloads().stream()).toList();
+        List<Task> running = cluster.machines().stream().flatMap(machine -> machine.workloads().stream()).toList();
         Map<String, TaskUsage> measured = new TreeMap<>();
         for (Task task : tasks) {
             TaskUsage.Builder usage = TaskUsage.newBuilder().setTaskId(task.getId());

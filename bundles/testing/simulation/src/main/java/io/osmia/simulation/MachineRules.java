@@ -24,7 +24,7 @@ final class MachineRules {
 
     private MachineRules() {}
 
-    static void started(SimulatedCluster cluster, Agent machine, Task task) {
+    static void started(SimulatedCluster cluster, Machine machine, Task task) {
         List<Task> others = machine.workloads().stream().filter(other -> !isSame(other, task)).toList();
         String what = Rules.slot(task) + " " + Rules.id(task) + " on " + machine.id() + " beside "
                 + others.stream().map(other -> Rules.slot(other) + " " + Rules.id(other)).toList();
@@ -43,7 +43,7 @@ final class MachineRules {
             Rules.require(isBelowLimit(task, limited),
                     "a machine has no more replicas than allowed", what);
         }
-        List<Task> everywhere = cluster.agents().stream().flatMap(agent -> agent.workloads().stream()).toList();
+        List<Task> everywhere = cluster.machines().stream().flatMap(any -> any.workloads().stream()).toList();
         volumes(task).forEach(volume -> volume(cluster, volume, everywhere));
         addresses(cluster, everywhere);
     }

@@ -179,7 +179,7 @@ final class Outcome {
 
     private static void requireConverged(SimulatedCluster cluster) {
         View view = cluster.view();
-        long nodes = cluster.agents().stream().filter(Agent::running).count();
+        long nodes = cluster.machines().stream().filter(Machine::running).count();
         nodes(cluster);
         Set<String> wanted = new TreeSet<>();
         for (Service service : view.find(Table.SERVICES, By.ALL)) {
@@ -205,8 +205,8 @@ final class Outcome {
             }
             history(tasks);
         }
-        Set<String> real = cluster.agents().stream()
-                .flatMap(agent -> agent.workloads().stream())
+        Set<String> real = cluster.machines().stream()
+                .flatMap(machine -> machine.workloads().stream())
                 .map(Task::getId)
                 .collect(Collectors.toCollection(TreeSet::new));
         require(real.equals(wanted), "on the machines runs what is asked for", "wanted " + wanted + ", runs " + real);
@@ -241,14 +241,14 @@ final class Outcome {
 
     /** Checks rule 6.2.2 for nodes that have not connected to a new leader. */
     private static void nodes(SimulatedCluster cluster) {
-        for (Agent agent : cluster.agents()) {
-            Node node = cluster.view().get(Table.NODES, agent.id());
-            NodeStatus.State state = agent.running() ? NodeStatus.State.READY : NodeStatus.State.DOWN;
+        for (Machine machine : cluster.machines()) {
+            Node node = cluster.view().get(Table.NODES, machine.id());
+            NodeStatus.State state = machine.running() ? NodeStatus.State.READY : NodeStatus.State.DOWN;
             require(node != null && node.getStatus().getState() == state, "a node is READY or DOWN as its machine is",
-                    agent.id() + " is not " + state);
-            for (String task : agent.running() ? agent.tasks() : Set.<String>of()) {
+                    machine.id() + " is not " + state);
+            for (String task : machine.running() ? machine.tasks() : Set.<String>of()) {
                 require(cluster.view().get(Table.TASKS, task) != null, "a node forgets the tasks that are gone",
-                        agent.id() + " has " + task);
+                        machine.id() + " has " + task);
             }
         }
     }

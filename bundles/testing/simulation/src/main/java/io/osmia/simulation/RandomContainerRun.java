@@ -65,7 +65,7 @@ final class RandomContainerRun extends SeededRun {
     }
 
     private void join(String node) {
-        Agent machine = cluster.agent(node);
+        Machine machine = cluster.machine(node);
         machine.describe(description -> {
             description.getEngineBuilder().putLabels(ContainerTasks.ENGINE_LABEL, "docker")
                     .putLabels("osmia.executor.docker.images", ExecutorClaims.ANY_IMAGE)

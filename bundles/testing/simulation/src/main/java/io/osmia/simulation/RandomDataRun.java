@@ -34,7 +34,7 @@ final class RandomDataRun extends SeededRun {
 
     @Override
     void play() {
-        FaultInjector.NODES.forEach(node -> cluster.agent(node).useEngine("docker"));
+        FaultInjector.NODES.forEach(node -> cluster.machine(node).useEngine("docker"));
         FaultInjector.NODES.forEach(users::join);
         cluster.run(Duration.ofSeconds(3));
         operator.deploy("db", "stack=shop replicas=2 local-volume=db-{{.Task.Slot}} "
@@ -79,7 +79,7 @@ final class RandomDataRun extends SeededRun {
             case 2 -> users.set(service, "replicas=" + chance.below(3));
             case 20 ->
                 users.set(operator.id("db"), oneOf("volume-policy=stay", "constraint=node.id!=" + injector.anyNode()));
-            case 21 -> cluster.agent(injector.anyNode()).useEngine(oneOf("docker", "podman", "podman"));
+            case 21 -> cluster.machine(injector.anyNode()).useEngine(oneOf("docker", "podman", "podman"));
             case 22 -> changePolicy();
             case 23 -> operator.restart("job");
             case 24 -> operator.attempt(oneOf("backup shop", "restore shop"));

@@ -21,7 +21,7 @@ sealed class RandomMixedRun extends SeededRun permits RandomStopRun {
     @Override
     void play() {
         for (String node : List.of("a", "b", "c")) {
-            cluster.agent(node).describe(machine -> Settings.set(machine, List.of("memory=4g")));
+            cluster.machine(node).describe(machine -> Settings.set(machine, List.of("memory=4g")));
             users.join(node);
         }
         users.network("ingress", true);

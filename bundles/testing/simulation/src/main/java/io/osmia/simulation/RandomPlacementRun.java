@@ -55,12 +55,13 @@ final class RandomPlacementRun extends SeededRun {
         Outcome.await(cluster);
         injector.once();
         // A lost node keeps its volumes until it is removed.
-        cluster.agents().stream().filter(agent -> !agent.running()).map(Agent::id).toList().forEach(users::removeNode);
+        cluster.machines().stream().filter(machine -> !machine.running()).map(Machine::id).toList()
+                .forEach(users::removeNode);
         Outcome.await(cluster);
     }
 
     private void join(String node) {
-        cluster.agent(node).describe(machine -> Settings.set(machine, MACHINE)
+        cluster.machine(node).describe(machine -> Settings.set(machine, MACHINE)
                 .addCsiInfo(NodeCSIInfo.newBuilder().setPluginName(Storage.DRIVER).setNodeId(node)));
         users.join(node);
     }

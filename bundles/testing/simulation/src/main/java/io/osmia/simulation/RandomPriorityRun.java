@@ -59,7 +59,7 @@ final class RandomPriorityRun extends SeededRun {
 
     private void describeMachines(String... resources) {
         FaultInjector.NODES
-                .forEach(node -> cluster.agent(node).describe(machine -> Settings.set(machine, List.of(resources))));
+                .forEach(node -> cluster.machine(node).describe(machine -> Settings.set(machine, List.of(resources))));
     }
 
     private String anyPriority() {

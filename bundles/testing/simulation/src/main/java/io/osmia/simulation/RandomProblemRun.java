@@ -88,7 +88,7 @@ final class RandomProblemRun extends SeededRun {
 
     @Override
     void step() {
-        Agent machine = cluster.agent(chance.of(FaultInjector.NODES));
+        Machine machine = cluster.machine(chance.of(FaultInjector.NODES));
         switch (chance.below(14)) {
             case 0 -> {
                 replicas = 1 + chance.below(4);
@@ -102,11 +102,11 @@ final class RandomProblemRun extends SeededRun {
             case 5 -> end("db", chance.below(2));
             case 6 -> end("agent", chance.below(2));
             case 7 -> crashSlowly();
-            case 8 -> breakMachine(machine, "fails", Agent::killMachine);
+            case 8 -> breakMachine(machine, "fails", Machine::killMachine);
             case 9 -> breakMachine(machine, "is drained",
                     _ -> users.change(machine.id(), spec -> spec.setAvailability(NodeSpec.Availability.DRAIN)));
-            case 10 -> breakMachine(machine, "has a frozen engine", Agent::freezeEngine);
-            case 11 -> breakMachine(machine, "loses its engine", Agent::stopEngine);
+            case 10 -> breakMachine(machine, "has a frozen engine", Machine::freezeEngine);
+            case 11 -> breakMachine(machine, "loses its engine", Machine::stopEngine);
             default -> restore(machine);
         }
     }
@@ -116,14 +116,14 @@ final class RandomProblemRun extends SeededRun {
         users.set(service, setting);
     }
 
-    private void breakMachine(Agent machine, String what, Consumer<Agent> fault) {
+    private void breakMachine(Machine machine, String what, Consumer<Machine> fault) {
         cluster.history().add("%s %s", machine.id(), what);
         hit.addAll(SERVICES);
         hit.add(JOB);
         fault.accept(machine);
     }
 
-    private void restore(Agent machine) {
+    private void restore(Machine machine) {
         cluster.history().add("%s is restored", machine.id());
         machine.start();
         machine.startEngine();
@@ -135,7 +135,7 @@ final class RandomProblemRun extends SeededRun {
         cluster.history().add("a workload of %s ends with %d", service, exitCode);
         hit.add(service);
         Optional<Task> first = workloads(service).min(TaskFacts.BY_SLOT);
-        first.ifPresent(task -> cluster.agent(task.getNodeId()).runningTasks(Rules.slot(task))
+        first.ifPresent(task -> cluster.machine(task.getNodeId()).runningTasks(Rules.slot(task))
                 .forEach(running -> running.end(exitCode)));
         return first;
     }
@@ -152,7 +152,7 @@ final class RandomProblemRun extends SeededRun {
     }
 
     private void repair() {
-        cluster.agents().forEach(this::restore);
+        cluster.machines().forEach(this::restore);
         SERVICES.forEach(service -> users.set(service, "image=steady-last", "constraint=", "restart=any",
                 "on-failure=continue"));
         users.set(JOB, "image=finishing", "overlap=replace");
@@ -189,14 +189,14 @@ final class RandomProblemRun extends SeededRun {
             case "agent" -> Math.max(1,
                     cluster.view().find(Table.NODES, By.ALL).stream()
                             .filter(node -> node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
-                                    && cluster.agent(node.getId()).running())
+                                    && cluster.machine(node.getId()).running())
                             .count());
             default -> 1;
         };
     }
 
     private Stream<Task> workloads(String service) {
-        return cluster.agents().stream().flatMap(agent -> agent.workloads().stream())
+        return cluster.machines().stream().flatMap(machine -> machine.workloads().stream())
                 .filter(task -> task.getServiceId().equals(service));
     }
 

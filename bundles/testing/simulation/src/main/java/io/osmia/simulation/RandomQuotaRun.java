@@ -22,7 +22,7 @@ final class RandomQuotaRun extends SeededRun {
     @Override
     void play() {
         for (String node : List.of("a", "b")) {
-            cluster.agent(node).describe(machine -> Settings.set(machine, List.of("memory=64g")));
+            cluster.machine(node).describe(machine -> Settings.set(machine, List.of("memory=64g")));
             users.join(node);
         }
         users.team(TEAM);

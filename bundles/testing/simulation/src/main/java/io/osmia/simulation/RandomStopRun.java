@@ -33,7 +33,7 @@ final class RandomStopRun extends RandomMixedRun {
     }
 
     private Optional<SimulatedTask> anyTask() {
-        List<SimulatedTask> tasks = cluster.agent(injector.anyNode()).runningTasks();
+        List<SimulatedTask> tasks = cluster.machine(injector.anyNode()).runningTasks();
         return tasks.isEmpty() ? Optional.empty() : Optional.of(chance.of(tasks));
     }
 

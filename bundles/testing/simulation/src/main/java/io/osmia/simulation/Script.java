@@ -144,12 +144,12 @@ public final class Script {
                     .forEach(network -> users.network(network, network.equals("ingress")));
             case "project" -> users.projectFolder(name, more.getFirst());
             case "node" -> node(name, more);
-            case "machine" -> machine(cluster.agent(name), more);
-            case "agent" -> fate(more, () -> cluster.agent(name).kill(), () -> cluster.agent(name).start());
+            case "machine" -> machine(cluster.machine(name), more);
+            case "agent" -> fate(more, () -> cluster.machine(name).kill(), () -> cluster.machine(name).start());
             case "engine" ->
-                fate(more, () -> cluster.agent(name).stopEngine(), () -> cluster.agent(name).startEngine());
+                fate(more, () -> cluster.machine(name).stopEngine(), () -> cluster.machine(name).startEngine());
             case "network" -> fate(
-                    more, () -> cluster.agent(name).cutOff(true), () -> cluster.agent(name).cutOff(false));
+                    more, () -> cluster.machine(name).cutOff(true), () -> cluster.machine(name).cutOff(false));
             case "service" -> users.create(
                     name, more.contains("global"), spec -> Settings.set(Settings.usual(spec), more));
             case "update" -> users.update(name, spec -> Settings.set(spec, more));
@@ -158,10 +158,10 @@ public final class Script {
             case "move", "restore", "release", "return", "discard", "backup", "restart", "stop", "start" ->
                 data.run(String.join(" ", words));
             case "write" -> {
-                cluster.agent(more.getFirst()).disk.volume(name).add("by hand");
-                cluster.agent(more.getFirst()).reportVolumes();
+                cluster.machine(more.getFirst()).disk.volume(name).add("by hand");
+                cluster.machine(more.getFirst()).reportVolumes();
             }
-            case "delete" -> cluster.agent(more.getFirst()).disk.delete(name);
+            case "delete" -> cluster.machine(more.getFirst()).disk.delete(name);
             case "run" -> users.run(name);
             case "rebalance" -> users.rebalance(name.isEmpty() ? List.of() : List.of(name),
                     more.isEmpty() ? 0 : Long.parseLong(more.getFirst().replace("max-moves=", "")));
@@ -201,15 +201,15 @@ public final class Script {
         (more.equals(List.of("fails")) ? fails : otherwise).run();
     }
 
-    private void machine(Agent agent, List<String> more) {
+    private void machine(Machine machine, List<String> more) {
         if (more.getFirst().equals("has")) {
-            agent.describe(machine -> Settings.set(machine, more.subList(1, more.size())));
+            machine.describe(description -> Settings.set(description, more.subList(1, more.size())));
         } else if (more.getFirst().equals("uses")) {
-            agent.useEngine(more.get(1));
+            machine.useEngine(more.get(1));
         } else if (more.getFirst().equals("loses")) {
-            new DataOperator(cluster, users).rebootWithout(agent, more.get(1));
+            new DataOperator(cluster, users).rebootWithout(machine, more.get(1));
         } else {
-            fate(more, agent::killMachine, agent::start);
+            fate(more, machine::killMachine, machine::start);
         }
     }
 
@@ -230,7 +230,7 @@ public final class Script {
 
     private void task(String slot, List<String> more) {
         List<SimulatedTask> found =
-                cluster.agents().stream().flatMap(agent -> agent.runningTasks(slot).stream()).toList();
+                cluster.machines().stream().flatMap(machine -> machine.runningTasks(slot).stream()).toList();
         if (found.isEmpty()) {
             throw new IllegalArgumentException("nothing runs as " + slot);
         }
@@ -244,9 +244,9 @@ public final class Script {
 
     private List<String> show(String line) {
         List<String> lines = switch (line) {
-            case "show data" -> cluster.agents().stream().flatMap(agent -> agent.disk.present().stream()
-                    .map(volume -> volume + " on " + agent.id() + ", files: " + agent.disk.files(volume).size()
-                            + (new DataRecord(cluster.view(), volume).staleNodes().contains(agent.id())
+            case "show data" -> cluster.machines().stream().flatMap(machine -> machine.disk.present().stream()
+                    .map(volume -> volume + " on " + machine.id() + ", files: " + machine.disk.files(volume).size()
+                            + (new DataRecord(cluster.view(), volume).staleNodes().contains(machine.id())
                                     ? ", stale"
                                     : "")))
                     .toList();

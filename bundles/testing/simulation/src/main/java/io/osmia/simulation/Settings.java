@@ -198,7 +198,7 @@ final class Settings {
             if (parts[0].equals("platform")) {
                 machine.setPlatform(platform(parts[1]));
             } else if (setting.equals("software=docker")) {
-                machine.setEngine(Agent.STOCK);
+                machine.setEngine(Machine.STOCK);
             } else if (!has(machine.getResourcesBuilder(), parts[0], parts[1])) {
                 throw new IllegalArgumentException("no machine has '" + parts[0] + "'");
             }

@@ -36,7 +36,7 @@ final class SimulatedCluster {
     private final ForkedStore store;
     private final Ids ids = new CountingIds();
     private final Placement placement = new Placement();
-    private final SortedMap<String, Agent> agents = new TreeMap<>();
+    private final SortedMap<String, Machine> machines = new TreeMap<>();
     private final History history = new History(timeline::now);
     private final Storage storage = new Storage(this);
     private final Load load = new Load(this);
@@ -268,23 +268,23 @@ final class SimulatedCluster {
     // nodes
 
     /** The node with this name, created on first use. */
-    Agent agent(String id) {
-        return agents.computeIfAbsent(id, name -> new Agent(this, name));
+    Machine machine(String id) {
+        return machines.computeIfAbsent(id, name -> new Machine(this, name));
     }
 
     void removeMachine(String id) {
-        agent(id).killMachine();
-        agents.remove(id);
+        machine(id).killMachine();
+        machines.remove(id);
     }
 
     /** The workloads that run on the machine; none for an unknown machine. */
     List<Task> workloads(String id) {
-        Agent agent = agents.get(id);
-        return agent == null ? List.of() : agent.workloads();
+        Machine machine = machines.get(id);
+        return machine == null ? List.of() : machine.workloads();
     }
 
-    Collection<Agent> agents() {
-        return agents.values();
+    Collection<Machine> machines() {
+        return machines.values();
     }
 
     // time
@@ -331,6 +331,6 @@ final class SimulatedCluster {
     /** The history of the run and the state of the nodes. */
     @Override
     public String toString() {
-        return history + agents.values().stream().map(Agent::toString).collect(Collectors.joining("\n", "\n", ""));
+        return history + machines.values().stream().map(Machine::toString).collect(Collectors.joining("\n", "\n", ""));
     }
 }

@@ -38,7 +38,7 @@ final class SimulatedPlans implements AutoCloseable {
     /** A node that is to be down loses its machine, and the dispatcher has to notice that. */
     void carryOut(PlanChange change) {
         if (change.hasNodeDown()) {
-            cluster.agent(change.getNodeDown()).killMachine();
+            cluster.machine(change.getNodeDown()).killMachine();
             return;
         }
         changes(false).apply(new StoreAccess(cluster.store(), cluster.term(), cluster.clock(), cluster.ids()), change);

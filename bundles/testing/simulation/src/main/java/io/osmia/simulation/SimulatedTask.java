@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 final class SimulatedTask {
 
     private final SimulatedCluster cluster;
-    private final Agent agent;
+    private final Machine machine;
     private final Runnable told;
     private Task task;
     private Disk disk;
@@ -38,11 +38,11 @@ final class SimulatedTask {
     private Step underWay = Step.REST;
 
     /** @param told called after each change of the status */
-    SimulatedTask(SimulatedCluster cluster, Agent agent, Task task, Runnable told) {
-        this.agent = agent;
+    SimulatedTask(SimulatedCluster cluster, Machine machine, Task task, Runnable told) {
+        this.machine = machine;
         this.cluster = cluster;
         this.task = task;
-        this.disk = agent.disk;
+        this.disk = machine.disk;
         this.told = told;
         this.status = task.getStatus();
     }
@@ -114,16 +114,16 @@ final class SimulatedTask {
     }
 
     void goOn() {
-        if (underWay != Step.REST || agent.isEngineFrozen()) {
+        if (underWay != Step.REST || machine.isEngineFrozen()) {
             return;
         }
         Step next = TaskMachine.next(status.getState(), desired());
         boolean starts = next == Step.BEGIN_START || next == Step.START;
-        if (next == Step.REST || (starts && !runs() && !agent.admits(this))) {
+        if (next == Step.REST || (starts && !runs() && !machine.agent().admits(this))) {
             return;
         }
         if (next == Step.PREPARE) {
-            disk = agent.disk;
+            disk = machine.disk;
             if (!DataClaims.of(task).getCopiesList().stream().allMatch(disk::holds)) {
                 become(TaskMachine.after(status, next, new StepOutcome.Failed("its volume is in another engine", false),
                         cluster.clock().now()));
@@ -178,8 +178,8 @@ final class SimulatedTask {
 
     private void begin() {
         workload = new Recovery.Running();
-        MachineRules.started(cluster, agent, task);
-        cluster.rules().data.started(cluster, agent, task);
+        MachineRules.started(cluster, machine, task);
+        cluster.rules().data.started(cluster, machine, task);
         if (TaskReadiness.isProbed(task)) {
             cluster.after(cluster.chance().millis(0, 10_000), () -> setReady(true));
         }
@@ -197,7 +197,7 @@ final class SimulatedTask {
     }
 
     private void probe() {
-        if (agent.running() && runs()) {
+        if (machine.running() && runs()) {
             become(status);
         }
     }

@@ -319,7 +319,7 @@ final class Users {
                         .setRole(NodeRole.WORKER)
                         .setSpec(NodeSpec.newBuilder().setDesiredRole(NodeRole.WORKER))
                         .build()));
-        cluster.agent(name).start();
+        cluster.machine(name).start();
     }
 
     /** Switches the machine off, then removes the node by force (rule 1.5.4). */

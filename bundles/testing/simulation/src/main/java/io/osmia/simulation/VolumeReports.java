@@ -9,10 +9,10 @@ import java.util.List;
 final class VolumeReports {
 
     private final SimulatedCluster cluster;
-    private final Agent machine;
+    private final Machine machine;
     private boolean due;
 
-    VolumeReports(SimulatedCluster cluster, Agent machine) {
+    VolumeReports(SimulatedCluster cluster, Machine machine) {
         this.cluster = cluster;
         this.machine = machine;
     }

@@ -86,7 +86,7 @@ final class WriteOracle {
         accept(cluster, writer -> service(writer).equals(spec.getAnnotations().getName()), Set.of());
     }
 
-    void started(SimulatedCluster cluster, Agent machine, Task task) {
+    void started(SimulatedCluster cluster, Machine machine, Task task) {
         VolumePolicy policy = policies.getOrDefault(task.getId(), VolumePolicy.DISPOSABLE);
         // Exemption: a node may start a task that the cluster has replaced already. It has no clients, so it confirms nothing.
         if (policy == VolumePolicy.DISPOSABLE || !isWanted(cluster, task)) {
@@ -108,7 +108,7 @@ final class WriteOracle {
     }
 
     /** Exemption: the problem may take until the node's next report of the task's engine. */
-    void reported(SimulatedCluster cluster, Agent machine) {
+    void reported(SimulatedCluster cluster, Machine machine) {
         machine.workloads().stream().filter(task -> machine.diskOf(task).equals(machine.disk))
                 .forEach(task -> reportedStarts.add(task.getId()));
         unnoticed.removeIf(deletion -> deletion.disk.equals(machine.disk) && !NamedVolumes.isFolder(deletion.volume));
@@ -116,10 +116,10 @@ final class WriteOracle {
     }
 
     void requireProblems(SimulatedCluster cluster) {
-        cluster.agents().forEach(machine -> requireProblems(cluster, machine));
+        cluster.machines().forEach(machine -> requireProblems(cluster, machine));
     }
 
-    private void requireProblems(SimulatedCluster cluster, Agent machine) {
+    private void requireProblems(SimulatedCluster cluster, Machine machine) {
         for (Task task : machine.workloads()) {
             if (lacked.getOrDefault(task.getId(), Set.of()).isEmpty()) {
                 continue;
@@ -217,7 +217,7 @@ final class WriteOracle {
      *
      * @param established whether a task that is not disposable ran on it, none was about to start, and the node had reported it since the last command
      */
-    void deleted(Agent machine, long slot, String volume, boolean established) {
+    void deleted(Machine machine, long slot, String volume, boolean established) {
         if (established) {
             unnoticed.add(new Deletion(machine.disk, slot, volume));
         } else {

@@ -40,7 +40,7 @@ class DeploymentTest {
             assertThat(deployments.all()).as(seen).map(Deployment::getState).containsExactly(verdict);
             boolean succeeded = verdict == Deployment.State.SUCCEEDED;
             assertThat(Deployments.specs(cluster.view()).equals(before)).as(seen).isNotEqualTo(succeeded);
-            assertThat(cluster.agents().stream().flatMap(agent -> agent.workloads().stream())).as(seen)
+            assertThat(cluster.machines().stream().flatMap(machine -> machine.workloads().stream())).as(seen)
                     .map(task -> task.getSpec().getContainer().getImage()).hasSize(4)
                     .containsOnly(succeeded ? "steady-2" : "steady");
             assertThat(cluster.view().get(Table.SERVICES, "migrate").getJobStatus().getJobIteration().getIndex())

@@ -64,7 +64,7 @@ class LocalDataTest {
         run("move db.1 b");
         String before = cluster.workloads("b").getFirst().getId();
         cluster.leaderFails();
-        cluster.agents().forEach(agent -> agent.disk.unmark("data"));
+        cluster.machines().forEach(machine -> machine.disk.unmark("data"));
         write(tx -> {
             removeAll(tx, DataRecord.COPIES);
             removeAll(tx, DataSlots.RECORDS);
@@ -85,7 +85,7 @@ class LocalDataTest {
     @ValueSource(strings = {"move db.1 b", "restore db.1 b"})
     void aStateFromBeforeAMoveWaitsForTheNewerCopyAndFollowsIt(String command) {
         restoreTheClusterFromBefore(command);
-        cluster.agent("b").start();
+        cluster.machine("b").start();
         settle();
         assertThat(cluster.workloads("b")).hasSize(1);
     }
@@ -103,7 +103,7 @@ class LocalDataTest {
         run(command);
         users.set("db", "replicas=0");
         settle();
-        cluster.agent("b").killMachine();
+        cluster.machine("b").killMachine();
         write(tx -> {
             removeAll(tx, DataRecord.COPIES);
             removeAll(tx, ReportedVolumes.REPORTS);
@@ -144,9 +144,9 @@ class LocalDataTest {
     void theRestoreOfASharedVolumeStartsNoOtherUserOnAnEmptyOne() {
         users.create("worker", "local-volume=data,queue", "volume-policy=stay");
         settle();
-        cluster.agent("a").killMachine();
+        cluster.machine("a").killMachine();
         settle();
-        cluster.agent("b").disk.volume("queue");
+        cluster.machine("b").disk.volume("queue");
         new DataCommands(cluster, users).run("restore db.1 b");
         settle();
         assertThat(cluster.workloads("b")).extracting(Task::getServiceId).containsExactly("db");
@@ -155,7 +155,7 @@ class LocalDataTest {
     @Test
     void anOldManagerHasAMirrorWhoseChangesAreConverted() {
         users.role("b", NodeRole.MANAGER);
-        cluster.agent("b").describe(node -> node
+        cluster.machine("b").describe(node -> node
                 .setEngine(node.getEngine().toBuilder().setEngineVersion("1.0.0").putLabels(FeatureLevel.LABEL, "5")));
         settle();
         assertThat(DataMigration.SLOTS.get(cluster.view(), "db.1").getNodeId()).isEqualTo("a");
@@ -176,8 +176,8 @@ class LocalDataTest {
     @CsvSource({"b, data", "removed, data later"})
     void anOldSlotMissesOnlyTheVolumesThatItsFormerNodeMayHave(String former, String missed) {
         users.set("db", "local-volume=data,later");
-        cluster.agent("b").disk.volume("data").add("rows");
-        cluster.agent("b").reportVolumes();
+        cluster.machine("b").disk.volume("data").add("rows");
+        cluster.machine("b").reportVolumes();
         settle();
         write(tx -> DataMigration.SLOTS.put(tx, "db.1",
                 oldSlot().addVolumes("later").setNodeId("a").setLeftOnNodeId(former).build()));
@@ -219,22 +219,22 @@ class LocalDataTest {
         settle();
         new DataCommands(cluster, users).run("restore shop");
         for (int left = 30_000; left > 0
-                && !cluster.agent("a").disk.files("data").contains("an early backup"); left--) {
+                && !cluster.machine("a").disk.files("data").contains("an early backup"); left--) {
             cluster.run(Duration.ofMillis(1));
         }
-        cluster.agent("b").killMachine();
+        cluster.machine("b").killMachine();
         settle();
-        cluster.agent("b").start();
+        cluster.machine("b").start();
         settle();
     }
 
     @Test
     void aNodeLearnsThatItsLastSlotHasLeftTheFormerEngine() {
-        cluster.agent("a").disk.in("docker").copy(cluster.agent("a").disk, "data");
-        cluster.agent("a").useEngine("docker");
+        cluster.machine("a").disk.in("docker").copy(cluster.machine("a").disk, "data");
+        cluster.machine("a").useEngine("docker");
         users.create("other", "local-volume=more", "constraint=node.id==a");
         settle();
-        cluster.agent("a").useEngine("podman");
+        cluster.machine("a").useEngine("podman");
         settle();
         run("move db.1 a");
         assertThat(ReportSync.toTell(cluster.view(), "a")).extracting(LocalData::getSoleEngine).containsExactly(false);
@@ -294,7 +294,7 @@ class LocalDataTest {
         settle();
         users.set("db", "replicas=0");
         settle();
-        cluster.agent("a").disk.delete("/files");
+        cluster.machine("a").disk.delete("/files");
         users.create("tool", "local-volume=/files", "volume-policy=disposable", "constraint=node.id==a");
         settle();
         users.set("db", "replicas=1");
@@ -316,12 +316,12 @@ class LocalDataTest {
 
     @Test
     void aDisposableTaskStartsOnACopyThatHasBecomeStaleSinceItsAssignment() {
-        cluster.agent("a").kill();
+        cluster.machine("a").kill();
         users.create("tool", "local-volume=data", "volume-policy=disposable", "constraint=node.id==a");
         cluster.run(Duration.ofSeconds(1));
         new DataCommands(cluster, users).run("release db.1 b");
-        cluster.agent("a").disk.checks.told(ReportSync.toTell(cluster.view(), "a"), cluster.agent("a").disk);
-        cluster.agent("a").start();
+        cluster.machine("a").disk.checks.told(ReportSync.toTell(cluster.view(), "a"), cluster.machine("a").disk);
+        cluster.machine("a").start();
         settle();
         assertThat(cluster.workloads("a")).extracting(Task::getServiceId).containsExactly("tool");
     }
@@ -332,7 +332,7 @@ class LocalDataTest {
                         .setStatus(TaskStatus.newBuilder().setState(TaskState.ASSIGNED)).build(),
                 record -> record.addVolumes(volume));
         write(tx -> tx.create(Table.TASKS, task));
-        cluster.agent("b").disk.volume(volume).add("rows");
+        cluster.machine("b").disk.volume(volume).add("rows");
         EngineContainer created = EngineContainer.newBuilder().setId("c1").setName("single")
                 .putLabels(ContainerTasks.TASK_LABEL, "single").build();
         write(tx -> ContainerSync.edits(tx, "b", List.of(created), List.of()).forEach(edit -> edit.apply(tx)));

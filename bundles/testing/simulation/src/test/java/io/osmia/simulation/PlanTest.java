@@ -33,7 +33,7 @@ class PlanTest {
     @BeforeEach
     void runWeb() {
         for (String node : List.of("a", "b", "c")) {
-            cluster.agent(node).describe(machine -> Settings.set(machine, List.of("memory=2g")));
+            cluster.machine(node).describe(machine -> Settings.set(machine, List.of("memory=2g")));
             users.join(node);
         }
         cluster.run(Duration.ofSeconds(10));
