@@ -72,7 +72,7 @@ public final class ConvergenceRules {
             Predicate<Node> meetsConstraints) {
         ConvergenceRules rules = new ConvergenceRules(service, tasks, nodes, meetsConstraints);
         if (Schedule.isPeriodic(service.getSpec())) {
-            // A change starts no run, and the next one may be a month away.
+            // A periodic job counts as converged: a change starts no run, and the next one may be a month away.
             return rules.result(State.CONVERGED, List.of(), List.of(), new WaitingTasks(service, List.of()))
                     .setJob(true).build();
         }
@@ -117,7 +117,7 @@ public final class ConvergenceRules {
         return result(state, wanted, waiting, reasons).setDone(done).setDesired(desired).build();
     }
 
-    /** Rule 3.3. */
+    /** The progress of the job's current run (rule 3.3). */
     private ServiceConvergence ofJob() {
         long iteration = service.getJobStatus().getJobIteration().getIndex();
         List<Task> run = select(tasks, task -> task.getJobIteration().getIndex() == iteration);
@@ -143,7 +143,7 @@ public final class ConvergenceRules {
                 .build();
     }
 
-    /** Constraints that no node meets are most likely a mistake, so such a service does not count as converged. */
+    /** The number of nodes that need a task. With constraints it is at least 1, so a service that fits no node does not converge. */
     private long desiredNodes(List<Task> present) {
         Set<String> nodes = slots(present);
         nodes.addAll(eligible);
@@ -159,7 +159,7 @@ public final class ConvergenceRules {
                 .setSince(since(state, counted, waiting).orElse(service.getMeta().getUpdatedAt()))
                 .setWaitingTotal(waiting.size())
                 .addAllWaiting(reasons.sample(waiting))
-                // A sum, because managers and clients list tasks in different orders.
+                // The digest is a sum, because managers and clients list tasks in different orders.
                 .setTasksDigest(counted.stream().mapToLong(task -> hash(task.getId())).sum());
         return service.hasUpdateStatus() ? result.setUpdateStatus(service.getUpdateStatus()) : result;
     }
@@ -174,7 +174,7 @@ public final class ConvergenceRules {
         };
     }
 
-    /** FNV-1a. */
+    /** The FNV-1a hash of a task id. */
     private static long hash(String id) {
         long hash = 0xcbf29ce484222325L;
         for (int i = 0; i < id.length(); i++) {

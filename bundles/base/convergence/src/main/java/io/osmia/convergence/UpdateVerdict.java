@@ -16,7 +16,7 @@ public enum UpdateVerdict {
     /** The tasks have ended, and the restart policy starts no others. */
     ENDED;
 
-    /** Longer than the orchestrator takes to replace a task that has ended. */
+    /** How long tasks have to stay ended to count as ENDED. The orchestrator replaces a task in less time. */
     public static final Duration ENDED_FOR_GOOD = Duration.ofSeconds(2);
 
     /**

@@ -18,7 +18,7 @@ class OneShotsTest {
     @CsvSource({"true, COMPLETE, COMPLETED, CONVERGED", "true, COMPLETE, UPDATING, UPDATING",
         "true, FAILED, COMPLETED, ENDED",
         "false, COMPLETE, COMPLETED, ENDED"})
-    void onlyASuccessInTheComposeReadingCountsAsDone(boolean compose, TaskState end, UpdateStatus.UpdateState update,
+    void onlyASuccessInComposeModeCountsAsDone(boolean compose, TaskState end, UpdateStatus.UpdateState update,
             ServiceConvergence.State expected) {
         Service.Builder service = Service.newBuilder();
         service.getSpecBuilder().getReplicatedBuilder().setReplicas(1);

@@ -78,7 +78,7 @@ public final class Ticker implements AutoCloseable {
             if (closed || (e instanceof Temporary refusal && refusal.isTemporary())) {
                 return;
             }
-            // Single calls fail at each change of leader.
+            // A failed gRPC call is logged only when it keeps failing, since single calls fail at each change of leader.
             if (failures.add(e) == (e instanceof StatusRuntimeException ? LoopFailures.LASTING : 1)) {
                 LoggerFactory.getLogger(Ticker.class).error("{}: failed, tries again", name, e);
             }

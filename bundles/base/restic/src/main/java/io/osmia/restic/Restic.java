@@ -27,7 +27,7 @@ public interface Restic {
         private static final Pattern MISSING = Pattern.compile(
                 "(?i)unable to open config file: .*(no such file|does(n't| not) exist|not ?found|[ =]404\\b)");
 
-        /** A running task may delete a file before restic reads it. */
+        /** Whether a backup's only errors are files that a running task deleted before restic read them. */
         private boolean lacksOnlyDeletedFiles() {
             List<String> lines = errors.lines().map(String::strip)
                     .filter(line -> !line.isEmpty() && !line.startsWith("Warning: ")).toList();
@@ -44,12 +44,12 @@ public interface Restic {
         }
 
         static String reason(String errors) {
-            // The address of a repository may contain a password.
+            // Removes the credentials from the repository's address.
             String line = errors.replaceAll("://\\S*@", "://").replaceAll("\\s+", " ").strip();
             return line.substring(Math.max(0, line.length() - LONGEST_ERROR));
         }
 
-        /** Before version 0.17, only the storage's words tell a missing repository from an unreadable one. */
+        /** Whether the repository does not exist. Before version 0.17, restic has no exit code for that, so the error text decides. */
         boolean lacksRepository() {
             return code == NO_REPOSITORY || MISSING.matcher(errors).find();
         }
@@ -63,7 +63,7 @@ public interface Restic {
         long end = System.nanoTime() + LOCK_WAIT.toNanos();
         Exit exit = execute(List.of(arguments));
         while (exit.code() != 0 && exit.errors().contains("already locked") && System.nanoTime() - end < 0) {
-            // Two runs that lock at the same moment both give up.
+            // The pause is random, because two runs that lock at the same moment both give up.
             Thread.sleep(ThreadLocalRandom.current().nextLong(1_000, 5_000));
             exit = execute(List.of(arguments));
         }

@@ -28,7 +28,7 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
 
     private static final Duration STOP = Duration.ofSeconds(3);
 
-    /** Two runs that create a repository at the same moment damage it. Only the leader creates one. */
+    /** Lets one run at a time create a repository: two at once damage it. Only the leader creates one. */
     private static final Lock CREATION = new ReentrantLock();
 
     /** Removes the locks of killed runs, or creates a missing repository if that is allowed. */

@@ -20,7 +20,7 @@ public interface ResticRepository {
     /** The repository and its credentials. */
     Map<String, String> variables();
 
-    /** Has to precede each backup. */
+    /** Prepares the repository for a backup. Call it before each one. */
     void openForWriting() throws IOException, InterruptedException;
 
     /** The snapshots of all clusters, the oldest first. */

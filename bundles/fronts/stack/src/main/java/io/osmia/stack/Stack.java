@@ -62,7 +62,7 @@ public final class Stack {
     }
 
     /**
-     * @param name in the Compose reading, empty for the name of the project
+     * @param name in Compose mode, empty for the name of the project
      * @param warnings gets keys without effect and values that may not be meant as they are read, each with file and line
      * @throws StackException if the files have mistakes
      */

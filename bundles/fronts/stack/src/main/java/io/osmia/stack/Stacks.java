@@ -103,7 +103,7 @@ public final class Stacks {
         return List.copyOf(new StoredStack(client, new Namespace(stack)).services().values());
     }
 
-    /** Whether the stack was last deployed in the Compose reading. */
+    /** Whether the stack was last deployed in Compose mode. */
     public boolean isCompose(String stack) {
         return services(stack).stream().map(Service::getSpec).anyMatch(ServiceSettings.COMPOSE::isSet);
     }

@@ -40,8 +40,8 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
         this(files, envFiles, environment, in, FileSource.LOCAL, false);
     }
 
-    public StackInput withCompose(boolean reading) {
-        return new StackInput(files, envFiles, environment, in, source, reading, meter);
+    public StackInput withCompose(boolean composeMode) {
+        return new StackInput(files, envFiles, environment, in, source, composeMode, meter);
     }
 
     public StackInput withMeter(Consumer<LongSupplier> sizes) {

@@ -32,7 +32,7 @@ record ComposeContainer(JsonElement inspection) {
         return ids.isEmpty() ? List.of() : inspect(engine, ids);
     }
 
-    /** Without those of {@code compose run}, and those that only have the labels of an image which Compose has built. */
+    /** Inspects the containers. Leaves out those of {@code compose run}, and those that only inherit Compose's labels from their image. */
     static List<ComposeContainer> inspect(UserEngine engine, List<String> ids) throws IOException {
         return JsonParser.parseString(engine.run(List.of("container", "inspect"), ids)).getAsJsonArray().asList()
                 .stream()
@@ -87,7 +87,7 @@ record ComposeContainer(JsonElement inspection) {
         return GoJson.flag(part("State"), "Running");
     }
 
-    /** Changes with each start. */
+    /** The container's id and start time, which identify its last run. */
     String lastRun() {
         return id() + " " + GoJson.text(part("State"), "StartedAt");
     }

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 final class ComposeMove {
 
     private static final Duration STOPPING = Duration.ofMinutes(5);
-    /** Nodes close the ports of a removed service a moment after its tasks have stopped. */
+    /** How long to retry starting the containers. Nodes close the ports of a removed service a moment after its tasks have stopped. */
     private static final Duration RELEASE = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -72,7 +72,7 @@ final class ComposeMove {
         return specs.stream().map(spec -> spec.getAnnotations().getName()).toList();
     }
 
-    /** Containers and services do not reach each other by name. */
+    /** Refuses to move only some services, because containers and services do not reach each other by name. */
     void refusePart() {
         throw Failure.refused("the Compose project " + steps.name()
                 + " still has containers, which Osmia can only take over together; first run 'osmia stack up' without naming services");
@@ -118,7 +118,7 @@ final class ComposeMove {
         steps.say("project " + steps.name() + " has moved; its stopped containers stay for the way back");
     }
 
-    /** Ctrl-C, or the end of an SSH session, must not leave the project with neither containers nor services. */
+    /** Finishes the work even after Ctrl-C or a hangup, which would leave the project with neither containers nor services. */
     private static void despiteSignals(Runnable work) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         try (ShutdownHook _ = ShutdownHook.run(done::join)) {
@@ -147,7 +147,7 @@ final class ComposeMove {
     }
 
     private void stopContainers() {
-        // After a reboot they would write the same data as the services.
+        // Keeps the containers from restarting at a reboot, when they would write the same data as the services.
         for (ComposeContainer container : project.of(names(specs))) {
             container.policyThatRevives().ifPresent(_ -> setPolicy(container, "unless-stopped"));
         }
@@ -176,7 +176,7 @@ final class ComposeMove {
         }
     }
 
-    /** Also those that an earlier, killed command has created. */
+    /** Removes the services of the move, including those that an earlier, killed command has created. */
     private void removeServices(StackChanges services) {
         Set<String> names = new HashSet<>();
         project.of(names(specs)).forEach(container -> names.add(project.service(container)));
@@ -199,7 +199,7 @@ final class ComposeMove {
         }
     }
 
-    /** A network that others use must not keep the containers stopped. */
+    /** Removes networks, secrets and configs. A failure is only a warning, so that the containers still start again. */
     private void removeRest(StackChanges removal) {
         try {
             steps.apply(removal, "'osmia stack down' makes them");

@@ -46,7 +46,7 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
         try {
             ids = ComposeContainer.ids(engine, stack.name());
         } catch (IOException e) {
-            // Most machines that deploy have no engine.
+            // Other errors give no warning, since most machines that deploy have no engine.
             if (String.valueOf(e.getMessage()).contains("permission denied")) {
                 steps.warn(
                         "you may not use this machine's engine, so a project that runs there is not moved; to move one, use sudo");
@@ -96,7 +96,7 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
         return nodes;
     }
 
-    /** Podman has no lasting id, and cloned machines share that of Docker. So the nodes are asked for a new volume. */
+    /** Finds the engine's node by creating a volume and asking who has it. Podman has no lasting id, and clones share that of Docker. */
     private static Optional<Node> nodeOf(UserEngine engine, NodeEngines engines) throws IOException {
         String probe = engine.run("volume", "create").strip();
         try {
@@ -126,7 +126,7 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
     }
 
     /**
-     * The containers stay for the way back, but must not bring their old images to a later deployment. The config has no label of the
+     * Records the replaced containers in a config, so that later deployments ignore them and their images. It has no label of the
      * stack, so it outlasts {@code stack down}.
      */
     void recordMove(List<ComposeContainer> replaced) {
@@ -160,7 +160,7 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
                         .equals(ImageReference.localName(container.imageName())));
     }
 
-    /** By the names of the services in the files. */
+    /** The services that have containers of Compose, by their names in the files. */
     Map<String, RunningService> running() {
         Map<String, RunningService> services = new TreeMap<>();
         containers.stream().collect(Collectors.groupingBy(ComposeContainer::key)).forEach((key, replicas) -> {

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Under Compose a restarted container reads the present content of its mounted files, and keeps the rest of its settings. */
+/** Gives restarted services the present content of their mounted files, and changes nothing else, as a restart under Compose does. */
 final class CurrentFiles {
 
     private CurrentFiles() {}
@@ -27,12 +27,12 @@ final class CurrentFiles {
     /** Uploads the project's changed files, and returns the change that gives them to one of the services. */
     static UnaryOperator<ServiceSpec> upload(StackRun steps, ProjectOptions project, Collection<Service> services) {
         NodeConnection session = steps.session();
-        List<String> users = services.stream().filter(CurrentFiles::hasFiles).map(StackPart::name).toList();
-        if (users.isEmpty() || !project.hasFilesOfStack(session)) {
+        List<String> withFiles = services.stream().filter(CurrentFiles::hasFiles).map(StackPart::name).toList();
+        if (withFiles.isEmpty() || !project.hasFilesOfStack(session)) {
             return spec -> spec;
         }
         List<String> keys = project.read(session, steps.name(), true, ServiceChoice.ALL, _ -> {}).keys().stream()
-                .filter(key -> users.contains(Stacks.serviceName(steps.name(), key))).toList();
+                .filter(key -> withFiles.contains(Stacks.serviceName(steps.name(), key))).toList();
         if (keys.isEmpty()) {
             return spec -> spec;
         }
@@ -70,7 +70,7 @@ final class CurrentFiles {
         return result.build();
     }
 
-    /** In the order of the wanted ones, so that the next deployment finds nothing to change. */
+    /** Replaces the mounted files with the wanted ones, in the wanted order, so that the next deployment finds nothing to change. */
     private static <T> List<T> merged(List<T> present, List<T> wanted, Function<T, String> target,
             Predicate<String> inFolder) {
         Predicate<String> mounted = inFolder.or(present.stream().map(target).toList()::contains);

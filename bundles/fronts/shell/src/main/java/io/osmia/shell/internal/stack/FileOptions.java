@@ -47,7 +47,7 @@ final class FileOptions extends ProjectOptions.WithShortFile {
         return !super.files().isEmpty();
     }
 
-    /** Whether the flags choose the Compose reading. */
+    /** Whether the flags choose Compose mode. */
     boolean isCompose() {
         return compose == null ? files == null : compose;
     }

@@ -48,13 +48,13 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         return images;
     }
 
-    /** A builder of buildx may keep the result in its cache alone. The legacy builder does not know the flag against that. */
+    /** The build command, with --load where it exists: buildx may otherwise keep the image only in its cache. */
     private List<String> buildCommand() throws IOException {
         return run("build", "--help").contains("--load") ? List.of("build", "--load") : List.of("build");
     }
 
     private BuiltImage build(List<String> command, ImageBuild build) throws IOException {
-        // Two deployments on one machine must not get each other's image.
+        // The tag is random, so that two deployments on one machine do not get each other's image.
         String temporary = build.repository() + ":" + UUID.randomUUID();
         List<String> words = new ArrayList<>(command);
         words.addAll(List.of("--tag", temporary));

@@ -104,7 +104,7 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
         }
     }
 
-    /** The files may have changed since Compose has read them, or be those of another checkout. */
+    /** Refuses a service that lacks a mount of its container. The files may have changed since Compose read them. */
     static void checkMounts(ServiceSpec spec, ComposeContainer container) {
         ContainerSpec wanted = spec.getTask().getContainer();
         Map<String, String> sources = container.volumes();
@@ -145,14 +145,14 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
                     + (service.getPendingCount() == 0 ? "" : ": " + service.getPending(0).getReason())
                     + "; see 'osmia stack up --plan'");
         }
-        List<String> homes = containers(spec).stream().map(project::node).map(NodeName::of).toList();
+        List<String> dataNodes = containers(spec).stream().map(project::node).map(NodeName::of).toList();
         List<String> targets =
                 service.getStepsList().stream().map(PlanStep::getToNode).filter(node -> !node.isEmpty()).toList();
-        if (!homes.isEmpty() && !targets.isEmpty() && Collections.disjoint(homes, targets)
+        if (!dataNodes.isEmpty() && !targets.isEmpty() && Collections.disjoint(dataNodes, targets)
                 && NamedVolumes.anyWritten(spec.getTask(), true)
                 && VolumePolicy.of(spec, List::of) == VolumePolicy.STAY) {
             throw refusal("service " + service.getName() + " would start on " + targets.getFirst()
-                    + ", but its container's data are on " + homes.getFirst()
+                    + ", but its container's data are on " + dataNodes.getFirst()
                     + "; check its constraints, and 'osmia volume local'");
         }
     }

@@ -28,23 +28,23 @@ import java.util.concurrent.TimeoutException;
  */
 final class MovedTags {
 
-    /** For all answers together, from the first question on. */
+    /** The time limit for all registry lookups together. */
     private static final Duration TIMEOUT = Duration.ofMillis(1_500);
 
-    /** A manager limits the open calls of a client, and the deployment needs its share. */
+    /** The most tags that are looked up. A manager limits the open calls of a client, and the deployment needs some too. */
     private static final int MOST_QUESTIONS = 64;
 
     private final StackRun steps;
     /** By the name of a service, its image with the digest. */
     private final Map<String, String> images = new TreeMap<>();
-    /** By the image as the files have it. */
+    /** The registries' answers, by the image as the files name it. */
     private final Map<String, Future<ResolveImageResponse>> answers = new TreeMap<>();
 
     MovedTags(StackRun steps) {
         this.steps = steps;
     }
 
-    /** Does not wait for the registries. */
+    /** Begins to look up the stack's tags, and does not wait for the registries. */
     void ask(Stack stack, DeployOptions options) {
         if (options.resolve() == DeployOptions.Resolve.ALWAYS || options.resolve() == DeployOptions.Resolve.NEVER
                 || stack.services().stream().noneMatch(ServiceSettings.COMPOSE::isSet)) {

@@ -35,7 +35,7 @@ class ProjectOptions {
     @Option(names = "--profile", paramLabel = "PROFILE", description = "Include the services of this profile. Repeatable. Default: COMPOSE_PROFILES.")
     private List<String> profiles = new ArrayList<>();
 
-    /** For the commands in which -f has no other meaning. */
+    /** Adds -f as the short form of --file, for the commands in which it has no other meaning. */
     static class WithShortFile extends ProjectOptions {
 
         @Option(names = "-f", paramLabel = "FILE", description = "The same as --file.")
@@ -90,7 +90,7 @@ class ProjectOptions {
         return reading(session, () -> Stack.projectName(input(session, true)));
     }
 
-    /** The same for a command that changes the stack: the folder of staging must not stop production. */
+    /** The name of the stack, for a command that changes it. Refuses a stack that belongs to another folder. */
     String stackToChange(NodeConnection session) {
         String stack = stack(session);
         try {

@@ -63,7 +63,7 @@ public final class ComposeFiles {
     }
 
     /**
-     * In the Compose reading, the key {@code name} of the result has the name of the stack.
+     * In Compose mode, the key {@code name} of the result has the name of the stack.
      *
      * @param name empty to take the name that Compose gives the project
      * @param named services whose profiles become active

@@ -90,7 +90,7 @@ final class Keys {
             Map.entry("networks.*.ipam", "options"),
             Map.entry("networks.*.ipam.config", "aux_addresses"));
 
-    /** Those of the keys without effect that the Compose reading applies. */
+    /** Those of the keys without effect that Compose mode applies. */
     private static final Set<String> OF_COMPOSE = Set.of("name", "include", "build", "container_name", "links", "cpus",
             "mem_limit", "mem_reservation", "pids_limit", "scale", "devices", "privileged", "network_mode", "shm_size",
             "tmpfs",
@@ -99,7 +99,7 @@ final class Keys {
 
     private static final String GPUS = "gpus";
 
-    /** Those that the Compose reading refuses, with the alternative. All others are harmless. */
+    /** Those that Compose mode refuses, with the alternative. All others are harmless. */
     private static final Map<String, String> ALTERNATIVES = Map.of(
             "ipv4_address ipv6_address link_local_ips mac_address interface_name",
             "tasks have no fixed addresses or interfaces; remove it, and reach the service by its name",

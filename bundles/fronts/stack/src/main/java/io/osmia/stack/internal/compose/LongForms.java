@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Rewrites the short forms of one file, makes its paths absolute and reads its env files, so that later steps see one form. */
 public final class LongForms {
 
-    /** In the Compose reading, the key of a bind mount with its source relative to the project or to {@code ~}. */
+    /** In Compose mode, the key of a bind mount with its source relative to the project or to {@code ~}. */
     public static final String PROJECT_PATH = "x-project-path";
 
     /** The key of a mount with the option z or Z of its short form. */

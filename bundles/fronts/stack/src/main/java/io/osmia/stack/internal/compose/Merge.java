@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 enum Merge {
     /** A later file, by the rules of {@code docker stack deploy}. */
     FILES,
-    /** By the rules of Compose: the key {@code extends}, and a later file in the Compose reading. */
+    /** By the rules of Compose: the key {@code extends}, and a later file in Compose mode. */
     EXTENSION;
 
     private static final Set<String> COMMANDS = Set.of("command", "entrypoint", "test");

@@ -75,7 +75,7 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
     /** The node on which the stack's slots have the path now. */
     Optional<String> recordedNode(String path, Namespace namespace) {
         return copies.get().stream().filter(copy -> copy.getName().equals(path)
-                && copy.getUsersList().stream().anyMatch(user -> user.startsWith(namespace.scoped(""))))
+                && copy.getUsersList().stream().anyMatch(slot -> slot.startsWith(namespace.scoped(""))))
                 .map(LocalData::getNodeId).findFirst();
     }
 
@@ -96,7 +96,7 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
         return nodeNames.getOrDefault(id, id);
     }
 
-    /** For a deployer, who may not ask, no node has any path. */
+    /** Asks all nodes for the path. A deployer may not ask, and gets the answer that no node has it. */
     private static NodePath ask(NodeEngines engines, String path) {
         try {
             return NodePath.ask(engines.only(_ -> path.startsWith("/")), path);

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 /**
  * The source of a mount on the machine of the user.
  *
- * @param files none if there is an obstacle
- * @param obstacle why it cannot be uploaded; empty if it can
+ * @param files none if they cannot be uploaded
+ * @param problem why it cannot be uploaded; empty if it can
  */
-record LocalFiles(PathState state, List<Entry> files, String obstacle) {
+record LocalFiles(PathState state, List<Entry> files, String problem) {
 
     static final LocalFiles ABSENT = new LocalFiles(new PathState(PathState.Kind.ABSENT, ""), List.of(), "");
 
-    /** A secret has to be smaller. */
+    /** An uploaded file becomes a secret, and has to have fewer bytes than this. */
     static final int LARGEST_FILE = 512_000;
     static final int LARGEST_FOLDER = 2 << 20;
     static final int MOST_ENTRIES = 100;
@@ -54,7 +54,7 @@ record LocalFiles(PathState state, List<Entry> files, String obstacle) {
         }
     }
 
-    /** A browser tells no modes. */
+    /** Reads a file that a browser has sent. It has no mode, so scripts get 0755 and other files 0644. */
     private static LocalFiles uploaded(FileSource source, Path path) {
         if (!source.exists(path)) {
             return ABSENT;
@@ -85,7 +85,7 @@ record LocalFiles(PathState state, List<Entry> files, String obstacle) {
         return files;
     }
 
-    /** A link would bring a file along that the container does not see under Compose. */
+    /** Reads one regular file. A link is refused: it would upload a file that the container does not see under Compose. */
     private static Entry entry(Path path, String below) throws IOException {
         if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(path.getFileName() + " is a link or a special file");
@@ -107,11 +107,11 @@ record LocalFiles(PathState state, List<Entry> files, String obstacle) {
         return state.kind() == PathState.Kind.FILE;
     }
 
-    boolean canTravel() {
+    boolean canBeUploaded() {
         return !files.isEmpty();
     }
 
     boolean isAllText() {
-        return canTravel() && files.stream().allMatch(Entry::text);
+        return canBeUploaded() && files.stream().allMatch(Entry::text);
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record MountedPath(String key, List<Use> uses) {
 
-    /** Where programs keep files that they only read. */
+    /** Mount targets at which programs usually only read their configuration. */
     private static final Pattern OF_SETTINGS = Pattern.compile(
             "(/usr/local)?/etc/(?!wireguard|letsencrypt|.*data).*|/docker-entrypoint.*|/usr/share/nginx/.*|.*\\.d/?");
 
@@ -60,7 +60,7 @@ record MountedPath(String key, List<Use> uses) {
         return uses.stream().map(use -> use.mount().get("read_only")).anyMatch(flag -> flag.isSet() && !flag.isTrue());
     }
 
-    /** Authors seldom write {@code ro} for settings, and seldom {@code rw} for data. */
+    /** Whether the path holds configuration, not data. Few mounts say {@code ro} or {@code rw}, so content and target also count. */
     boolean isSettings(LocalFiles local) {
         if (isReadOnly() || isDeclaredWritable() || !local.isAllText()) {
             return isReadOnly();
@@ -75,7 +75,7 @@ record MountedPath(String key, List<Use> uses) {
                 .anyMatch(flag -> flag.isSet() && !flag.isTrue()) || PathState.isNameOfFile("/" + key);
     }
 
-    /** Whether the file itself says where a user of the path runs. */
+    /** Whether a service that mounts the path has constraints in the file, or is global. */
     boolean isPlacedByFile() {
         return uses.stream().map(use -> use.service().get("deploy")).anyMatch(
                 deploy -> deploy.get("placement").has("constraints")
@@ -94,7 +94,7 @@ record MountedPath(String key, List<Use> uses) {
     }
 
     /** Whether a deployed service has files of this path. */
-    boolean hasTravelled(Namespace namespace) {
+    boolean wasUploaded(Namespace namespace) {
         return uses.stream().anyMatch(use -> use.stored().getSecretsList().stream()
                 .filter(file -> (file.getFile().getName() + "/").startsWith(use.target() + "/"))
                 .anyMatch(file -> file.getSecretName().startsWith(

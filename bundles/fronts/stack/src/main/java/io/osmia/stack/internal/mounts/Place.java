@@ -8,13 +8,13 @@ package io.osmia.stack.internal.mounts;
  */
 record Place(Kind kind, String nodeId, String path) {
 
-    /** The names are stored in clusters. */
+    /** The names of all kinds except UPLOADED are stored in clusters; see {@link StoredPlaces}. */
     enum Kind {
         /** Secrets bring the files to each task. */
-        TRAVELS,
+        UPLOADED,
         /** A named volume stands for a folder that no node has. */
         VOLUME,
-        /** Both: the files travel, and new files beside them are in the volume. */
+        /** The present files are uploaded, and a volume keeps the new files beside them. */
         VOLUME_WITH_FILES,
         FILE,
         FOLDER,
@@ -31,6 +31,6 @@ record Place(Kind kind, String nodeId, String path) {
     }
 
     boolean hasFiles() {
-        return kind == Kind.TRAVELS || kind == Kind.VOLUME_WITH_FILES;
+        return kind == Kind.UPLOADED || kind == Kind.VOLUME_WITH_FILES;
     }
 }

@@ -33,13 +33,13 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
         return new Place(stored.kind(), node, stored.path());
     }
 
-    /** Empty if no node has the path, or if the file chooses among those that have it. */
+    /** The id of the node that has the path. Empty if there is none, or if the file's constraints choose among several. */
     private String holderOf(String source) {
         NodePath found = cluster.paths().apply(source);
         return found.holders().isEmpty() ? "" : onOneOf(found.holders(), found, source, "").nodeId();
     }
 
-    /** An absolute path is one of the nodes. A deployed service keeps its mount as it is. */
+    /** The place of an absolute path, which is never uploaded. A deployed service keeps its mount as it is. */
     Place ofMachine() {
         Optional<Mount> stored = path.storedMounts().filter(mount -> mount.getSource().equals(path.key())).findFirst();
         if (stored.isPresent()) {
@@ -69,11 +69,11 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
      * @param earlier see {@link StoredPlaces#projects}
      */
     Place ofProject(LocalFiles local, Path project, List<Path> earlier) {
-        if (local.canTravel() && path.isSettings(local) && !enclosesData) {
+        if (local.canBeUploaded() && path.isSettings(local) && !enclosesData) {
             warnOfReplacedData();
-            return new Place(Kind.TRAVELS);
+            return new Place(Kind.UPLOADED);
         }
-        // The stack may have been deployed without the Compose reading, from another folder.
+        // The stack may have been deployed without Compose mode, from another folder.
         Optional<String> deployed = path.storedMounts().filter(mount -> mount.getType() == Mount.Type.BIND)
                 .map(Mount::getSource)
                 .filter(source -> source.endsWith("/" + path.key().replaceFirst("^(~/|(\\.\\./)+)", ""))).findFirst();
@@ -118,21 +118,21 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
     }
 
     private Place onlyHere(LocalFiles local) {
-        if (local.canTravel() && path.isSettings(local)) {
+        if (local.canBeUploaded() && path.isSettings(local)) {
             findings.warn(path.at(), path + " is on no node, so it does not show the files that tasks write below it;"
                     + " if it has to, copy the project to a node and deploy from there");
-            return new Place(Kind.TRAVELS);
+            return new Place(Kind.UPLOADED);
         }
-        if (local.isFile() ? !local.canTravel() || path.isDeclaredWritable() : !local.isAllText()) {
+        if (local.isFile() ? !local.canBeUploaded() || path.isDeclaredWritable() : !local.isAllText()) {
             throw path.at().problem(path + " is on no node, and cannot be uploaded: "
-                    + (local.canTravel() ? "it may hold data; add ':ro' if it does not"
-                            : local.obstacle() + "; put it into the image")
+                    + (local.canBeUploaded() ? "it may hold data; add ':ro' if it does not"
+                            : local.problem() + "; put it into the image")
                     + ", or copy the project to a node and deploy once from there");
         }
         findings.warn(path.at(),
                 path + " is on no node, so tasks cannot change its present files; if they have to, copy the project"
                         + " to a node and deploy from there");
-        return new Place(local.isFile() ? Kind.TRAVELS : Kind.VOLUME_WITH_FILES);
+        return new Place(local.isFile() ? Kind.UPLOADED : Kind.VOLUME_WITH_FILES);
     }
 
     private Place empty(LocalFiles local, Path project) {
@@ -146,7 +146,7 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
         if (path.isReadOnly() && !enclosesData) {
             findings.warn(path.at(),
                     path + " has no files, so tasks see an empty folder; deploy again after you have added some");
-            return new Place(Kind.TRAVELS);
+            return new Place(Kind.UPLOADED);
         }
         return cluster.paths().apply(project.toString()).where(state -> state.equals(PathState.of(project))).stream()
                 .filter(node -> node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE

@@ -92,10 +92,10 @@ public final class ProjectMounts {
             requireSameData(path, known.get());
         }
         LocalFiles local = known.map(Place::isVolume).orElse(true) ? local(path) : LocalFiles.ABSENT;
-        if (known.map(Place::hasFiles).orElse(!local.state().hasContent()) && !local.canTravel()
-                && path.hasTravelled(namespace)) {
+        if (known.map(Place::hasFiles).orElse(!local.state().hasContent()) && !local.canBeUploaded()
+                && path.wasUploaded(namespace)) {
             throw path.at().problem(path + " was uploaded with the stack, but here "
-                    + (local.obstacle().isEmpty() ? "it is missing or empty" : local.obstacle())
+                    + (local.problem().isEmpty() ? "it is missing or empty" : local.problem())
                     + "; put its files there, or remove the mount");
         }
         Place place = known.or(() -> withinAnother(path, local)).orElseGet(() -> choose(path, local));
@@ -118,7 +118,7 @@ public final class ProjectMounts {
         report.add("mount " + path + " " + describe(path, place, local, known.isEmpty()));
     }
 
-    /** While a stack is removed, its project can be moved, or a machine with the real data can join. */
+    /** Refuses a stored place that is out of date: since the stack was removed, the project has moved, or a node with its data has joined. */
     private void requireSameData(MountedPath path, Place known) {
         String forget = "'osmia config rm " + stored.name(path, known) + "'";
         String former = known.isVolume() ? "the volume " + namespace.scoped(stored.key(path))
@@ -149,7 +149,7 @@ public final class ProjectMounts {
         }
     }
 
-    /** Under Compose, tasks would see the files of this checkout. */
+    /** Warns if tasks mount another copy of the path than this checkout's, which they would see under Compose. */
     private void warnOfUnusedCopy(MountedPath path, Place place) {
         if (!path.isOfProject() || place.nodeId().isEmpty() || !input.source().equals(FileSource.LOCAL)) {
             return;
@@ -181,13 +181,14 @@ public final class ProjectMounts {
                 : choice.ofMachine();
     }
 
-    /** A folder within another mounted one shows the same files. The order of the keys has put the outer one first. */
+    /** The place of a folder inside another mounted folder, which it has to share. Sorting has resolved the outer one first. */
     private Optional<Place> withinAnother(MountedPath path, LocalFiles local) {
         if (!path.isOfProject() || local.isFile() || path.mustExist()) {
             return Optional.empty();
         }
         return chosen.entrySet().stream()
-                .filter(outer -> path.key().startsWith(outer.getKey() + "/") && outer.getValue().kind() != Kind.TRAVELS)
+                .filter(outer -> path.key().startsWith(outer.getKey() + "/")
+                        && outer.getValue().kind() != Kind.UPLOADED)
                 .findFirst().map(outer -> {
                     if (outer.getValue().isVolume()) {
                         throw path.at().problem(path + " is within the mounted " + outer.getKey()
@@ -210,8 +211,8 @@ public final class ProjectMounts {
             return result.append("volumes",
                     List.of(mount.without("bind").put("type", "volume").put("source", stored.key(path))));
         }
-        if (place.kind() == Kind.TRAVELS) {
-            // It hides the image's files as a bind mount does, and a write fails instead of getting lost.
+        if (place.kind() == Kind.UPLOADED) {
+            // A read-only tmpfs hides the image's files as a bind mount does, and makes a write fail instead of getting lost.
             Value folder = mount.with(null).put("type", "tmpfs").put(mount.get("target")).put("read_only", true);
             return local.isFile() ? result
                     : result.append("volumes", List.of(folder.put(folder.get("tmpfs").put("mode", 0755))));
@@ -229,7 +230,7 @@ public final class ProjectMounts {
                         && (use.target() + file.below() + "/").startsWith(other + "/"));
     }
 
-    /** The cluster follows a writable path through moves and restores. Anything else needs a constraint. */
+    /** Sends the service to the path's node. A label suffices for data that the cluster tracks; other paths need a constraint. */
     private Value onNode(Value service, MountedPath path, Place place) {
         if (!firstNode(service).text(place.nodeId()).equals(place.nodeId())) {
             findings.warn(path.at(), path + " was found on another node than other data of " + service.key()
@@ -263,7 +264,7 @@ public final class ProjectMounts {
                 : secret.put("content", "{{\"\"}}").put("template_driver", "golang"));
         Value reference =
                 secret.put("source", secret.key()).put("target", use.target() + file.below()).put("mode", file.mode());
-        // Owners differ between machines, so they count only where they decide who may read.
+        // Only a file that not all may read keeps its owner, since owners differ between machines.
         return file.isPublic() ? reference
                 : reference.put("uid", Integer.toUnsignedString(file.uid())).put("gid",
                         Integer.toUnsignedString(file.gid()));
@@ -273,7 +274,7 @@ public final class ProjectMounts {
         return service.get("deploy").get("labels").get(ServiceSettings.FIRST_NODE.key());
     }
 
-    /** Another user of a shared volume may get its node earlier, and would take the volume there. */
+    /** Gives the same first node to the services that share a volume with this one. One that starts earlier would take it elsewhere. */
     private void spreadFirstNode(Value service) {
         for (String name : document.get("services").map().keySet()) {
             Value other = document.get("services").get(name);
@@ -303,7 +304,7 @@ public final class ProjectMounts {
         String node = cluster.nodeName(place.nodeId());
         boolean created = place.kind() == Kind.CREATED_FOLDER;
         return switch (place.kind()) {
-            case TRAVELS -> "is uploaded: " + files + ", read-only"
+            case UPLOADED -> "is uploaded: " + files + ", read-only"
                     + (path.isReadOnly() ? "" : "; add ':rw' if tasks write to it");
             case VOLUME -> "stays in " + volume;
             case VOLUME_WITH_FILES ->

@@ -48,7 +48,7 @@ public final class StackChecksum {
         return paths;
     }
 
-    /** A path outside of the tree can be a folder of a node. A plan refuses more files than are read here. */
+    /** Adds the files below a mounted path, as many as a plan accepts. A path outside the tree is on a node, and is skipped. */
     private void addFiles(TreeFiles tree, Path path) {
         if (TreeFiles.isOutside(path)) {
             return;
@@ -78,7 +78,7 @@ public final class StackChecksum {
         add(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Hashing each part by itself keeps the borders between parts. */
+    /** Adds the hash of the part, so that bytes which move from one part to the next change the checksum. */
     private void add(byte[] part) {
         digest.update(Sha256.of(part));
     }

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
  */
 final class StoredPlaces {
 
-    /** A deployer cannot create a config with this prefix, and so cannot make an operator's deployment mount another path. */
+    /** The prefix of configs with a node's path. Deployers cannot use it, so they cannot make an operator mount another path. */
     private static final String OF_OPERATORS = "osmia.";
 
     private static final Pattern ON_NODE = Pattern.compile("(?s)(FILE|FOLDER|CREATED_FOLDER) (\\w+) (/.*)");
 
-    /** In place of a node. Release 1.0.0 needs a word there, and ignores a first node that does not exist. */
+    /** Stored instead of a node id if the records of local data know the node. Release 1.0.0 needs a word there, and ignores it. */
     static final String RECORDED = "recorded";
 
     private final Namespace namespace;
@@ -64,7 +64,7 @@ final class StoredPlaces {
                 .sorted().toList();
     }
 
-    /** The name of a config tells which end of its path is relative to the project. */
+    /** The project folder of a config: its path without the relative end, from which the config's name is derived. */
     private Stream<Path> project(String name, String content) {
         Matcher onNode = ON_NODE.matcher(content);
         if (!name.startsWith(OF_OPERATORS) || !onNode.matches()) {

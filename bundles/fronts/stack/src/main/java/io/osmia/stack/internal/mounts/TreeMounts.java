@@ -12,7 +12,7 @@ final class TreeMounts {
 
     private TreeMounts() {}
 
-    /** No node has a copy of these files, so an obstacle refuses the stack. */
+    /** Reads the mounted files. Refuses the stack if they cannot be uploaded, since no node has a copy. */
     static LocalFiles read(TreeFiles tree, MountedPath path) {
         try {
             return list(tree, path);

@@ -1,4 +1,4 @@
-/** Decides for each bind mount in the Compose reading whether it is uploaded or stays on a node. */
+/** Decides for each bind mount in Compose mode whether it is uploaded or stays on a node. */
 @NullMarked
 package io.osmia.stack.internal.mounts;
 

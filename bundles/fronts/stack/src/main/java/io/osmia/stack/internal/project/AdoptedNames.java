@@ -24,7 +24,7 @@ final class AdoptedNames {
         return cases.toString();
     }
 
-    /** The names by slot; none for any other source. */
+    /** The adopted volumes in the source of a mount, by slot. Empty if {@link #source} has not made it. */
     static SortedMap<Integer, String> parse(String source) {
         SortedMap<Integer, String> bySlot = new TreeMap<>();
         if (NamedVolumes.isAnonymous(source)) {

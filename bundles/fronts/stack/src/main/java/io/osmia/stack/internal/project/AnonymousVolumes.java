@@ -81,7 +81,7 @@ final class AnonymousVolumes {
             settings.getVolumesList().stream().filter(path -> !path.contains("{{"))
                     .forEach(path -> targets.add(normalized(path)));
         } else {
-            // An outage of the registry must not take a volume away.
+            // The image is not described, as in an outage of the registry, so the service keeps the volumes that it had.
             for (Mount mount : mounts(project.former(service))) {
                 Value usual = VolumeKeys.anonymous(project.namespace(), service, writtenKey,
                         service.with(mount.getTarget()));
@@ -122,7 +122,7 @@ final class AnonymousVolumes {
         SortedMap<Integer, String> bySlot = new TreeMap<>();
         Optional<RunningService> running = project.running(service);
         if (running.isPresent()) {
-            // The numbers of containers can have gaps, and slots have none.
+            // Slots are numbered from 1 in the containers' order, since the numbers of containers can have gaps.
             for (Map<String, String> volumes : new TreeMap<>(running.get().volumes()).values()) {
                 volumes.forEach((path, name) -> {
                     if (normalized(path).equals(target)) {
@@ -149,7 +149,7 @@ final class AnonymousVolumes {
                 .map(mount -> GoJson.text(mount, "Name")).filter(NamedVolumes::isAnonymous).findFirst();
     }
 
-    /** The volume of the other service wins over that of the own image, and loses to a mount of the file. */
+    /** Adds the image volumes of the services in {@code volumes_from}. They replace the own image's, but no mount of the file. */
     private Value withVolumesFrom(Value service) {
         Value result = service;
         List<Value> own = ofImages.computeIfAbsent(project.name(service), _ -> new ArrayList<>());
@@ -167,7 +167,7 @@ final class AnonymousVolumes {
         return result;
     }
 
-    /** Nodes do not report an anonymous volume before it has a record, so the scheduler has to be told where it is. */
+    /** Labels a service that adopts anonymous volumes with their node. Nodes do not report such a volume before it has a record. */
     private Value marked(Value service) {
         if (service.get("volumes").list().stream()
                 .noneMatch(mount -> adoptedKeys.contains(mount.get("source").text("")))) {

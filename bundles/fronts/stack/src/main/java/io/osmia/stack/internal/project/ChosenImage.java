@@ -35,7 +35,7 @@ record ChosenImage(String reference, List<Platform> platforms, @Nullable ImageSe
         return new ChosenImage(reference, platforms, answer.hasSettings() ? answer.getSettings() : null, null);
     }
 
-    /** Podman does not show the health check of every image. */
+    /** The settings of an image on a node. With Podman a health check is assumed, since it does not show that of every image. */
     static ImageSettings settingsOn(EngineReply image) {
         ImageSettings settings = settingsOf(image.json());
         return NodeEngines.kind(image.node()).equals("podman") ? settings.toBuilder().setHealthCheck(true).build()

@@ -8,7 +8,7 @@ import java.util.List;
 /** Refuses a missing external volume, which an engine would create empty. */
 record ExternalVolumes(Project project, Value definitions) {
 
-    /** The service, with the node of a volume that only one node has. */
+    /** Checks the service's new external volumes. If only one node has such a volume, the service starts there. */
     Value checked(Value service) {
         Value result = service;
         for (Value mount : service.get("volumes").list()) {

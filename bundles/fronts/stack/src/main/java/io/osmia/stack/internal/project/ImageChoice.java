@@ -143,7 +143,7 @@ final class ImageChoice {
         if (former.isEmpty()) {
             return tagged(true).map(this::ofNode);
         }
-        // The tag on a machine says nothing about uploaded files. Tasks resolve a reference without a version themselves.
+        // Looks for a newer pull of the tag, but only for a project in a local folder whose service is pinned to a version.
         if (project.hasFolder() && !former.get().equals(written)) {
             boolean anyNode = project.nodesOf(service).isEmpty() || isCopy(former.get());
             Optional<EngineReply> pulled = tagged(anyNode).filter(tag -> supersedes(tag, former.get()));
@@ -200,7 +200,7 @@ final class ImageChoice {
         return anyNode ? ImageCopy.newest(holders) : Optional.empty();
     }
 
-    /** Nodes pull by digest, so their tag can be older than the deployed version. That must not downgrade a database. */
+    /** Whether a node's tag is newer than the deployed image. Nodes pull by digest, so a stale tag could downgrade a database. */
     private boolean supersedes(EngineReply tag, String former) {
         List<EngineReply> deployed = project.nodes().image(former);
         if (references(tag).contains(former)
@@ -245,7 +245,7 @@ final class ImageChoice {
         return new ChosenImage(copy, platforms(List.of(local)), ChosenImage.settingsOn(local), local);
     }
 
-    /** A cluster that does not look up digests gives an empty answer. */
+    /** Whether no registry can be asked: the image has none, or the cluster does not look up digests. */
     private boolean hasNoRegistry() {
         return !image.hasRegistry()
                 || (policy != Resolve.NEVER && registry(written).equals(ResolveImageResponse.getDefaultInstance()));
@@ -255,7 +255,7 @@ final class ImageChoice {
         return project.nodes().image(reference).size() == project.nodes().nodes().size();
     }
 
-    /** An unchanged service whose image is on a node needs no registry. */
+    /** Adds platforms and settings to the reference. The registry is not asked for an unchanged image that a node has. */
     private ChosenImage described(String reference) {
         List<EngineReply> copies = project.nodes().image(reference);
         ServiceSpec deployed = project.deployed(service);

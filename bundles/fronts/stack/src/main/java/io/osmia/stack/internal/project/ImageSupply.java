@@ -80,7 +80,7 @@ public final class ImageSupply implements Runnable {
         }
     }
 
-    /** An engine refuses to remove the image of a container; a later deployment then tries again. */
+    /** Removes the builds and copies that nothing needs. If a container still uses one, a later deployment tries again. */
     private void removeUnused() throws IOException {
         List<String> repositories = images.keySet().stream().filter(this::getsNewContent)
                 .map(project.namespace()::repository).toList();

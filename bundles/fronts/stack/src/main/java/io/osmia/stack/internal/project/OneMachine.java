@@ -21,7 +21,7 @@ final class OneMachine {
     private final Project project;
     /** By the name of a pinned service, the line about it. */
     private final Map<String, String> pinned = new TreeMap<>();
-    /** By the key of a service. */
+    /** Why a service has to be pinned, by its key. */
     private final Map<String, String> reasons = new TreeMap<>();
 
     OneMachine(Project project) {
@@ -115,7 +115,7 @@ final class OneMachine {
         return pinned.values();
     }
 
-    /** A constraint would stop a task on another node, or part it from its data. */
+    /** Constrains the service to the node. Only warns if its task or its data are on another node. */
     private Value pin(Value service, String node) {
         String why = project.nodeName(node) + ", since " + reasons.get(service.key());
         if (!presentNodes(service).stream().allMatch(node::equals)) {

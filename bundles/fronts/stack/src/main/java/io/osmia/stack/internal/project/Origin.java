@@ -61,7 +61,7 @@ record Origin(String nodeId, String variables, String folder) {
         return recorded;
     }
 
-    /** A pipe cannot be read a second time. */
+    /** A short checksum of the files with environment variables. Pipes are left out, since they cannot be read twice. */
     private static String checksum(StackInput input) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         input.envFiles().stream().filter(Files::isRegularFile)
@@ -69,7 +69,7 @@ record Origin(String nodeId, String variables, String folder) {
         return HexFormat.of().formatHex(Sha256.of(all.toByteArray()), 0, 2);
     }
 
-    /** A folder that is gone was moved, or was the checkout of a pipeline. */
+    /** Whether the recorded folder still exists and is not the project's. A missing one was moved, or was a pipeline's checkout. */
     private boolean isAnotherFolder(ProjectFolder project) {
         PathState own = PathState.of(project.path());
         Predicate<PathState> other = state -> state.hasContent() && !state.equals(own);

@@ -25,7 +25,7 @@ public record Project(Namespace namespace, StackInput input, DeployOptions optio
         return namespace.scoped(service.key());
     }
 
-    /** Empty for a new service. */
+    /** The service's spec in the cluster; empty for a new service. */
     ServiceSpec deployed(Value service) {
         return cluster.services().getOrDefault(name(service), Service.getDefaultInstance()).getSpec();
     }
@@ -47,7 +47,7 @@ public record Project(Namespace namespace, StackInput input, DeployOptions optio
                 nodes.tasksOf(name(service)).stream().map(Task::getNodeId)).distinct().toList();
     }
 
-    /** False for uploaded files and for those of a controller. */
+    /** Whether the files are in a folder of this machine, and not uploaded or from a controller. */
     boolean hasFolder() {
         return input.source().equals(FileSource.LOCAL);
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** The steps of one deployment in Compose mode, from the translated document to its changes. */
 public final class ProjectDeployment {
 
-    /** Each choice of an image asks all nodes at once, and a manager limits the open calls of a client. */
+    /** The most calls at once while images are chosen. Each choice asks all nodes, and a manager limits a client's open calls. */
     private static final int PARALLEL_CALLS = 48;
     private static final String LABELS = "deploy/labels/";
 
@@ -119,7 +119,7 @@ public final class ProjectDeployment {
         return Objects.requireNonNull(written.get(service.key()));
     }
 
-    /** Without a health check, a dependency runs as soon as it is started. */
+    /** Labels the dependencies that only have to be started, not healthy. Those without a health check need no label. */
     private Value withStartOrder(Value service) {
         SortedSet<String> started = new TreeSet<>();
         for (Value dependency : service.get("depends_on").map().values()) {
@@ -136,7 +136,7 @@ public final class ProjectDeployment {
                 || (image(service.key()).settings() instanceof ImageSettings settings && settings.getHealthCheck());
     }
 
-    /** Engines label volumes and uploaded files by themselves. */
+    /** Turns the SELinux options of bind mounts into a label. Engines relabel volumes and uploaded files by themselves. */
     private static Value withRelabelling(Value service) {
         SortedSet<String> entries = new TreeSet<>();
         for (Value mount : service.get("volumes").list()) {

@@ -67,13 +67,13 @@ public record ProjectRecord(Namespace namespace, Secret stored) {
         return spec.build();
     }
 
-    /** An edited record must not make an operator's deployment mount the volume of another stack. */
+    /** Refuses a volume of another stack, which a deployer may have written into the record for an operator to mount. */
     void requireOwnVolume(String volume, List<LocalData> copies) {
-        List<String> users = copies.stream().filter(copy -> copy.getName().equals(volume))
+        List<String> slots = copies.stream().filter(copy -> copy.getName().equals(volume))
                 .flatMap(copy -> copy.getUsersList().stream()).toList();
-        if (!users.isEmpty() && users.stream().noneMatch(user -> user.startsWith(namespace.scoped("")))) {
+        if (!slots.isEmpty() && slots.stream().noneMatch(slot -> slot.startsWith(namespace.scoped("")))) {
             throw new StackException(
-                    "config " + name(namespace) + " names the volume " + volume + " of " + users.getFirst()
+                    "config " + name(namespace) + " names the volume " + volume + " of " + slots.getFirst()
                             + "; correct its labels with 'osmia config update'");
         }
     }

@@ -39,7 +39,7 @@ public final class Builds {
         this.namespace = namespace;
         this.secrets = secrets;
         for (Value service : services.filter(any -> any.has("build")).map().values()) {
-            // Projects publish a file with both keys, and most of its users have no sources.
+            // A service with both keys and no Dockerfile uses its image: projects publish such files without their sources.
             if (service.has("image") && !dockerfile(service.get("build")).map(files::exists).orElse(true)) {
                 findings.harmless(service.get("build"), "build without a Dockerfile");
                 continue;
@@ -96,7 +96,7 @@ public final class Builds {
         return build.get("context").text(build.get(LongForms.BUILD_FOLDER).text());
     }
 
-    /** Empty if it is no file of this machine. */
+    /** The path of the Dockerfile; empty if it is no file of this machine. */
     private static Optional<Path> dockerfile(Value build) {
         return build.has("dockerfile_inline") || !context(build).startsWith("/") ? Optional.empty()
                 : Optional.of(build.byDefault("dockerfile", "Dockerfile").get("dockerfile")

@@ -81,7 +81,7 @@ final class ContainerKeys {
                 : variable.with(variable.text().replace("{{", LITERAL_BRACES));
     }
 
-    /** {@code /run:size=64m,mode=755} */
+    /** Turns an entry such as {@code /run:size=64m,mode=755} into a mount. */
     private static Value tmpfs(Value entry, Findings findings) {
         String[] parts = entry.text().split(":", 2);
         Value mount = entry.with(null).put("type", "tmpfs").put("target", parts[0]);

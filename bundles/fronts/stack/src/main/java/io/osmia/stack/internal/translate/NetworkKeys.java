@@ -46,13 +46,13 @@ final class NetworkKeys {
         return document.put(services.with(renamed)).put(added.stream().reduce(networks, Value::put));
     }
 
-    /** Under Compose a container sees the address of its client, and may trust those of private networks. */
+    /** Makes the port keep its clients' addresses, as under Compose. A program may trust those of private networks. */
     private static Value withSource(Value port) {
         return port.get("mode").text("").equalsIgnoreCase("host") ? port
                 : port.byDefault("name", PortNames.PRESERVE_SOURCE);
     }
 
-    /** Names of networks have no dots. */
+    /** Replaces the dots, which the name of a network cannot have. */
     private static String plain(String name) {
         return name.replace('.', '-');
     }

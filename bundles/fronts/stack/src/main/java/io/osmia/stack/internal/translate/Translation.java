@@ -25,7 +25,7 @@ public final class Translation {
         return withoutUnused(withoutUnused(result, "secrets"), "configs");
     }
 
-    /** A file that asks for automatic rollbacks relies on the limits of its health check. */
+    /** Sets the start period to 0 if the file asks for automatic rollbacks, which rely on the limits of its health check. */
     private static Value withStartPeriod(Value service) {
         return service.get("deploy").get("update_config").get("failure_action").text("").equals("rollback")
                 ? service.byDefault("deploy/labels/" + ServiceSettings.START_PERIOD.key(), "0s")
@@ -52,7 +52,7 @@ public final class Translation {
                 never || job ? "none" : "on-failure");
     }
 
-    /** Compose does not open the file of a secret that only a build or an inactive service uses. */
+    /** Drops the secrets or configs that no active service uses. Compose does not open their files either. */
     private static Value withoutUnused(Value document, String section) {
         Set<String> used = new HashSet<>();
         for (Value service : document.get("services").map().values()) {

@@ -50,7 +50,7 @@ public final class VolumeKeys {
         return target.child(key, null).put("name", namespace.scoped(key) + (slots ? "-{{.Task.Slot}}" : ""));
     }
 
-    /** A volume holds data, so a folder of the project counts as declared writable. */
+    /** Turns the mount of a volume with {@code o: bind} into a bind mount. A folder of the project then counts as {@code rw}. */
     private static Value bound(Value mount, Value options) {
         Value bind = mount.without("volume").put("type", "bind").put("source", options.get("device").text());
         return options.has(LongForms.PROJECT_PATH)
@@ -58,7 +58,7 @@ public final class VolumeKeys {
                 : bind;
     }
 
-    /** Such a volume is a bind mount under another name, and has to find its node like one. */
+    /** Whether the volume is a bind mount under another name ({@code o: bind}), and has to find its node like one. */
     private static boolean isFolder(Value volume) {
         Value options = volume.get("driver_opts");
         return volume.get("driver").text("local").equals("local") && options.get("o").text("").equals("bind")

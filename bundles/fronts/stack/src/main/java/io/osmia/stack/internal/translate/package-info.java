@@ -1,4 +1,4 @@
-/** Rewrites a document in the Compose reading to the keys of a stack file. */
+/** Rewrites a document in Compose mode to the keys of a stack file. */
 @NullMarked
 package io.osmia.stack.internal.translate;
 

@@ -41,7 +41,7 @@ public final class Findings {
         harmless.putIfAbsent(subject, at);
     }
 
-    /** Notes something that the Compose reading would take differently. */
+    /** Notes something that Compose mode would take differently. */
     public void unlikeCompose(Value at, String subject) {
         unlikeCompose.putIfAbsent(subject, at);
     }

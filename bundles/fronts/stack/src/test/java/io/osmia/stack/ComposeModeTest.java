@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The Compose reading, as far as it needs no cluster. */
-class ComposeReadingTest {
+/** Compose mode, as far as it needs no cluster. */
+class ComposeModeTest {
 
     @TempDir
     private Path dir;
