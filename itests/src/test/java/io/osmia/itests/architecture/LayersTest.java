@@ -171,9 +171,8 @@ class LayersTest {
     }
 
     @Test
-    void thePackagesOfRaftAndPluginsHaveNoCycle() {
-        slices().matching("io.osmia.raft.internal.(*)..").should().beFreeOfCycles().check(OsmiaClasses.ALL);
-        slices().matching("io.osmia.plugins.internal.(*)..").should().beFreeOfCycles().check(OsmiaClasses.ALL);
+    void noPackagesFormACycle() {
+        slices().matching("io.osmia.(**)").should().beFreeOfCycles().check(OsmiaClasses.ALL);
     }
 
     @Test

@@ -2,11 +2,12 @@ package io.osmia.agent.internal;
 
 import static io.osmia.settings.node.NodeSetting.EXECUTOR;
 import static io.osmia.settings.node.NodeSetting.GENERIC_NODE_RESOURCES;
+
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
 import io.osmia.agent.internal.attachments.AttachmentExecutor;
 import io.osmia.agent.internal.hosting.EngineMemory;
-import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.BootRecord;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.session.Agent;
@@ -66,7 +67,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 public final class AgentComponent implements Workloads, ExecutorExchange {
 
     private final Agent agent;
-    private final ExecutorRegistry executors;
+    private final TaskHost host;
     private final HandOver handOver;
     private final ServiceRegistration<?> questions;
     private final Registration credentialChanges;
@@ -87,28 +88,28 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
             @Reference NodeSettings settings,
             @Reference Clock clock,
             @Reference DockerSockets dockerSockets,
-            @Reference ExecutorRegistry executors)
+            @Reference TaskHost host)
             throws IOException {
-        this.executors = executors;
-        EngineMemory.attach(settings.stateDir().resolve("worker").resolve("engine"), settings.get(EXECUTOR), executors);
+        this.host = host;
+        EngineMemory.attach(settings.stateDir().resolve("worker").resolve("engine"), settings.get(EXECUTOR), host);
         Path journal = settings.stateDir().resolve("worker").resolve("tasks");
         drivers = new StorageDrivers(StorageDrivers.folder(settings.stateDir()));
         volumes = new NodeVolumes(
                 settings.stateDir().resolve("worker").resolve("volumes"), drivers, this::driversChanged);
-        executors.use(volumes);
+        host.use(volumes);
         String version = version(bundle.getBundle().getVersion());
-        attachments = new AttachmentExecutor(version, () -> executors.able(OtherContainers.class));
-        executors.add(attachments);
+        attachments = new AttachmentExecutor(version, () -> host.executors().able(OtherContainers.class));
+        host.executors().add(attachments);
         Resources resources = Resources.newBuilder()
                 .setMemoryBytes(MachineMemory.total())
                 .addAllGeneric(GenericResources.parse(settings.get(GENERIC_NODE_RESOURCES)))
                 .build();
-        NodeDescriber describer = new NodeDescriber(settings.hostname(), version, resources, credentials, executors);
+        NodeDescriber describer = new NodeDescriber(settings.hostname(), version, resources, credentials, host);
         agent = new Agent(
                 role.nodeId(),
                 remotes,
                 new TaskJournal(journal, BootRecord.lastReboot(journal.resolveSibling("boot"), clock.now())),
-                executors,
+                host,
                 describer,
                 channels,
                 why -> bundle.registerService(StartFailure.class, () -> why, null),
@@ -120,9 +121,9 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         if (instance.mayBeCopy()) {
             agent.worker().deferStarts();
         }
-        handOver = new HandOver(executors, agent.worker());
-        sockets = new NodeSockets(settings.stateDir(), dockerSockets, executors, agent.worker()::tasks);
-        executors.use(sockets);
+        handOver = new HandOver(host.executors(), agent.worker());
+        sockets = new NodeSockets(settings.stateDir(), dockerSockets, host, agent.worker()::tasks);
+        host.use(sockets);
         agent.addLinkListener(sockets);
         agent.start();
         sockets.resume();
@@ -188,12 +189,12 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "networksGone")
     void networksHere(TaskNetworks networks) {
-        executors.networks().come(networks);
+        host.networks().come(networks);
         agent.descriptionMayDiffer();
     }
 
     void networksGone(TaskNetworks networks) {
-        executors.networks().go(networks);
+        host.networks().go(networks);
     }
 
     /** The agent, for the other components of this bundle. */
@@ -213,7 +214,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
 
     @Override
     public void withdrawAll(Duration bound) throws InterruptedException {
-        executors.networks().drain(agent.worker().withdrawAll(), bound);
+        host.networks().drain(agent.worker().withdrawAll(), bound);
     }
 
     @Override
@@ -256,10 +257,10 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         questions.unregister();
         credentialChanges.close();
         agent.close();
-        executors.use(TaskSockets.NONE);
+        host.use(TaskSockets.NONE);
         sockets.close();
-        executors.remove(attachments);
-        executors.use(TaskVolumes.NONE);
+        host.executors().remove(attachments);
+        host.use(TaskVolumes.NONE);
         volumes.close();
         drivers.close();
     }

@@ -3,6 +3,7 @@ package io.osmia.proxy.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledRuntime;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.proxy.internal.engine.NodeEngine;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -19,7 +20,8 @@ class ContainerWorkTest {
     @Test
     void aRepeatedOrderEndsTheAttemptsOfTheFormerOne() throws InterruptedException {
         ContainerWork work =
-                new ContainerWork(new NodeEngine("n1", "alpha", new InstalledRuntime(new ExecutorRegistry())));
+                new ContainerWork(
+                        new NodeEngine("n1", "alpha", new InstalledRuntime(new TaskHost(new ExecutorRegistry()))));
         Task task = Task.newBuilder().setId("t").setDesiredState(TaskState.RUNNING).build();
         BlockingQueue<Integer> attempts = new LinkedBlockingQueue<>();
 

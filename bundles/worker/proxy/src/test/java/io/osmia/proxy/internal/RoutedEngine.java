@@ -14,6 +14,7 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledRuntime;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
@@ -61,7 +62,7 @@ final class RoutedEngine implements AutoCloseable {
             new EnginesService(() -> TERM, store, () -> UUID.randomUUID().toString(), Policies.NONE);
     private final Path socket;
     private final SessionCall serving =
-            EngineServing.requests(new NodeEngine("n1", "alpha", new InstalledRuntime(executors)));
+            EngineServing.requests(new NodeEngine("n1", "alpha", new InstalledRuntime(new TaskHost(executors))));
     private final List<Runnable> ends = new ArrayList<>();
 
     RoutedEngine(Path dir) throws IOException {

@@ -14,25 +14,25 @@ public final class EngineMemory {
 
     private final Path file;
     private final String configured;
-    private final ExecutorRegistry executors;
+    private final TaskHost host;
     private String remembered; // guarded by this
 
-    private EngineMemory(Path file, String configured, ExecutorRegistry executors) throws IOException {
+    private EngineMemory(Path file, String configured, TaskHost host) throws IOException {
         this.file = file;
         this.configured = configured;
-        this.executors = executors;
+        this.host = host;
         this.remembered = Files.exists(file) ? Files.readString(file).trim() : "";
     }
 
     /** @param configured the node's setting, which has precedence; empty if it has none */
-    public static void attach(Path file, String configured, ExecutorRegistry executors) throws IOException {
-        EngineMemory memory = new EngineMemory(file, configured, executors);
+    public static void attach(Path file, String configured, TaskHost host) throws IOException {
+        EngineMemory memory = new EngineMemory(file, configured, host);
         memory.apply();
-        executors.data().onEngineInUse(memory::remember);
+        host.data().onEngineInUse(memory::remember);
     }
 
     private synchronized void apply() {
-        executors.containersBy(configured.isEmpty() ? remembered : configured);
+        host.choice().containersBy(configured.isEmpty() ? remembered : configured);
         if (configured.isEmpty() && !remembered.isEmpty()) {
             LOG.info("containers run with {}, which has this node's volumes; --executor chooses another engine",
                     remembered);

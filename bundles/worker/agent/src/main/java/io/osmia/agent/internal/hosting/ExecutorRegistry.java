@@ -1,31 +1,22 @@
 package io.osmia.agent.internal.hosting;
 
-import io.osmia.agent.internal.sockets.TaskSockets;
-import io.osmia.agent.internal.volumes.TaskVolumes;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskValidator;
 import io.osmia.loops.RunningTime;
-import io.osmia.model.ExecutorClaims;
-import io.osmia.model.ExecutorNeed;
-import io.osmia.model.ImageReference;
-import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Constants;
 import org.osgi.service.component.annotations.Component;
@@ -37,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The executors that are installed on this node, and the choice of the one that runs a task.
+ * The executors that are installed on this node.
  *
  * <p>During an exchange of executors (an update of their plugin), new arrivals wait until they are admitted, and the
  * node's description keeps naming the old executors.
@@ -78,12 +69,8 @@ public final class ExecutorRegistry {
      */
     private record Exchange(Set<Long> bundles, List<ExecutorDescription> kept) {}
 
-    private final NodeNetworks networks = new NodeNetworks();
     private final ExecSessions sessions = new ExecSessions();
-    private volatile TaskVolumes volumes = TaskVolumes.NONE;
-    private volatile TaskSockets sockets = TaskSockets.NONE;
-    private final DataGuard data = new DataGuard();
-    private volatile TaskLeftovers leftovers = TaskLeftovers.NONE;
+
     // The installed executors, newest first, so that the newest executor gets new tasks.
     private final List<InstalledExecutor> executors = new CopyOnWriteArrayList<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -92,10 +79,6 @@ public final class ExecutorRegistry {
     // the following are guarded by arriving
     private final List<InstalledExecutor> waiting = new ArrayList<>();
     private volatile @Nullable Exchange exchange;
-    private final EngineChoice engines = new EngineChoice(RunningTime::nanos);
-    // Kinds of executors that have been available since this node started. Tasks wait for an executor of these kinds
-    // when it is away; they do not wait for one that was never available.
-    private final Set<String> proven = ConcurrentHashMap.newKeySet();
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "remove")
     void bind(Executor executor, Map<String, Object> properties) {
@@ -306,10 +289,17 @@ public final class ExecutorRegistry {
 
     /** The descriptions of executors that belong into the node's description. */
     public List<ExecutorDescription> described() {
-        List<ExecutorDescription> described =
-                new ArrayList<>(offers().stream().map(Offer::description).toList());
-        Exchange now = exchange;
-        if (now != null) {
+        return withDeparted(offers().stream().map(Offer::description));
+    }
+
+    /** As {@link #described}, but also those of executors that are stuck in a call. */
+    List<ExecutorDescription> allDescriptions() {
+        return withDeparted(executors.stream().flatMap(executor -> executor.describe().stream()));
+    }
+
+    private List<ExecutorDescription> withDeparted(Stream<ExecutorDescription> installed) {
+        List<ExecutorDescription> described = new ArrayList<>(installed.toList());
+        if (exchange instanceof Exchange now) {
             described.addAll(now.kept());
         }
         return described;
@@ -329,7 +319,7 @@ public final class ExecutorRegistry {
      * Why an executor of this kind must not be called now. An executor that hangs and has no description counts for
      * every kind.
      */
-    private Optional<String> trouble(String kind) {
+    Optional<String> trouble(String kind) {
         return executors.stream()
                 .filter(executor -> executor.describe().map(ExecutorDescription::kind).orElse(kind).equals(kind))
                 .flatMap(executor -> executor.trouble().stream())
@@ -341,142 +331,22 @@ public final class ExecutorRegistry {
         return of(Set.of(bundle)).stream().flatMap(executor -> executor.trouble().stream()).findFirst();
     }
 
-    /** Records that an executor of this kind has workloads here, although it may not have been available since the node's start. */
-    public void expect(String kind) {
-        proven.add(kind);
-    }
-
-    /** Restricts containers to executors of that kind; empty for any kind. */
-    public void containersBy(String kind) {
-        engines.select(kind);
-    }
-
-    /**
-     * The executor for a new task: the executor that claims its image or generic kind; otherwise, for a container, this
-     * node's container executor. When several qualify, the first by kind is taken, so that the choice is stable: while
-     * that executor is being exchanged, or its engine is away, the task waits for it.
-     */
-    public Optional<Offer> forTask(Task task) {
-        return choice(task).flatMap(chosen -> first(
-                offers(), description -> description.available() && description.kind().equals(chosen.kind())));
-    }
-
-    /** Why no executor accepts the new task now. */
-    public String lack(Task task) {
-        Optional<ExecutorDescription> choice = choice(task);
-        return choice.filter(chosen -> !chosen.available())
-                .map(chosen -> "executor " + chosen.kind() + " takes no work at the moment, waiting for it: "
-                        + chosen.message())
-                .orElseGet(() -> lack(choice.map(ExecutorDescription::kind).orElse("")));
-    }
-
-    /** Why no executor finds the workload of the handle now. */
-    public String lack(TaskHandle handle) {
-        return lack(handle.executorKind());
-    }
-
-    private String lack(String kind) {
-        return trouble(kind).orElse("no executor for it is installed on this node, waiting for one");
-    }
-
-    /** The executor that is responsible for the task, whether or not it is available now. */
-    private Optional<ExecutorDescription> choice(Task task) {
-        List<ExecutorDescription> candidates = candidates();
-        return ExecutorNeed.of(task.getSpec())
-                .choose(candidates.stream().map(this::claims).toList())
-                .flatMap(chosen -> candidates.stream()
-                        .filter(candidate -> candidate.kind().equals(chosen.kind()))
-                        .findFirst());
-    }
-
-    /** The networks that tasks of these executors can belong to. */
-    public NodeNetworks networks() {
-        return networks;
-    }
-
-    /** The cluster volumes that tasks of these executors can mount. */
-    public TaskVolumes volumes() {
-        return volumes;
-    }
-
-    /** Sets the cluster volumes of this node. Call it before the first task arrives. */
-    public void use(TaskVolumes those) {
-        volumes = those;
-    }
-
     public ExecSessions sessions() {
         return sessions;
     }
 
-    public TaskLeftovers leftovers() {
-        return leftovers;
-    }
-
-    public void use(TaskLeftovers those) {
-        leftovers = those;
-    }
-
-    public DataGuard data() {
-        return data;
-    }
-
-    public TaskSockets sockets() {
-        return sockets;
-    }
-
-    /** Sets the Docker sockets of this node's tasks. Call it before the first task arrives. */
-    public void use(TaskSockets those) {
-        sockets = those;
-    }
-
-    /** What each kind of executor claims to run, one entry per kind; input of {@link ExecutorNeed}. */
-    public List<ExecutorClaims> claims() {
-        Map<String, ExecutorClaims> claims = new TreeMap<>();
-        candidates().forEach(candidate -> claims.putIfAbsent(candidate.kind(), claims(candidate)));
-        return List.copyOf(claims.values());
-    }
-
-    public ExecutorClaims claims(ExecutorDescription executor) {
-        Set<String> images = executor.images().stream()
-                .map(image -> ImageReference.parse(image).map(ImageReference::repository).orElse(image))
-                .collect(Collectors.toCollection(HashSet::new));
-        if (!engines.allows(executor, proven)) {
-            images.remove(ExecutorClaims.ANY_IMAGE);
-        }
-        return new ExecutorClaims(executor.kind(), executor.available(), images, executor.genericKinds(),
-                networks.objection().isEmpty() && executor.honours().contains("networks"));
-    }
-
-    /**
-     * Executors that are available, or were available and may return. Available executors come first, then newer before
-     * older.
-     */
-    private List<ExecutorDescription> candidates() {
-        List<ExecutorDescription> candidates = new ArrayList<>();
-        executors.forEach(executor -> executor.describe().ifPresent(candidates::add));
-        Exchange now = exchange;
-        if (now != null) {
-            candidates.addAll(now.kept());
-        }
-        candidates.stream().filter(ExecutorDescription::available).forEach(able -> proven.add(able.kind()));
-        return candidates.stream()
-                .filter(candidate -> proven.contains(candidate.kind()))
-                .sorted(Comparator.comparing(ExecutorDescription::available).reversed())
-                .toList();
-    }
-
     /** The executor that can find the workload of the handle. */
     public Optional<Offer> forHandle(TaskHandle handle) {
-        return first(offers(), description -> description.kind().equals(handle.executorKind())
+        return first(description -> description.kind().equals(handle.executorKind())
                 && description.handleVersions().contains(handle.version()));
     }
 
     /** An executor of that kind. */
     public Optional<Offer> ofKind(String kind) {
-        return first(offers(), description -> description.kind().equals(kind));
+        return first(description -> description.kind().equals(kind));
     }
 
-    private static Optional<Offer> first(List<Offer> offers, Predicate<ExecutorDescription> fits) {
-        return offers.stream().filter(offer -> fits.test(offer.description())).findFirst();
+    Optional<Offer> first(Predicate<ExecutorDescription> fits) {
+        return offers().stream().filter(offer -> fits.test(offer.description())).findFirst();
     }
 }

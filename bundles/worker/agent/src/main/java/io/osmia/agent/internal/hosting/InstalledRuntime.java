@@ -23,45 +23,45 @@ public final class InstalledRuntime implements ContainerRuntime {
             .setSpec(TaskSpec.newBuilder().setContainer(ContainerSpec.newBuilder().setImage("image")))
             .build();
 
-    private final ExecutorRegistry executors;
+    private final TaskHost host;
 
     @Activate
-    public InstalledRuntime(@Reference ExecutorRegistry executors) {
-        this.executors = executors;
+    public InstalledRuntime(@Reference TaskHost host) {
+        this.host = host;
     }
 
     @Override
     public Optional<Choice> executor() {
-        return executors.forTask(ANY_CONTAINER).map(offer -> new Choice(offer.executor(), offer.description()));
+        return host.choice().forTask(ANY_CONTAINER).map(offer -> new Choice(offer.executor(), offer.description()));
     }
 
     @Override
     public Optional<Choice> executor(String kind) {
-        return executors.ofKind(kind).map(offer -> new Choice(offer.executor(), offer.description()));
+        return host.executors().ofKind(kind).map(offer -> new Choice(offer.executor(), offer.description()));
     }
 
     @Override
     public void mark(List<LocalData> records) throws IOException {
-        Optional<ExecutorRegistry.Offer> offer = executors.forTask(ANY_CONTAINER)
-                .or(() -> executors.offers().stream().filter(one -> !(one.executor() instanceof EngineSocket))
+        Optional<ExecutorRegistry.Offer> offer = host.choice().forTask(ANY_CONTAINER)
+                .or(() -> host.executors().offers().stream().filter(one -> !(one.executor() instanceof EngineSocket))
                         .findFirst());
         if (offer.isPresent()) {
-            executors.data().told(records, offer.get().installed());
+            host.data().told(records, offer.get().installed());
         }
     }
 
     @Override
     public String lack() {
-        return executors.lack(ANY_CONTAINER);
+        return host.choice().lack(ANY_CONTAINER);
     }
 
     @Override
     public boolean changing() {
-        return executors.changing();
+        return host.executors().changing();
     }
 
     @Override
     public TaskNetworks networks(Task task) throws ExecutorException {
-        return executors.networks().get(task);
+        return host.networks().get(task);
     }
 }

@@ -1,6 +1,6 @@
 package io.osmia.agent.internal.session;
 
-import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.ProbeWatch;
 import io.osmia.agent.internal.task.ProcessWatch;
@@ -33,7 +33,7 @@ public final class Agent implements AutoCloseable {
     private final Ticker processWatch;
     private final ProbeWatch probes;
     private final Ticker probeRounds;
-    private final ExecutorRegistry executors;
+    private final TaskHost host;
     private final ExecutorService telling =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("agent-news").factory());
     private final SessionMessageListeners news = new SessionMessageListeners(telling);
@@ -48,18 +48,18 @@ public final class Agent implements AutoCloseable {
             String nodeId,
             Remotes remotes,
             TaskJournal journal,
-            ExecutorRegistry executors,
+            TaskHost host,
             NodeDescriber describer,
             Channels channels,
             Consumer<String> untrusted,
             Clock clock,
             RandomGenerator random) {
-        this.executors = executors;
+        this.host = host;
         this.describer = describer;
         // Tasks report their status from the start; the reports wait for the first session.
         Reporter reporter = new Reporter(this::reportsWait);
-        executors.volumes().report(reporter::unpublished);
-        worker = new Worker(describer.forTemplates(nodeId), journal, executors, reporter, clock, RETRY);
+        host.volumes().report(reporter::unpublished);
+        worker = new Worker(describer.forTemplates(nodeId), journal, host, reporter, clock, RETRY);
         sessions = new Sessions(
                 nodeId,
                 new ManagerChooser(nodeId, remotes),
@@ -77,7 +77,7 @@ public final class Agent implements AutoCloseable {
 
     /** Updates the node's description, which says whether tasks with networks can run here. */
     private void networksAreTold(boolean told) {
-        if (executors.networks().told(told)) {
+        if (host.networks().told(told)) {
             sessions.descriptionMayDiffer();
         }
     }
@@ -89,7 +89,7 @@ public final class Agent implements AutoCloseable {
     /** Resumes the tasks of the journal, then looks for a manager. */
     public void start() throws IOException {
         worker.start();
-        executors.listen(sessions);
+        host.executors().listen(sessions);
         sessions.start();
     }
 
@@ -161,8 +161,8 @@ public final class Agent implements AutoCloseable {
     public boolean leave(Duration bound) {
         sessions.close();
         boolean left = worker.leave(bound);
-        executors.volumes().leave();
-        executors.networks().leave();
+        host.volumes().leave();
+        host.networks().leave();
         return left;
     }
 
@@ -172,7 +172,7 @@ public final class Agent implements AutoCloseable {
         processWatch.close();
         probeRounds.close();
         probes.close();
-        executors.forget(sessions);
+        host.executors().forget(sessions);
         sessions.close();
         telling.shutdown();
         worker.close();

@@ -1,8 +1,8 @@
 package io.osmia.agent.internal.session;
 
 import com.google.protobuf.ByteString;
-import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledRuntime;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.model.ContainerTasks;
@@ -49,19 +49,19 @@ public final class NodeDescriber {
     private final String version;
     private final Resources resources;
     private final Credentials credentials;
-    private final ExecutorRegistry executors;
+    private final TaskHost host;
     private volatile boolean restarts;
     private volatile String instance = "";
     private volatile String missingBundles = "";
 
     /** @param resources the resources that tasks may use, without the processors */
     public NodeDescriber(
-            String hostname, String version, Resources resources, Credentials credentials, ExecutorRegistry executors) {
+            String hostname, String version, Resources resources, Credentials credentials, TaskHost host) {
         this.hostname = hostname;
         this.version = version;
         this.resources = resources;
         this.credentials = credentials;
-        this.executors = executors;
+        this.host = host;
     }
 
     /** The node as templates of tasks see it (rule 9.6.2). */
@@ -98,7 +98,7 @@ public final class NodeDescriber {
                 .setResources(resources.toBuilder()
                         .setNanoCpus(Runtime.getRuntime().availableProcessors() * NANO))
                 .setEngine(engine())
-                .addAllCsiInfo(executors.volumes().describe())
+                .addAllCsiInfo(host.volumes().describe())
                 .setTlsInfo(NodeTLSInfo.newBuilder()
                         .setTrustRoot(ByteString.copyFrom(credentials.rootPem()))
                         .setCertIssuerSubject(ByteString.copyFrom(credentials.issuerSubject()))
@@ -118,7 +118,7 @@ public final class NodeDescriber {
         TreeSet<PluginDescription> plugins = new TreeSet<>(
                 Comparator.comparing(PluginDescription::getType).thenComparing(PluginDescription::getName));
         TreeMap<String, String> labels = new TreeMap<>();
-        executors.described().stream()
+        host.executors().described().stream()
                 .sorted(Comparator.comparing(ExecutorDescription::kind).thenComparing(ExecutorDescription::version))
                 .forEach(executor -> {
                     if (executor.available()) {
@@ -144,15 +144,15 @@ public final class NodeDescriber {
                         labels.putAll(ExecutorClaims.off(executor.kind(), executor.message()));
                     }
                 });
-        String lack = executors.networks().objection();
+        String lack = host.networks().objection();
         if (lack.isEmpty()) {
             plugins.add(plugin(NETWORK, "overlay"));
-            labels.putAll(executors.networks().labels());
+            labels.putAll(host.networks().labels());
         } else {
             labels.put(NetworkLabels.OFF, lack);
         }
-        executors.claims().forEach(claims -> labels.putAll(claims.labels()));
-        new InstalledRuntime(executors).executor()
+        host.choice().claims().forEach(claims -> labels.putAll(claims.labels()));
+        new InstalledRuntime(host).executor()
                 .filter(offer -> offer.executor() instanceof EngineSocket socket && socket.engineSocket().isPresent())
                 .ifPresent(offer -> labels.put(ContainerTasks.ENGINE_LABEL, offer.description().kind()));
         if (plugins.isEmpty() && labels.isEmpty()) {

@@ -2,6 +2,7 @@ package io.osmia.agent.internal.sockets;
 
 import io.grpc.Channel;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
@@ -32,15 +33,15 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
     private final Path stateDir;
     private final Defects defects = new Defects();
     private final DockerSockets server;
-    private final ExecutorRegistry executors;
+    private final TaskHost host;
     private final Supplier<List<Task>> tasks;
     private final Map<String, Registration> open = new HashMap<>(); // by task id; guarded by this
     private volatile @Nullable Channel manager;
 
-    public NodeSockets(Path stateDir, DockerSockets server, ExecutorRegistry executors, Supplier<List<Task>> tasks) {
+    public NodeSockets(Path stateDir, DockerSockets server, TaskHost host, Supplier<List<Task>> tasks) {
         this.stateDir = stateDir.toAbsolutePath();
         this.server = server;
-        this.executors = executors;
+        this.host = host;
         this.tasks = tasks;
     }
 
@@ -76,7 +77,7 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
      * runs unconfined, unless its service has SELinux options of its own.
      */
     private Privileges withSocketAccess(Task task, Privileges given) {
-        boolean onEngine = executors.forTask(task).filter(offer -> offer.description().honours().contains("privileges"))
+        boolean onEngine = host.choice().forTask(task).filter(offer -> offer.description().honours().contains("privileges"))
                 .flatMap(NodeSockets::socket).isPresent();
         if (!onEngine || !given.seLinux().equals(Privileges.SeLinux.DEFAULT)) {
             return given;
@@ -88,7 +89,7 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
     private Optional<Path> source(Task task) {
         return switch (DockerSocket.of(task)) {
             case AS_WRITTEN -> Optional.empty();
-            case ENGINE -> executors.forTask(task).flatMap(NodeSockets::socket);
+            case ENGINE -> host.choice().forTask(task).flatMap(NodeSockets::socket);
             case VIEWER, SWARM -> Optional.of(file(task).path());
         };
     }
@@ -158,7 +159,7 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
 
     @Override
     public Optional<Path> engine(Task task) throws IOException {
-        return socket(executors.forTask(task).orElseThrow(() -> new IOException(executors.lack(task))));
+        return socket(host.choice().forTask(task).orElseThrow(() -> new IOException(host.choice().lack(task))));
     }
 
     private static Optional<Path> socket(ExecutorRegistry.Offer offer) {

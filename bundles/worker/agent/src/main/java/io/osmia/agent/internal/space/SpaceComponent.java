@@ -6,7 +6,7 @@ import io.osmia.agent.ContainerRuntime;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.AgentComponent;
 import io.osmia.agent.internal.UsageComponent;
-import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.hosting.TaskLeftovers;
 import io.osmia.agent.internal.pressure.MemoryEviction;
 import io.osmia.agent.internal.pressure.PressureWatch;
@@ -89,7 +89,7 @@ public final class SpaceComponent implements TaskLeftovers {
     }
 
     private final Agent agent;
-    private final ExecutorRegistry executors;
+    private final TaskHost host;
     private final Clock clock;
     private final SpaceMeter meter;
     private final DiskProbe probe;
@@ -107,11 +107,11 @@ public final class SpaceComponent implements TaskLeftovers {
     private Map<String, String> reported = Map.of();
 
     @Activate
-    public SpaceComponent(Config config, @Reference AgentComponent agent, @Reference ExecutorRegistry executors,
+    public SpaceComponent(Config config, @Reference AgentComponent agent, @Reference TaskHost host,
             @Reference ContainerRuntime runtime, @Reference NodeSettings settings, @Reference Clock clock,
             @Reference UsageComponent usage) {
         this.agent = agent.agent();
-        this.executors = executors;
+        this.host = host;
         this.clock = clock;
         meter = new SpaceMeter(settings.stateDir(),
                 new SpaceMeter.Reserve(config.disk_reserve_percent(), config.disk_reserve_bytes()),
@@ -124,9 +124,9 @@ public final class SpaceComponent implements TaskLeftovers {
         pruner = new ImagePruner(ledger, this.agent.worker()::tasks, clock);
         cleaning = new ImageCleaning(ledger, pruner, meter, runtime, config.prune_percent());
         output = new KeptOutput(settings.stateDir().resolve("worker/output"),
-                Duration.ofMinutes(config.output_minutes()), executors);
+                Duration.ofMinutes(config.output_minutes()), host.executors());
         call = new SessionCall(manager -> StandingCall.begin("machine-calls", PAUSES, () -> connect(manager)));
-        executors.use(this);
+        host.use(this);
         this.agent.addLinkListener(call);
         // Separate threads, so that an engine that hangs does not hide a full disk.
         chores = new ArrayList<>(List.of(repeat("space", PERIOD, this::announceChanges),
@@ -218,7 +218,7 @@ public final class SpaceComponent implements TaskLeftovers {
         agent.removeLinkListener(call);
         call.close();
         probe.close();
-        executors.use(TaskLeftovers.NONE);
+        host.use(TaskLeftovers.NONE);
         ledger.save();
     }
 }

@@ -65,12 +65,12 @@ final class ExecutorBinder {
     void attach(Request request, TaskState desired) throws IOException, CancelledException, InterruptedException {
         @Nullable TaskHandle handle = known.handle().orElse(null);
         Optional<ExecutorRegistry.Offer> offer = handle == null
-                ? context.executors().forTask(known.task())
+                ? context.host().choice().forTask(known.task())
                 : context.executors().forHandle(handle);
         if (offer.isEmpty()) {
             awaitExecutor(request, handle == null
-                    ? context.executors().lack(known.task())
-                    : context.executors().lack(handle));
+                    ? context.host().choice().lack(known.task())
+                    : context.host().choice().lack(handle));
             return;
         }
         boolean fresh = handle == null && !known.mayExist();
@@ -176,7 +176,7 @@ final class ExecutorBinder {
         if (recovery instanceof Recovery.Unknown(String why)) {
             String text = "the state of its workload is not known, asking again: " + why;
             known.trouble(text);
-            context.executors().expect(handle.executorKind());
+            context.host().choice().expect(handle.executorKind());
             asked = asking ? asked + 1 : 1;
             asking = true;
             if (asked >= REPORT_AFTER) {

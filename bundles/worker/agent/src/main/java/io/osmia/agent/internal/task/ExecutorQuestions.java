@@ -2,6 +2,7 @@ package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.hosting.ExecutorCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
@@ -44,11 +45,11 @@ public final class ExecutorQuestions implements ExecutorValidation, PluginTrials
 
     @Override
     public Optional<ExecutorValidation.Refused> refusal(ServiceSpec spec) {
-        ExecutorRegistry executors = worker.context().executors();
+        TaskHost host = worker.context().host();
         ExecutorNeed need = ExecutorNeed.of(spec.getTask());
-        for (ExecutorRegistry.Offer offer : executors.validators()) {
+        for (ExecutorRegistry.Offer offer : host.executors().validators()) {
             ExecutorDescription description = offer.description();
-            if (need.choose(List.of(executors.claims(description))).isPresent()
+            if (need.choose(List.of(host.choice().claims(description))).isPresent()
                     && reason(offer, spec) instanceof String why) {
                 return Optional.of(new ExecutorValidation.Refused(description.kind(), description.version(), why));
             }

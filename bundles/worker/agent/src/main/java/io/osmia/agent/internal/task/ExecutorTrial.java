@@ -114,7 +114,7 @@ final class ExecutorTrial implements PluginTrials.Trial {
 
     private Optional<String> refusal(ExecutorRegistry.Offer offer, Task task) {
         ExecutorNeed need = ExecutorNeed.of(task.getSpec());
-        if (need.choose(List.of(context.executors().claims(offer.description()))).isEmpty()) {
+        if (need.choose(List.of(context.host().choice().claims(offer.description()))).isEmpty()) {
             return Optional.of("its executor no longer runs " + need.name());
         }
         SecretMask mask = new SecretMask(context.payloads());

@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.task;
 
-import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.NodeNetworks;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.probes.CommandProber;
 import io.osmia.agent.internal.probes.PortProber;
 import io.osmia.agent.internal.probes.ProbeOutcome;
@@ -68,10 +68,10 @@ public final class ProbeWatch implements AutoCloseable {
         }
     }
 
-    ProbeWatch(ExecutorRegistry executors, Map<String, TaskRunner> runners) {
+    ProbeWatch(TaskHost host, Map<String, TaskRunner> runners) {
         this.runners = runners;
-        this.networks = executors.networks();
-        this.commands = new CommandProber(executors);
+        this.networks = host.networks();
+        this.commands = new CommandProber(host.executors());
     }
 
     public void round() {

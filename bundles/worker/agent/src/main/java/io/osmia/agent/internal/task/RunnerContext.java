@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
@@ -34,7 +35,7 @@ import java.util.function.Predicate;
 record RunnerContext(
         TaskData.Node node,
         TaskJournal journal,
-        ExecutorRegistry executors,
+        TaskHost host,
         PayloadCache payloads,
         Reports reports,
         Clock clock,
@@ -45,6 +46,10 @@ record RunnerContext(
         BooleanSupplier mayStart,
         Predicate<String> wanted,
         Consumer<TaskRunner> ended) {
+
+    ExecutorRegistry executors() {
+        return host.executors();
+    }
 
     String nodeId() {
         return node.id();
@@ -65,8 +70,8 @@ record RunnerContext(
                 TaskMapping.task(task, VariableSecrets.labelled(TaskMapping.container(task), container), nodeId());
         List<TaskFile> files =
                 payloads.files(TaskData.of(task, node), TaskMapping.container(task), container);
-        ExecutorTask supplied = executors.volumes().with(task, mapped.withFiles(files));
-        return executors.networks().with(task, executors.sockets().with(task, supplied));
+        ExecutorTask supplied = host.volumes().with(task, mapped.withFiles(files));
+        return host.networks().with(task, host.sockets().with(task, supplied));
     }
 
     /**

@@ -186,7 +186,7 @@ final class TaskLifecycle {
      */
     private boolean releaseNamespace(Request request) throws AbandonedException, InterruptedException {
         networks().end(known.task());
-        context.executors().sockets().release(known.task());
+        context.host().sockets().release(known.task());
         if (!(lease.controller().orElse(null) instanceof OwnNamespace own) || !NodeNetworks.needed(known.task())) {
             return true;
         }
@@ -272,9 +272,9 @@ final class TaskLifecycle {
     private void record(Step step, StepOutcome outcome) throws IOException, InterruptedException {
         if (TaskMachine.ended(TaskMachine.after(known.status(), step, outcome, known.now()).getState())) {
             networks().end(known.task());
-            context.executors().volumes().release(id);
+            context.host().volumes().release(id);
             if (known.status().getState() == TaskState.RUNNING) {
-                lease.installed().ifPresent(executor -> context.executors().data().ended(known.task(), executor));
+                lease.installed().ifPresent(executor -> context.host().data().ended(known.task(), executor));
             }
         }
         known.after(step, outcome);
@@ -323,12 +323,12 @@ final class TaskLifecycle {
                     binder.prepared();
                 }
                 if (NamedVolumes.anyMounted(known.task().getSpec())) {
-                    context.executors().data().beforeStart(known.task(), executor(),
+                    context.host().data().beforeStart(known.task(), executor(),
                             context.container(known.task(), false),
                             context.wanted());
                 }
-                context.executors().volumes().prepare(known.task());
-                context.executors().sockets().prepare(known.task());
+                context.host().volumes().prepare(known.task());
+                context.host().sockets().prepare(known.task());
                 networks().start(known.task(), controller, TaskMapping.hostPorts(known.task()));
             }
             case AWAIT -> {
@@ -348,14 +348,14 @@ final class TaskLifecycle {
 
     private void prepare(TaskController controller) throws ExecutorException, InterruptedException {
         if (NamedVolumes.anyMounted(known.task().getSpec())) {
-            context.executors().data().beforePrepare(known.task(), executor());
+            context.host().data().beforePrepare(known.task(), executor());
         }
-        context.executors().volumes().prepare(known.task());
-        context.executors().sockets().prepare(known.task());
+        context.host().volumes().prepare(known.task());
+        context.host().sockets().prepare(known.task());
         networks().prepare(known.task(), controller);
         Optional<InstalledExecutor> used = lease.installed();
         Runnable prepared = used.isEmpty() ? () -> {}
-                : context.executors().leftovers().preparing(known.task(), used.get().executor());
+                : context.host().leftovers().preparing(known.task(), used.get().executor());
         try {
             controller.prepare();
         } finally {
@@ -369,7 +369,7 @@ final class TaskLifecycle {
     }
 
     private NodeNetworks networks() {
-        return context.executors().networks();
+        return context.host().networks();
     }
 
     /** Called when the journal cannot be written: the task makes no progress until it can. */

@@ -183,7 +183,7 @@ final class TaskRecord {
     /** Writes and reports the status. STARTING and final states are on disk before they are reported. */
     void to(TaskStatus next) throws IOException, InterruptedException {
         TaskStatus shown = next.toBuilder().setErr(withoutSecrets(next.getErr())).build();
-        TaskStatus complete = context.executors().networks().withPorts(id, withWorkload(shown));
+        TaskStatus complete = context.host().networks().withPorts(id, withWorkload(shown));
         if (complete.equals(status)) {
             problems.settle(status);
             return;

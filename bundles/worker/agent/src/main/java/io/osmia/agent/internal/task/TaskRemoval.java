@@ -41,9 +41,9 @@ final class TaskRemoval {
         known.unassigned();
         Optional<TaskHandle> handle = known.handle();
         if (handle.isEmpty() || removeWorkload(request, handle.get())) {
-            context.executors().networks().end(known.task());
-            context.executors().volumes().release(known.id());
-            context.executors().sockets().release(known.task());
+            context.host().networks().end(known.task());
+            context.host().volumes().release(known.id());
+            context.host().sockets().release(known.task());
             known.delete();
         }
     }
@@ -68,7 +68,7 @@ final class TaskRemoval {
             Optional<TaskController> controller = lease.controller();
             if (controller.isPresent()) {
                 requests.call(request.version(), true, "remove", lease, () -> {
-                    context.executors().leftovers().removing(request.task(), handle);
+                    context.host().leftovers().removing(request.task(), handle);
                     controller.get().remove();
                     return true;
                 });

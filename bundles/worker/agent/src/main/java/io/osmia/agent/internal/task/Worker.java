@@ -2,6 +2,7 @@ package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.ExecutorException;
@@ -44,7 +45,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     private static final int PAYLOAD_TIMEOUT = 10;
 
     private final TaskJournal journal;
-    private final ExecutorRegistry executors;
+    private final TaskHost host;
     private final PayloadCache payloads;
     private final RunnerContext context;
     private final SecretRenewals renewals;
@@ -73,16 +74,9 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     }
 
     public Worker(
-            TaskData.Node node, TaskJournal journal, ExecutorRegistry executors, Reports reports, Clock clock,
+            TaskData.Node node, TaskJournal journal, TaskHost host, Reports reports, Clock clock,
             Duration retry) {
-        this(node, journal, executors, reports, clock, retry, CrashPoint.Watcher.NOBODY, DepartureTimeouts.DEFAULT);
-    }
-
-    /** For a node without a host name. */
-    public Worker(
-            String nodeId, TaskJournal journal, ExecutorRegistry executors, Reports reports, Clock clock,
-            Duration retry) {
-        this(new TaskData.Node(nodeId, "", "", ""), journal, executors, reports, clock, retry);
+        this(node, journal, host, reports, clock, retry, CrashPoint.Watcher.NOBODY, DepartureTimeouts.DEFAULT);
     }
 
     /**
@@ -91,18 +85,18 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     Worker(
             TaskData.Node node,
             TaskJournal journal,
-            ExecutorRegistry executors,
+            TaskHost host,
             Reports reports,
             Clock clock,
             Duration retry,
             CrashPoint.Watcher crash,
             DepartureTimeouts departure) {
         this.journal = journal;
-        this.executors = executors;
+        this.host = host;
         this.departure = departure;
         this.payloads = new PayloadCache(retry.multipliedBy(PAYLOAD_TIMEOUT));
         this.context = new RunnerContext(
-                node, journal, executors, payloads, reports, clock, retry,
+                node, journal, host, payloads, reports, clock, retry,
                 new RunnerPermit.Queues(departure.returning()), crash, this::predecessor, this::mayStart,
                 id -> runners.get(id) instanceof TaskRunner runner && !runner.ending(), this::ended);
         this.renewals = new SecretRenewals(context);
@@ -125,8 +119,8 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     /** Resumes the tasks of the journal. */
     public void start() throws IOException {
         // Must come first: a task that starts before its executor arrives relies on being notified.
-        executors.listen(this);
-        executors.volumes().within(new WorkerVolumeUsers(payloads, this::hasEnded, this::runningWith));
+        host.executors().listen(this);
+        host.volumes().within(new WorkerVolumeUsers(payloads, this::hasEnded, this::runningWith));
         synchronized (assigning) {
             for (JournalEntry entry : journal.load()) {
                 TaskRunner runner = new TaskRunner(entry, true, context);
@@ -163,7 +157,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
             }
             payloads.assign(changes);
             renewals.assigned(changes, runners.values());
-            executors.volumes().assign(changes, true);
+            host.volumes().assign(changes, true);
             Set<String> named = new HashSet<>();
             for (AssignmentChange change : changes) {
                 if (change.getAction() == AssignmentAction.UPDATE && change.getAssignment().hasTask()) {
@@ -191,7 +185,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
             }
             payloads.update(changes);
             renewals.assigned(changes, runners.values());
-            executors.volumes().assign(changes, false);
+            host.volumes().assign(changes, false);
             for (AssignmentChange change : changes) {
                 if (!change.getAssignment().hasTask()) {
                     continue;
@@ -361,7 +355,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     }
 
     public ProbeWatch probeWatch() {
-        return new ProbeWatch(executors, runners);
+        return new ProbeWatch(host, runners);
     }
 
     /** Accepts no more assignments, and reports that no task may get traffic. Returns the tasks that run. */
@@ -479,7 +473,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     /** Releases all workloads, which keep running. */
     @Override
     public void close() {
-        executors.forget(this);
+        host.executors().forget(this);
         renewals.close();
         runners.values().forEach(TaskRunner::close);
         synchronized (assigning) {

@@ -18,6 +18,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.agent.internal.task.Reports;
@@ -26,6 +27,7 @@ import io.osmia.agent.internal.task.Worker;
 import io.osmia.dispatcher.internal.execs.TaskExecsService;
 import io.osmia.store.Table;
 import io.osmia.store.machine.LocalStore;
+import io.osmia.templates.TaskData;
 import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.ExecInput;
 import io.osmia.wire.osmia.ExecOutput;
@@ -100,7 +102,8 @@ class ExecServingTest {
         way = InProcessChannelBuilder.forName(name).build();
         executors.add(executor);
         worker = new Worker(
-                "n1", new TaskJournal(directory), executors, new Nobody(), () -> Instant.EPOCH, Duration.ofMillis(20));
+                new TaskData.Node("n1", "", "", ""), new TaskJournal(directory), new TaskHost(executors), new Nobody(),
+                () -> Instant.EPOCH, Duration.ofMillis(20));
         worker.start();
         worker.update(Tasks.assigned("t1"));
         machine.awaitVerb("await t1", 1);

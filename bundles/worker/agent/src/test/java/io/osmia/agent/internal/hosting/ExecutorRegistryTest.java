@@ -27,6 +27,7 @@ class ExecutorRegistryTest {
     private static final String NONE = "no executor for it is installed on this node, waiting for one";
 
     private final ExecutorRegistry executors = new ExecutorRegistry();
+    private final TaskHost host = new TaskHost(executors);
 
     private void install(String... kinds) {
         for (String kind : kinds) {
@@ -49,7 +50,7 @@ class ExecutorRegistryTest {
     }
 
     private String kind(Task task) {
-        return executors.forTask(task).map(offer -> offer.description().kind()).orElse("nobody");
+        return host.choice().forTask(task).map(offer -> offer.description().kind()).orElse("nobody");
     }
 
     @Test
@@ -76,7 +77,7 @@ class ExecutorRegistryTest {
     void ofTwoEnginesTheSettingsSayWhichElseItIsAlwaysTheSame() {
         install("docker", "podman");
         assertThat(runs("alpine")).isEqualTo("docker");
-        executors.containersBy("podman");
+        host.choice().containersBy("podman");
         assertThat(runs("alpine")).isEqualTo("podman");
         assertThat(runs("osmia/host")).isEqualTo("nobody");
     }
@@ -84,7 +85,7 @@ class ExecutorRegistryTest {
     @Test
     void anEngineThatTheSettingsNameAndThatIsNotHereIsNotReplacedByAnother() {
         install("docker");
-        executors.containersBy("podman");
+        host.choice().containersBy("podman");
         assertThat(runs("alpine")).isEqualTo("nobody");
     }
 
@@ -97,11 +98,11 @@ class ExecutorRegistryTest {
     }
 
     private String engineAfterARunWith(String configured, boolean sole, Path dir) throws IOException {
-        EngineMemory.attach(dir.resolve("engine"), configured, executors);
-        new InstalledRuntime(executors)
+        EngineMemory.attach(dir.resolve("engine"), configured, host);
+        new InstalledRuntime(host)
                 .mark(List
                         .of(LocalData.newBuilder().setName("data").setEngine(configured).setSoleEngine(sole).build()));
-        EngineMemory.attach(dir.resolve("engine"), "", executors);
+        EngineMemory.attach(dir.resolve("engine"), "", host);
         return runs("alpine");
     }
 
@@ -139,7 +140,7 @@ class ExecutorRegistryTest {
         executors.remove(docker);
         executors.add(docker);
         assertThat(runs("alpine")).isEqualTo("nobody");
-        assertThat(executors.lack(container("alpine")))
+        assertThat(host.choice().lack(container("alpine")))
                 .isEqualTo("executor docker takes no work at the moment, waiting for it: it is away");
     }
 
@@ -158,10 +159,10 @@ class ExecutorRegistryTest {
         executors.of(Set.of(2L)).forEach(ExecutorRegistryTest::hang);
         String hangs = "executor docker 1.0.0 does not return from start; it gets no work until it does or is replaced";
         assertThat(runs("alpine")).isEqualTo("nobody");
-        assertThat(executors.lack(container("alpine"))).isEqualTo(hangs);
-        assertThat(executors.lack(handle("docker"))).isEqualTo(hangs);
-        assertThat(executors.lack(handle("wasm"))).isEqualTo(NONE);
-        assertThat(executors.lack(container("osmia/host:1"))).isEqualTo(NONE);
+        assertThat(host.choice().lack(container("alpine"))).isEqualTo(hangs);
+        assertThat(host.choice().lack(handle("docker"))).isEqualTo(hangs);
+        assertThat(host.choice().lack(handle("wasm"))).isEqualTo(NONE);
+        assertThat(host.choice().lack(container("osmia/host:1"))).isEqualTo(NONE);
     }
 
     @Test
@@ -170,8 +171,8 @@ class ExecutorRegistryTest {
         silent.describes(null);
         executors.add(silent, 1);
         executors.of(Set.of(1L)).forEach(ExecutorRegistryTest::hang);
-        assertThat(executors.lack(container("alpine"))).contains("does not return from start");
-        assertThat(executors.lack(handle("docker"))).contains("does not return from start");
+        assertThat(host.choice().lack(container("alpine"))).contains("does not return from start");
+        assertThat(host.choice().lack(handle("docker"))).contains("does not return from start");
     }
 
     private static ExecutorDescription dockerBehindALink() {
@@ -184,7 +185,7 @@ class ExecutorRegistryTest {
         install("podman");
         executors.add(new DescribedExecutor(dockerBehindALink()));
         assertThat(runs("alpine")).isEqualTo("podman");
-        executors.containersBy("docker");
+        host.choice().containersBy("docker");
         assertThat(runs("alpine")).isEqualTo("docker");
     }
 

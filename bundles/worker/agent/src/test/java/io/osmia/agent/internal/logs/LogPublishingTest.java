@@ -17,6 +17,7 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
@@ -29,6 +30,7 @@ import io.osmia.dispatcher.internal.logs.LogsComponent;
 import io.osmia.model.MissingOutput;
 import io.osmia.store.Table;
 import io.osmia.store.machine.LocalStore;
+import io.osmia.templates.TaskData;
 import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.LogSelector;
@@ -89,9 +91,9 @@ class LogPublishingTest {
             this.nodeId = nodeId;
             executors.add(executor);
             worker = new Worker(
-                    nodeId,
+                    new TaskData.Node(nodeId, "", "", ""),
                     new TaskJournal(directory.resolve(nodeId)),
-                    executors,
+                    new TaskHost(executors),
                     new Nobody(),
                     () -> Instant.EPOCH,
                     Duration.ofMillis(20));

@@ -11,6 +11,7 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
@@ -18,6 +19,7 @@ import io.osmia.agent.internal.task.Reports;
 import io.osmia.agent.internal.task.Tasks;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.templates.TaskData;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;
 import io.osmia.wire.osmia.TaskLogsGrpc;
@@ -62,7 +64,8 @@ class TaskLogsServiceTest {
             public void forget(String taskId) {}
         };
         worker = new Worker(
-                "me", new TaskJournal(directory), executors, nobody, () -> Instant.EPOCH, Duration.ofMillis(20));
+                new TaskData.Node("me", "", "", ""), new TaskJournal(directory), new TaskHost(executors), nobody,
+                () -> Instant.EPOCH, Duration.ofMillis(20));
         worker.start();
         worker.update(Tasks.assigned("a", "b"));
         machine.awaitVerb("await a", 1);

@@ -13,6 +13,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
@@ -60,6 +61,7 @@ class AgentTest {
     private final LocalStore store = new LocalStore(Instant::now);
     private final FakeMachine machine = new FakeMachine();
     private final ExecutorRegistry executors = new ExecutorRegistry();
+    private final TaskHost host = new TaskHost(executors);
     private final String server = "agent-test-" + System.nanoTime();
     private final FakeRemotes remotes = new FakeRemotes();
     private final List<String> untrusted = new CopyOnWriteArrayList<>();
@@ -114,12 +116,12 @@ class AgentTest {
 
     private Agent agent() throws IOException {
         NodeDescriber describer = new NodeDescriber(
-                "host", "0.1.0", Resources.getDefaultInstance(), new FakeNode("me"), executors);
+                "host", "0.1.0", Resources.getDefaultInstance(), new FakeNode("me"), host);
         return new Agent(
                 "me",
                 remotes,
                 new TaskJournal(directory),
-                executors,
+                host,
                 describer,
                 this::connect,
                 untrusted::add,

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.DescribedExecutor;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.api.executor.ExecutorDescription;
@@ -28,12 +29,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodeDescriberTest {
 
     private final ExecutorRegistry executors = new ExecutorRegistry();
+    private final TaskHost host = new TaskHost(executors);
     private final Resources resources = Resources.newBuilder()
             .setMemoryBytes(1 << 30)
             .addAllGeneric(GenericResources.parse("gpu=a,gpu=b"))
             .build();
     private final NodeDescriber describer =
-            new NodeDescriber("host", "0.1.0", resources, new FakeNode("me"), executors);
+            new NodeDescriber("host", "0.1.0", resources, new FakeNode("me"), host);
 
     @Test // rule 6.11.10
     void theDescriptionTellsMachineEngineAndCertificate() {
@@ -88,7 +90,7 @@ class NodeDescriberTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "docker", "podman"})
     void aSchedulerThatReadsItSendsWhatThisNodeTakes(String containersBy) {
-        executors.containersBy(containersBy);
+        host.choice().containersBy(containersBy);
         executors.add(runs("process", Set.of(ExecutorClaims.HOST_IMAGE), Set.of("process")));
         executors.add(runs("vendor", Set.of("docker.io/acme/vm"), Set.of("vm")));
         agrees();
@@ -112,7 +114,7 @@ class NodeDescriberTest {
     private void agrees(List<ExecutorClaims> told, TaskSpec spec) {
         assertThat(ExecutorNeed.of(spec).choose(told).filter(ExecutorClaims::available).map(ExecutorClaims::kind))
                 .as("%s", spec)
-                .isEqualTo(executors.forTask(Task.newBuilder().setSpec(spec).build())
+                .isEqualTo(host.choice().forTask(Task.newBuilder().setSpec(spec).build())
                         .map(offer -> offer.description().kind()));
     }
 

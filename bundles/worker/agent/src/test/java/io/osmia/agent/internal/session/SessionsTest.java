@@ -6,6 +6,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
@@ -46,6 +47,7 @@ class SessionsTest {
     private final String run = "sessions-" + System.nanoTime() + "-";
     private final FakeRemotes remotes = new FakeRemotes();
     private final ExecutorRegistry executors = new ExecutorRegistry();
+    private final TaskHost host = new TaskHost(executors);
     private final FakeMachine machine = new FakeMachine();
     private final FakeNode node = new FakeNode("me");
     private final List<ScriptedManager> managers = new ArrayList<>();
@@ -74,8 +76,8 @@ class SessionsTest {
                 "me",
                 remotes,
                 new TaskJournal(directory),
-                executors,
-                new NodeDescriber("host", "0.1.0", Resources.getDefaultInstance(), node, executors),
+                host,
+                new NodeDescriber("host", "0.1.0", Resources.getDefaultInstance(), node, host),
                 this::connect,
                 untrusted::add,
                 Instant::now,

@@ -14,6 +14,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
@@ -101,15 +102,16 @@ class VolumeCircleTest {
 
     private void startNode() throws IOException {
         ExecutorRegistry executors = new ExecutorRegistry();
+        TaskHost host = new TaskHost(executors);
         executors.add(new FakeExecutor(machine, "1"));
         volumes = new NodeVolumes(folder.resolve("volumes"), drivers, () -> agent.descriptionMayDiffer());
-        executors.use(volumes);
+        host.use(volumes);
         agent = new Agent(
                 "me",
                 new FakeRemotes(),
                 new TaskJournal(folder.resolve("tasks")),
-                executors,
-                new NodeDescriber("host", "0.1.0", Resources.getDefaultInstance(), new FakeNode("me"), executors),
+                host,
+                new NodeDescriber("host", "0.1.0", Resources.getDefaultInstance(), new FakeNode("me"), host),
                 (address, name) -> InProcessChannelBuilder.forName(server).directExecutor().build(),
                 why -> {},
                 Instant::now,

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.sockets;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.task.TaskMapping;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.Executor;
@@ -41,7 +42,8 @@ class NodeSocketsTest {
                 """.formatted(container), Task.class);
         ExecutorRegistry executors = new ExecutorRegistry();
         executors.add(executor);
-        try (NodeSockets sockets = new NodeSockets(Path.of("state"), (_, _, _) -> () -> {}, executors, List::of)) {
+        try (NodeSockets sockets =
+                new NodeSockets(Path.of("state"), (_, _, _) -> () -> {}, new TaskHost(executors), List::of)) {
             return sockets.with(task, TaskMapping.task(task, TaskMapping.container(task), "n1")).workload().privileges()
                     .seLinux();
         }

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskFile;
@@ -242,7 +243,8 @@ class PayloadCacheTest {
         ExecutorRegistry executors = new ExecutorRegistry();
         executors.add(new FakeExecutor(machine, "1"));
         Worker worker =
-                new Worker("me", new TaskJournal(directory), executors, reports, () -> Instant.EPOCH, retry);
+                new Worker(new TaskData.Node("me", "", "", ""), new TaskJournal(directory), new TaskHost(executors),
+                        reports, () -> Instant.EPOCH, retry);
         worker.start();
         return worker;
     }

@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.task.Worker.DepartureTimeouts;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.IOException;
@@ -119,7 +120,7 @@ class RunnerPermitTest extends WithWorker {
 
     private void watch(CrashPoint.Watcher watcher) throws IOException {
         worker.close();
-        worker = new Worker(Tasks.ME, journal, executors, reports, () -> Instant.EPOCH, BOUND, watcher,
+        worker = new Worker(Tasks.ME, journal, new TaskHost(executors), reports, () -> Instant.EPOCH, BOUND, watcher,
                 new DepartureTimeouts(BOUND, BOUND));
         worker.start();
     }

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Port;
@@ -256,6 +257,7 @@ class TaskMappingTest {
     @Test
     void theExecutorIsChosenByImageThenByKind() {
         ExecutorRegistry executors = new ExecutorRegistry();
+        TaskHost host = new TaskHost(executors);
         FakeExecutor first = new FakeExecutor(new FakeMachine(), "1");
         FakeExecutor newer = new FakeExecutor(new FakeMachine(), "2");
         executors.add(first);
@@ -263,11 +265,11 @@ class TaskMappingTest {
         for (String image : List.of("osmia/host", "osmia/host:1.2", "docker.io/osmia/host@sha256:" + "ab".repeat(32))) {
             Task task = Tasks.task(
                     "t", TaskState.RUNNING, ContainerSpec.newBuilder().setImage(image).build());
-            assertThat(executors.forTask(task).orElseThrow().executor()).isSameAs(newer);
+            assertThat(host.choice().forTask(task).orElseThrow().executor()).isSameAs(newer);
         }
-        assertThat(executors.forTask(generic(Any.getDefaultInstance()))).isPresent();
+        assertThat(host.choice().forTask(generic(Any.getDefaultInstance()))).isPresent();
         Task other = Tasks.task(
                 "t", TaskState.RUNNING, ContainerSpec.newBuilder().setImage("alpine").build());
-        assertThat(executors.forTask(other)).isEmpty();
+        assertThat(host.choice().forTask(other)).isEmpty();
     }
 }

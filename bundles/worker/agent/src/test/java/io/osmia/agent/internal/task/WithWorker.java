@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.Worker.DepartureTimeouts;
 import io.osmia.wire.swarmkit.TaskState;
@@ -43,7 +44,7 @@ abstract class WithWorker {
      * Creates a worker. The executors in these tests always return, so the departure timeouts are only upper limits.
      */
     Worker worker(Duration retry) {
-        return new Worker(Tasks.ME, journal, executors, reports, () -> Instant.EPOCH, retry,
+        return new Worker(Tasks.ME, journal, new TaskHost(executors), reports, () -> Instant.EPOCH, retry,
                 CrashPoint.Watcher.NOBODY, new DepartureTimeouts(BOUND, BOUND));
     }
 

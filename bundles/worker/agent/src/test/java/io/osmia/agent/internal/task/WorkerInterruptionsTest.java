@@ -1,12 +1,14 @@
 package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.BootRecord;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskExit;
+import io.osmia.templates.TaskData;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.IOException;
@@ -72,7 +74,8 @@ class WorkerInterruptionsTest extends WithWorker {
 
     private void restart(Instant now, Instant reboot) throws IOException {
         worker.close();
-        worker = new Worker("me", new TaskJournal(directory, reboot), executors, reports, () -> now,
+        worker = new Worker(new TaskData.Node("me", "", "", ""), new TaskJournal(directory, reboot),
+                new TaskHost(executors), reports, () -> now,
                 Duration.ofMillis(20));
         worker.start();
     }
