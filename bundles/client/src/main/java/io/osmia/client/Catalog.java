@@ -1,8 +1,8 @@
 package io.osmia.client;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.text.Nearest;
+import io.osmia.wire.ExpectedStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -129,14 +129,7 @@ public class Catalog<T> {
     }
 
     private Optional<T> byId(String id) {
-        try {
-            return Optional.of(client.retry(() -> calls.get().apply(id)));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.NOT_FOUND
-                    || e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ExpectedStatus.emptyOn(() -> client.retry(() -> calls.get().apply(id)), Status.Code.NOT_FOUND,
+                Status.Code.INVALID_ARGUMENT);
     }
 }

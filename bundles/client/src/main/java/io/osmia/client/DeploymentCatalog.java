@@ -3,6 +3,7 @@ package io.osmia.client;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.CancelDeploymentRequest;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.DeploymentRequest;
@@ -40,15 +41,7 @@ public final class DeploymentCatalog {
 
     /** {@return the deployment with this id, or the stack's last one for an empty id} */
     public Optional<Deployment> find(String stack, String id) {
-        try {
-            return Optional.of(get(request(stack, id)));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.NOT_FOUND
-                    || e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ExpectedStatus.emptyOn(() -> get(request(stack, id)), Status.Code.NOT_FOUND, Status.Code.UNIMPLEMENTED);
     }
 
     /** {@return the kept deployments of a stack, the oldest first; none under a leader older than 1.2} */
@@ -62,14 +55,10 @@ public final class DeploymentCatalog {
     }
 
     private List<Deployment> list(ListDeploymentsRequest request) {
-        try {
-            return client.retry(() -> stub().listDeployments(request)).getDeploymentsList();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return List.of();
-            }
-            throw e;
-        }
+        return ExpectedStatus
+                .emptyOn(() -> client.retry(() -> stub().listDeployments(request)).getDeploymentsList(),
+                        Status.Code.UNIMPLEMENTED)
+                .orElse(List.of());
     }
 
     /** Lets the deployment fail now, unless it has failed or ended. An atomic one is then taken back. */

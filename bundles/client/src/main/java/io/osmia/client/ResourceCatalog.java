@@ -3,8 +3,8 @@ package io.osmia.client;
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.model.PrivateResources;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.CreateExtensionRequest;
 import io.osmia.wire.swarmkit.CreateResourceRequest;
@@ -74,13 +74,8 @@ public final class ResourceCatalog extends Catalog<Resource> {
                 .setAnnotations(Annotations.newBuilder().setName(kind()))
                 .setDescription(description)
                 .build();
-        try {
-            client.retry(() -> client.control().createExtension(request));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
-                throw e;
-            }
-        }
+        ExpectedStatus.emptyOn(() -> client.retry(() -> client.control().createExtension(request)),
+                Status.Code.ALREADY_EXISTS);
         return this;
     }
 

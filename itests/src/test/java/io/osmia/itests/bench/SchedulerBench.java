@@ -4,9 +4,13 @@ import io.osmia.constraint.node.NodeConstraints;
 import io.osmia.containment.Attempts;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.WatchedAttempts;
+import io.osmia.raft.Exclusion;
+import io.osmia.raft.MissingKey;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftIdentity;
+import io.osmia.raft.RaftLimits;
 import io.osmia.raft.node.RaftNode;
+import io.osmia.roles.LogTimings;
 import io.osmia.scheduler.internal.Scheduler;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.PluginSet;
@@ -192,7 +196,10 @@ public final class SchedulerBench {
     private static double replicatedOnce(SchedulerLoad load) throws Exception {
         Path directory = Files.createTempDirectory(Path.of("."), "scheduler-bench");
         try (RaftNode raft = RaftNode.open(new RaftConfig(
-                directory, new RaftIdentity("bench", 1, "node"), "127.0.0.1:4242", true, Instant::now));
+                directory, new RaftIdentity("bench", 1, "node"), RaftConfig.Start.FOUND,
+                new RaftConfig.Addresses("127.0.0.1:4242", "127.0.0.1:0", ""), Instant::now, RaftLimits.DEFAULT, null,
+                null,
+                Exclusion.NOBODY, MissingKey.NOBODY, true, LogTimings.NOBODY));
                 WatchedAttempts attempts = new WatchedAttempts("plugins", Duration.ofSeconds(2))) {
             CompletableFuture<Long> leads = new CompletableFuture<>();
             raft.onLeadership((OptionalLong term) -> term.ifPresent(leads::complete));

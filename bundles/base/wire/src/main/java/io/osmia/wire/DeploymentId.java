@@ -7,6 +7,7 @@ import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.ServerCallHandler;
 import io.grpc.stub.MetadataUtils;
+import java.util.Optional;
 
 /** The metadata that joins the writes of one deployment to one revision of their stack (rule 1.4.23). */
 public final class DeploymentId {
@@ -17,6 +18,12 @@ public final class DeploymentId {
     private static final int LONGEST = 64;
 
     private DeploymentId() {}
+
+    /** Why a client may not give a deployment this id. */
+    public static Optional<String> problem(String id) {
+        return id.matches("[a-z0-9-]{0," + LONGEST + "}") ? Optional.empty()
+                : Optional.of("the id has up to " + LONGEST + " lower-case letters, digits and hyphens");
+    }
 
     public static Channel sending(Channel channel, String id) {
         Metadata headers = new Metadata();

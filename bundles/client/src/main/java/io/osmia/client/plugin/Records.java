@@ -6,9 +6,9 @@ import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.StringValue;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.ResourceCatalog;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Resource;
 import java.util.List;
@@ -51,14 +51,9 @@ public final class Records<T> {
 
     /** {@return all values; none if the kind is not registered} */
     public List<T> all() {
-        try {
-            return resources.list().stream().map(this::read).toList();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) {
-                return List.of();
-            }
-            throw e;
-        }
+        return ExpectedStatus
+                .emptyOn(() -> resources.list().stream().map(this::read).toList(), Status.Code.INVALID_ARGUMENT)
+                .orElse(List.of());
     }
 
     /** {@return the value with this key} */

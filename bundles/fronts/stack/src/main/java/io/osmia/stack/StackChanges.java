@@ -1,15 +1,20 @@
 package io.osmia.stack;
 
+import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.stack.internal.deploy.Submission;
 import io.osmia.stack.internal.deploy.Writer;
 import io.osmia.stack.model.StackChange;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -65,5 +70,24 @@ public record StackChanges(List<StackChange> changes, List<String> mounts, Runna
                 .allMatch(change -> change.action().equals("remove"));
         Writer writer = new Writer(client, onlyRemoves ? "" : UUID.randomUUID().toString());
         writer.write(changes, done);
+    }
+
+    /**
+     * Runs {@link #apply} or a deployment, and keeps track of the changes that are left.
+     *
+     * @param writes gets the callback for each change that was made
+     * @param stopped gets a text that names the first change left, and the refusal; returns the exception to throw
+     */
+    public <T> T tracking(Function<Consumer<StackChange>, T> writes,
+            BiFunction<String, StatusRuntimeException, RuntimeException> stopped) {
+        supplyImages();
+        Deque<StackChange> left = new ArrayDeque<>(changes);
+        try {
+            return writes.apply(left::remove);
+        } catch (StatusRuntimeException e) {
+            throw stopped.apply(
+                    "stopped at '" + left.peek() + "' with " + left.size() + " of " + changes.size() + " changes left",
+                    e);
+        }
     }
 }

@@ -12,14 +12,10 @@ import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** One change of a stack that a manager plans or makes for a user of the API or the dashboard. For one thread. */
 public final class StackOperation {
@@ -81,21 +77,23 @@ public final class StackOperation {
 
     /** See {@link StackChanges#apply}. */
     public void apply(StackChanges changes) {
-        write(changes, done -> {
+        changes.tracking(done -> {
             changes.apply(client, done);
             return Optional.empty();
-        });
+        }, StackOperation::stopped);
     }
 
     /** See {@link StackChanges#deploy}. */
     public Optional<Deployment> deploy(StackChanges changes, SubmitDeploymentRequest.Builder settings) {
-        return write(changes, done -> changes.deploy(client, completed(settings, changes).build(), done));
+        return changes.tracking(done -> changes.deploy(client, completed(settings, changes).build(), done),
+                StackOperation::stopped);
     }
 
     /** As {@link #deploy}, but changes no service unless the leader takes the deployment. Empty if no service has to change. */
     public Optional<Deployment> deployOnLeader(StackChanges changes, SubmitDeploymentRequest.Builder settings) {
         SubmitDeploymentRequest request = completed(settings, changes).addAllMounts(changes.mounts()).build();
-        return write(changes, done -> new Submission(client, request, done).runOnLeader(changes.changes()));
+        return changes.tracking(done -> new Submission(client, request, done).runOnLeader(changes.changes()),
+                StackOperation::stopped);
     }
 
     private SubmitDeploymentRequest.Builder completed(SubmitDeploymentRequest.Builder settings, StackChanges changes) {
@@ -105,17 +103,8 @@ public final class StackOperation {
         return settings.setStack(name).addAllWarnings(warnings);
     }
 
-    /** A refusal names the first change that was not made. */
-    private static Optional<Deployment> write(StackChanges changes,
-            Function<Consumer<StackChange>, Optional<Deployment>> writes) {
-        changes.supplyImages();
-        Deque<StackChange> left = new ArrayDeque<>(changes.changes());
-        try {
-            return writes.apply(left::remove);
-        } catch (StatusRuntimeException e) {
-            throw e.getStatus().withDescription("stopped at '" + left.peek() + "' with " + left.size() + " of "
-                    + changes.changes().size() + " changes left: " + e.getStatus().getDescription())
-                    .asRuntimeException(e.getTrailers());
-        }
+    private static RuntimeException stopped(String where, StatusRuntimeException refusal) {
+        return refusal.getStatus().withDescription(where + ": " + refusal.getStatus().getDescription())
+                .asRuntimeException(refusal.getTrailers());
     }
 }

@@ -17,6 +17,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.osmia.ca.KeyOptions;
 import io.osmia.ca.node.NodeCertificates;
 import io.osmia.ca.root.RootCa;
 import io.osmia.listener.services.Services;
@@ -97,7 +98,8 @@ final class ListenerFixture implements AutoCloseable {
         this.socket = socket;
         this.root = seed(state.resolve("certificates"));
         Deque<String> ids = new ArrayDeque<>(List.of(nodeId, CLUSTER));
-        this.certificates = NodeCertificates.loadOrCreate(state.resolve("certificates"), ids::remove, Instant::now);
+        this.certificates = NodeCertificates.loadOrCreate(state.resolve("certificates"), ids::remove, Instant::now,
+                KeyOptions.PLAIN);
         this.listeners = new Listeners(settings(state, socket, remote), certificates, services, () -> now, GRACE);
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.ca.KeyOptions;
 import io.osmia.ca.node.NodeCertificates;
 import io.osmia.listener.services.Services;
 import io.osmia.roles.ManagerRole;
@@ -50,7 +51,8 @@ class ListenersComponentTest {
     private ListenersComponent component(String remote) {
         ArrayDeque<String> ids = new ArrayDeque<>(List.of(ListenerFixture.NODE, ListenerFixture.CLUSTER));
         NodeCertificates certificates =
-                NodeCertificates.loadOrCreate(state.resolve("certificates"), ids::remove, Instant::now);
+                NodeCertificates.loadOrCreate(state.resolve("certificates"), ids::remove, Instant::now,
+                        KeyOptions.PLAIN);
         ManagerRole role = new ManagerRole() {
             @Override
             public String nodeId() {

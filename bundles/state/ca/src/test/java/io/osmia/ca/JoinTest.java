@@ -60,7 +60,7 @@ class JoinTest {
     private NodeCertificates founded(String nodeId) {
         Queue<String> ids = new ArrayDeque<>(List.of(nodeId, "cluster1"));
         Ids next = ids::remove;
-        return NodeCertificates.loadOrCreate(folder.resolve(nodeId), next, Instant::now);
+        return NodeCertificates.loadOrCreate(folder.resolve(nodeId), next, Instant::now, KeyOptions.PLAIN);
     }
 
     @AfterEach
@@ -70,7 +70,8 @@ class JoinTest {
 
     private NodeCertificates join(String token) {
         return NodeCertificates.join(
-                directory, new Join(ca.address(), Optional.of(token), "drain"), new KnownRemotes(), Instant::now);
+                directory, new Join(ca.address(), Optional.of(token), "drain"), new KnownRemotes(), Instant::now,
+                KeyOptions.JOINED);
     }
 
     /** Joins without pauses between attempts. */
@@ -100,7 +101,7 @@ class JoinTest {
         });
         assertThat(mode("swarm-root-ca.crt")).isEqualTo("rw-r--r--");
         assertThat(mode("swarm-node.key")).isEqualTo("rw-------");
-        NodeCertificates loaded = NodeCertificates.loadOrCreate(directory, () -> "", Instant::now);
+        NodeCertificates loaded = NodeCertificates.loadOrCreate(directory, () -> "", Instant::now, KeyOptions.PLAIN);
         assertThat(loaded.nodeId()).isEqualTo("newcomer");
         assertThat(NodeCertificates.exists(directory)).isTrue();
         assertThat(ca.callers).containsExactly("issue ");
@@ -148,7 +149,7 @@ class JoinTest {
         KeyOptions locked = new KeyOptions(Optional.of(unlockKey), false, false, Duration.ZERO);
         assertThat(NodeCertificates.loadOrCreate(directory, () -> "", Instant::now, locked).nodeId())
                 .isEqualTo("newcomer");
-        assertThatThrownBy(() -> NodeCertificates.loadOrCreate(directory, () -> "", Instant::now))
+        assertThatThrownBy(() -> NodeCertificates.loadOrCreate(directory, () -> "", Instant::now, KeyOptions.PLAIN))
                 .isInstanceOf(CaException.class)
                 .hasMessageContaining("node is locked, and needs a valid unlock key")
                 .hasMessageContaining("--unlock-key");
@@ -210,7 +211,7 @@ class JoinTest {
                 directory,
                 new Join(address, Optional.of(ca.token()), "active"),
                 new KnownRemotes(),
-                Instant::now))
+                Instant::now, KeyOptions.JOINED))
                 .isInstanceOf(CaException.class)
                 .hasMessageContaining("host:port")
                 .hasMessageContaining(address);
@@ -312,7 +313,7 @@ class JoinTest {
     @Test
     void anotherManagerIsAskedWhenTheFirstBreaksAway() throws Exception {
         try (FakeCa other = new FakeCa(NodeCertificates.loadOrCreate(
-                folder.resolve("manager1"), () -> "", Instant::now), ca)) {
+                folder.resolve("manager1"), () -> "", Instant::now, KeyOptions.PLAIN), ca)) {
             ca.statusFailures.add(Status.UNAVAILABLE);
             KnownRemotes remotes = new KnownRemotes(ca);
             remotes.observe(new Remote("manager2", other.address()), Remotes.SERVED);

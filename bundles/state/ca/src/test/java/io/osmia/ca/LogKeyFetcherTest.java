@@ -34,7 +34,7 @@ class LogKeyFetcherTest {
     @BeforeEach
     void aManager() {
         Queue<String> ids = new ArrayDeque<>(List.of("manager1", "cluster1"));
-        node = NodeCertificates.loadOrCreate(folder.resolve("m"), ids::remove, Instant::now);
+        node = NodeCertificates.loadOrCreate(folder.resolve("m"), ids::remove, Instant::now, KeyOptions.PLAIN);
         manager = new FakeCa(node);
         remotes = new KnownRemotes();
         remotes.observe(new Remote("gone", "127.0.0.1:1"), Remotes.SERVED);

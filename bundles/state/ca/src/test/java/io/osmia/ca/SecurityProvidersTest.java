@@ -50,12 +50,12 @@ class SecurityProvidersTest {
     private NodeCertificates founded() {
         Queue<String> ids = new ArrayDeque<>(List.of("manager1", "cluster1"));
         Ids next = ids::remove;
-        return NodeCertificates.loadOrCreate(folder.resolve("manager1"), next, Instant::now);
+        return NodeCertificates.loadOrCreate(folder.resolve("manager1"), next, Instant::now, KeyOptions.PLAIN);
     }
 
     private static NodeCertificates joined(Path directory, FakeCa ca) {
         Join join = new Join(ca.address(), Optional.of(ca.token()), "active");
-        return NodeCertificates.join(directory, join, new KnownRemotes(), Instant::now);
+        return NodeCertificates.join(directory, join, new KnownRemotes(), Instant::now, KeyOptions.JOINED);
     }
 
     @ParameterizedTest
@@ -77,10 +77,12 @@ class SecurityProvidersTest {
         try (FakeCa ca = new FakeCa(founded())) {
             joined(folder.resolve("worker"), ca);
         }
-        assertThat(NodeCertificates.loadOrCreate(folder.resolve("worker"), () -> "", Instant::now).nodeId())
+        assertThat(NodeCertificates.loadOrCreate(folder.resolve("worker"), () -> "", Instant::now, KeyOptions.PLAIN)
+                .nodeId())
                 .isEqualTo("newcomer");
         onlyThoseOfTheJdk();
-        assertThat(NodeCertificates.loadOrCreate(folder.resolve("worker"), () -> "", Instant::now).nodeId())
+        assertThat(NodeCertificates.loadOrCreate(folder.resolve("worker"), () -> "", Instant::now, KeyOptions.PLAIN)
+                .nodeId())
                 .isEqualTo("newcomer");
     }
 

@@ -8,7 +8,6 @@ import java.util.Map;
  *
  * @param identity the member that the state belongs to
  * @param members the members of the newest known configuration, each as raft id in hex, a dot and node id
- * @param snapshotIndex last log entry in the newest snapshot; -1 when there is none
  * @param lastIndex last entry of the log
  * @param storeVersion version of the store once all entries of the log are applied
  * @param objects number of objects, by the name of their table
@@ -16,7 +15,6 @@ import java.util.Map;
 public record OfflineState(
         RaftIdentity identity,
         List<String> members,
-        long snapshotIndex,
         long lastIndex,
         long storeVersion,
         Map<String, Integer> objects) {

@@ -69,7 +69,7 @@ class CloseTest {
     }
 
     private RaftConfig config(String member) throws IOException {
-        return new RaftConfig(
+        return Configs.alone(
                 Files.createDirectory(folder.resolve(member)),
                 new RaftIdentity("cluster1", 0x5eed, member),
                 "127.0.0.1:4242",

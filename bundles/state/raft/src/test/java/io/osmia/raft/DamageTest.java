@@ -194,7 +194,8 @@ class DamageTest {
     void aLogThatIsMissingAndNothingSaysHowFarItWent() throws IOException {
         deleteGroup();
         Files.delete(stateDir.resolve("raft/reached"));
-        RaftConfig config = new RaftConfig(stateDir, Fixture.IDENTITY, "a:1", false, () -> Instant.EPOCH);
+        RaftConfig config =
+                Configs.alone(stateDir, Fixture.IDENTITY, "a:1", false, () -> Instant.EPOCH, RaftLimits.DEFAULT);
         assertRefused(config, Fixture.group(stateDir).resolve("current"), "the raft log is missing");
     }
 
@@ -229,7 +230,7 @@ class DamageTest {
     }
 
     private RaftConfig forced() {
-        return Fixture.config(stateDir, Fixture.LIMITS).withStart(RaftConfig.Start.FORCE_NEW);
+        return Configs.withStart(Fixture.config(stateDir, Fixture.LIMITS), RaftConfig.Start.FORCE_NEW);
     }
 
     @Test
@@ -287,7 +288,7 @@ class DamageTest {
     @Test
     void theStateOfAnotherCluster() throws IOException {
         RaftIdentity other = new RaftIdentity("cluster2", 0x5eed, "node1");
-        RaftConfig config = new RaftConfig(stateDir, other, "a:1", true, () -> Instant.EPOCH);
+        RaftConfig config = Configs.alone(stateDir, other, "a:1", true, () -> Instant.EPOCH, RaftLimits.DEFAULT);
         assertRefused(
                 config,
                 stateDir.resolve("raft/member"),
@@ -297,7 +298,7 @@ class DamageTest {
     @Test
     void theStateOfAnotherNode() throws IOException {
         RaftIdentity other = new RaftIdentity("cluster1", 0x5eed, "node2");
-        RaftConfig config = new RaftConfig(stateDir, other, "a:1", true, () -> Instant.EPOCH);
+        RaftConfig config = Configs.alone(stateDir, other, "a:1", true, () -> Instant.EPOCH, RaftLimits.DEFAULT);
         assertRefused(config, stateDir.resolve("raft/member"), "is of node node1, the certificate is of node node2");
     }
 
@@ -310,7 +311,8 @@ class DamageTest {
 
     @Test
     void aManagerWhoseRaftStateIsGone(@TempDir Path empty) {
-        RaftConfig config = new RaftConfig(empty, Fixture.IDENTITY, "a:1", false, () -> Instant.EPOCH);
+        RaftConfig config =
+                Configs.alone(empty, Fixture.IDENTITY, "a:1", false, () -> Instant.EPOCH, RaftLimits.DEFAULT);
         assertThatThrownBy(() -> RaftNode.open(config))
                 .isInstanceOf(StateException.class)
                 .hasMessageContaining("holds no raft state, but node node1 is a manager already");

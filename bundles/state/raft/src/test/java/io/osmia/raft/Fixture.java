@@ -60,7 +60,7 @@ final class Fixture implements AutoCloseable {
     }
 
     static RaftConfig config(Path stateDir, RaftLimits limits) {
-        return new RaftConfig(stateDir, IDENTITY, "127.0.0.1:4242", true, () -> Instant.EPOCH, limits);
+        return Configs.alone(stateDir, IDENTITY, "127.0.0.1:4242", true, () -> Instant.EPOCH, limits);
     }
 
     /** Waits for the next term in which this node leads; fails after 20 s. */

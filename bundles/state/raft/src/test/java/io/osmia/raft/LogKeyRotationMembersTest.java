@@ -72,7 +72,7 @@ class LogKeyRotationMembersTest {
     private Node open(String name, Start start) throws Exception {
         MemoryKeys own = keys.computeIfAbsent(name, n -> new MemoryKeys());
         Node node = cluster.open(
-                cluster.config(name, start).withLogKeys(own).withMissingKey(version -> fetch(own, version)));
+                Configs.withKeys(cluster.config(name, start), own, version -> fetch(own, version)));
         calls.serve(node, own);
         return node;
     }

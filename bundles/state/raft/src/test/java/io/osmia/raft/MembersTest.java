@@ -236,7 +236,7 @@ class MembersTest {
         RaftState.wipe(config.stateDir());
         assertThat(config.stateDir().resolve("raft")).doesNotExist();
         long fresh = RaftState.newRaftId();
-        Node anew = cluster.open(new RaftConfig(
+        Node anew = cluster.open(Configs.member(
                 config.stateDir(),
                 new RaftIdentity(TestCluster.CLUSTER, fresh, name),
                 Start.JOIN,

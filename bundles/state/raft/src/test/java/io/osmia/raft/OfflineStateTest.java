@@ -33,7 +33,7 @@ class OfflineStateTest {
     private final MemoryKeys keys = new MemoryKeys();
 
     private RaftConfig config() {
-        return Fixture.config(stateDir, Fixture.LIMITS).withLogKeys(keys);
+        return Configs.withKeys(Fixture.config(stateDir, Fixture.LIMITS), keys);
     }
 
     private Path backup(View view) throws IOException {
@@ -103,13 +103,13 @@ class OfflineStateTest {
         Backup restored = Backup.open(file, List.of());
         OfflineRecovery.restore(fresh, restored, "node9", false);
         assertThat(restored.version()).isEqualTo(40);
-        RaftConfig again = new RaftConfig(
+        RaftConfig again = Configs.withKeys(Configs.alone(
                 fresh,
                 RaftState.identity(fresh).orElseThrow(),
                 "127.0.0.1:4242",
                 false,
                 () -> Instant.EPOCH,
-                Fixture.LIMITS).withLogKeys(new MemoryKeys());
+                Fixture.LIMITS), new MemoryKeys());
         try (Fixture node = Fixture.open(again)) {
             assertThat(node.raft.view().count(Table.NODES)).isEqualTo(40);
             node.createMany("b", 3);

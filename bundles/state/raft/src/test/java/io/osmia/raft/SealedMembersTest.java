@@ -44,7 +44,7 @@ class SealedMembersTest {
     private Node open(String name, Start start) throws Exception {
         MemoryKeys own = keys.computeIfAbsent(name, n -> new MemoryKeys());
         return cluster
-                .open(cluster.config(name, start).withLogKeys(own).withMissingKey(version -> fetch(name, version)));
+                .open(Configs.withKeys(cluster.config(name, start), own, version -> fetch(name, version)));
     }
 
     /** Fetches a log key from the other members, as a manager does when it finds an unknown key version. */

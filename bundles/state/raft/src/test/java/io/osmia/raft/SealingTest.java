@@ -30,7 +30,7 @@ class SealingTest {
     private final MemoryKeys keys = new MemoryKeys();
 
     private RaftConfig sealed() {
-        return Fixture.config(stateDir, SNAPSHOTS).withLogKeys(keys);
+        return Configs.withKeys(Fixture.config(stateDir, SNAPSHOTS), keys);
     }
 
     private Fixture open(RaftConfig config) throws InterruptedException {
@@ -157,7 +157,7 @@ class SealingTest {
     }
 
     private void assertRefused(MemoryKeys held, String... texts) {
-        assertThatThrownBy(() -> RaftNode.open(sealed().withLogKeys(held)))
+        assertThatThrownBy(() -> RaftNode.open(Configs.withKeys(sealed(), held)))
                 .isInstanceOf(StateException.class)
                 .hasMessageContainingAll(texts)
                 .hasMessageContaining("swarm-node.key");
@@ -228,7 +228,7 @@ class SealingTest {
         MemoryKeys none = new MemoryKeys();
         none.learn(9, MemoryKeys.ofSeed(9));
         RaftConfig waiting =
-                sealed().withLogKeys(none).withMissingKey(version -> none.learn(version, keys.key(version)));
+                Configs.withKeys(sealed(), none, version -> none.learn(version, keys.key(version)));
         requireCount(waiting, 10);
         assertThat(none.current()).isEqualTo(1);
     }

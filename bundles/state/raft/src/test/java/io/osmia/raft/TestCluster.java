@@ -98,7 +98,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     private RaftConfig config(String name, Start start, String raftAddress) throws Exception {
-        return new RaftConfig(
+        return Configs.member(
                 directory.resolve(name),
                 new RaftIdentity(CLUSTER, raftId(name), name),
                 start,

@@ -8,6 +8,7 @@ import io.osmia.docker.api.routing.Filters;
 import io.osmia.docker.api.routing.Request;
 import io.osmia.docker.api.routing.Response;
 import io.osmia.docker.api.routing.Routes;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ListChangesRequest;
 import io.osmia.wire.osmia.ListChangesResponse;
@@ -106,14 +107,8 @@ final class EventRoutes {
     }
 
     private static boolean hasNext(Iterator<WatchMessage> messages) {
-        try {
-            return messages.hasNext();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
-                return false;
-            }
-            throw e;
-        }
+        return ExpectedStatus.emptyOn(messages::hasNext, Status.Code.DEADLINE_EXCEEDED)
+                .orElse(false);
     }
 
     private static boolean matches(Filters filters, Event event) {

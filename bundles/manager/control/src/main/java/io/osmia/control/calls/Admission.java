@@ -8,9 +8,7 @@ import io.osmia.control.Refusal;
 import io.osmia.control.admission.ClusterReads;
 import io.osmia.control.admission.Policies;
 import io.osmia.control.admission.ReviewedObjects;
-import io.osmia.data.DataScheduling;
 import io.osmia.model.PolicyTexts;
-import io.osmia.settings.VolumeWriters;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -91,25 +89,14 @@ public record Admission(Policies policies, boolean recorded, Consumer<PolicyFind
                 .orElse(List.of()), body);
     }
 
-    /** Warns of a second writer of local data, and of an order start-first that does not apply (rule 4.9.6). */
-    public void noteWriters(View view, ServiceSpec before, ServiceSpec after) {
-        VolumeWriters writers = DataScheduling.writers(view, after);
-        PolicyFinding.Builder finding = PolicyFinding.newBuilder().setPolicy("local-volumes").setKind("service")
-                .setName(after.getAnnotations().getName());
-        writers.secondWriter(before)
-                .ifPresent(text -> notes.accept(finding.setRule("second-writer").setReason(text).build()));
-        writers.orderNote().filter(_ -> !addsNothing(before, after))
-                .ifPresent(text -> notes.accept(finding.setRule("one-writer").setReason(text).build()));
-    }
-
-    /** Warns of an update that meets too few ready replicas (rule 3.19.3). */
-    public void noteStops(ServiceSpec spec, String text) {
-        notes.accept(PolicyFinding.newBuilder().setPolicy("availability").setRule("ready-replicas").setKind("service")
+    /** Warns the caller about a service, in the same form as a policy does. */
+    void note(ServiceSpec spec, String policy, String rule, String text) {
+        notes.accept(PolicyFinding.newBuilder().setPolicy(policy).setRule(rule).setKind("service")
                 .setName(spec.getAnnotations().getName()).setReason(text).build());
     }
 
     /** Scaling down, or the same spec, as for a promotion. Each update of a job runs it again. */
-    private static boolean addsNothing(ServiceSpec before, ServiceSpec after) {
+    static boolean addsNothing(ServiceSpec before, ServiceSpec after) {
         if (before.hasReplicated() && Long.compareUnsigned(after.getReplicated().getReplicas(),
                 before.getReplicated().getReplicas()) <= 0) {
             return before.toBuilder().setReplicated(after.getReplicated()).build().equals(after);

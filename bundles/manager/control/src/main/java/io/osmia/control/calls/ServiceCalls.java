@@ -12,6 +12,7 @@ import io.osmia.control.internal.rules.StagingRules;
 import io.osmia.control.internal.rules.TeamRules;
 import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
+import io.osmia.data.DataScheduling;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.JobIteration;
@@ -23,6 +24,7 @@ import io.osmia.orchestrator.Staging;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.StagingLabels;
+import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.Names;
 import io.osmia.store.StoreException;
@@ -33,7 +35,6 @@ import io.osmia.transport.Caller;
 import io.osmia.wire.DeploymentId;
 import io.osmia.wire.osmia.ListRevisionsRequest;
 import io.osmia.wire.osmia.ListRevisionsResponse;
-import io.osmia.wire.osmia.PolicyFinding;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateServiceResponse;
@@ -51,6 +52,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import io.osmia.wire.swarmkit.UpdateServiceResponse;
 import io.osmia.wire.swarmkit.Version;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Calls about services (rules 1.3 and 1.4). */
@@ -143,8 +145,7 @@ public final class ServiceCalls {
                     withEachWrite.accept(tx);
                     return stored;
                 });
-        admission.noteWriters(store.store().view(), ServiceSpec.getDefaultInstance(), created.getSpec());
-        noteStrategies(ServiceSpec.getDefaultInstance(), created.getSpec());
+        warn(ServiceSpec.getDefaultInstance(), created.getSpec(), List.of());
         return CreateServiceResponse.newBuilder().setService(created).build();
     }
 
@@ -167,20 +168,19 @@ public final class ServiceCalls {
         View before = store.store().view();
         Service updated = admission.update(store, request,
                 tx -> promotes ? promote(tx, request, history) : update(tx, request, history));
-        admission.noteWriters(store.store().view(), known.getSpec(), updated.getSpec());
-        StopCalls.warning(before, known, updated.getSpec())
-                .ifPresent(text -> admission.noteStops(updated.getSpec(), text));
-        noteStrategies(known.getSpec(), updated.getSpec());
+        warn(known.getSpec(), updated.getSpec(), StopCalls.warning(before, known, updated.getSpec()).stream().toList());
         return UpdateServiceResponse.newBuilder().setService(updated).build();
     }
 
-    private void noteStrategies(ServiceSpec before, ServiceSpec after) {
-        for (String warning : StrategyRules.missing(after.getAnnotations(), before.getAnnotations(), placement)) {
-            admission.notes()
-                    .accept(PolicyFinding.newBuilder().setPolicy("placement").setRule("unknown-strategy")
-                            .setKind("service")
-                            .setName(after.getAnnotations().getName()).setReason(warning).build());
-        }
+    /** Warns of writers of local data (rule 4.9.6), too few ready replicas (rule 3.19.3) and missing strategies. */
+    private void warn(ServiceSpec before, ServiceSpec after, List<String> ofReplicas) {
+        VolumeWriters writers = DataScheduling.writers(store.store().view(), after);
+        writers.secondWriter(before).ifPresent(text -> admission.note(after, "local-volumes", "second-writer", text));
+        writers.orderNote().filter(_ -> !Admission.addsNothing(before, after))
+                .ifPresent(text -> admission.note(after, "local-volumes", "one-writer", text));
+        ofReplicas.forEach(text -> admission.note(after, "availability", "ready-replicas", text));
+        StrategyRules.missing(after.getAnnotations(), before.getAnnotations(), placement)
+                .forEach(text -> admission.note(after, "placement", "unknown-strategy", text));
     }
 
     private static UpdateServiceRequest withoutPromotion(UpdateServiceRequest request) {

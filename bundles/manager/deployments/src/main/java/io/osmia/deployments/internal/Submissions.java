@@ -15,6 +15,7 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
+import io.osmia.wire.DeploymentId;
 import io.osmia.wire.osmia.ServiceProgress;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.StoredDeployment;
@@ -73,8 +74,7 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
             throw Refusal.denied("stack '" + Lines.cut(request.getStack()) + "' belongs to none of your teams")
                     .exception();
         }
-        require(request.getId().matches("[a-z0-9-]{0,64}"),
-                "the id has up to 64 lower-case letters, digits and hyphens");
+        Refusal.raise(DeploymentId.problem(request.getId()).map(Refusal::invalid));
         require(request.getWritesCount() + request.getWatchedCount() > 0,
                 "a deployment needs a write, or a service to watch");
         require(request.getTimeout().getSeconds() >= 0 && request.getTimeout().getNanos() >= 0,

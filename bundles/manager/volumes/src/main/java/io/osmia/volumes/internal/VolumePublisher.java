@@ -1,6 +1,7 @@
 package io.osmia.volumes.internal;
 
 import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -67,7 +68,7 @@ public final class VolumePublisher implements Reconciler {
             if (volume != null) {
                 if (volume.getSpec().getAvailability() == VolumeAvailability.DRAIN) {
                     users(view, id).stream()
-                            .filter(VolumePublisher::wanted)
+                            .filter(TaskFacts::isWanted)
                             .forEach(task -> edits.add(new Reject(task.getId(), id)));
                 }
                 if (settled(view, volume).isPresent()) {
@@ -84,10 +85,6 @@ public final class VolumePublisher implements Reconciler {
         return view.find(Table.TASKS, new By.VolumeAttachment(volumeId)).stream()
                 .filter(Rejections::isOnNode)
                 .toList();
-    }
-
-    private static boolean wanted(Task task) {
-        return task.getDesiredState().getNumber() <= TaskState.COMPLETE_VALUE;
     }
 
     /** The volume with the publish statuses that its tasks need; empty when no change is necessary. */
@@ -146,7 +143,8 @@ public final class VolumePublisher implements Reconciler {
         @Override
         public void apply(Tx tx) {
             @Nullable Task task = tx.get(Table.TASKS, taskId);
-            if (task != null && wanted(task) && task.getStatus().getStateValue() < TaskState.COMPLETE_VALUE) {
+            if (task != null && TaskFacts.isWanted(task)
+                    && task.getStatus().getStateValue() < TaskState.COMPLETE_VALUE) {
                 tx.update(
                         Table.TASKS,
                         Rejections.reject(

@@ -55,7 +55,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -110,9 +109,16 @@ public final class PluginWatch implements BindableService, PluginDemand {
     private final LocalSettings localSettings;
     private final ComponentFailures components;
     private final Defects defects = new Defects();
-    private final AtomicReference<@Nullable ExecutorExchange> worker = new AtomicReference<>();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ExecutorExchange worker;
+
+    @Reference(policy = ReferencePolicy.DYNAMIC)
     private final List<PluginFaults> callers = new CopyOnWriteArrayList<>();
-    private final AtomicReference<@Nullable PluginPolicy> cluster = new AtomicReference<>();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable PluginPolicy cluster;
+
     private final WatchService watch;
     private final BundleContext context;
     private final FrameworkListener listener = this::onFrameworkEvent;
@@ -144,7 +150,7 @@ public final class PluginWatch implements BindableService, PluginDemand {
         this.distribution = Path.of(property(context, "osmia.home"), "plugins");
         Path own = DurableFiles.createDirectories(settings.stateDir().resolve("plugins"));
         SignaturePolicy policy = new SignaturePolicy(
-                settings.isOn(PLUGINS_SIGNED), () -> Optional.ofNullable(cluster.get()),
+                settings.isOn(PLUGINS_SIGNED), () -> Optional.ofNullable(cluster),
                 SignaturePolicy.memory(settings.stateDir()));
         SignatureCheck trust = new SignatureCheck(List.of(
                 settings.stateDir().resolve(Signer.TRUST_FOLDER),
@@ -184,7 +190,7 @@ public final class PluginWatch implements BindableService, PluginDemand {
         orders.serve(service, localSettings, rules -> {
             policy.heard(rules.getSigned());
             follower.heard(rules.getDesiredList());
-            if (cluster.get() == null) { // a manager reads them from its store
+            if (cluster == null) { // a manager reads them from its store
                 localSettings.store(rules.getSettingsList(), _ -> Optional.empty());
             }
         });
@@ -199,33 +205,6 @@ public final class PluginWatch implements BindableService, PluginDemand {
         }
     }
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "workerGone")
-    void workerHere(ExecutorExchange here) {
-        worker.set(here);
-    }
-
-    void workerGone(ExecutorExchange gone) {
-        worker.compareAndSet(gone, null);
-    }
-
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "policyGone")
-    void policyHere(PluginPolicy here) {
-        cluster.set(here);
-    }
-
-    void policyGone(PluginPolicy gone) {
-        cluster.compareAndSet(gone, null);
-    }
-
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "callerGone")
-    void callerHere(PluginFaults here) {
-        callers.add(here);
-    }
-
-    void callerGone(PluginFaults gone) {
-        callers.remove(gone);
-    }
-
     /** Why an active plugin does not work. The worker knows it for executors, the leader for other kinds. */
     private Optional<String> trouble(long bundle) {
         return startFailure(bundle).map("it does not start: "::concat)
@@ -235,7 +214,7 @@ public final class PluginWatch implements BindableService, PluginDemand {
 
     /** On a worker only executors count: it uses no other plugin, and lacks the secrets that they may need. */
     private Optional<String> startFailure(long bundle) {
-        return components.last(bundle).filter(_ -> cluster.get() != null || loaded(Executor.class).containsKey(bundle));
+        return components.last(bundle).filter(_ -> cluster != null || loaded(Executor.class).containsKey(bundle));
     }
 
     /** Takes the lock, so that it does not report settings that are just being taken back. */
@@ -255,7 +234,7 @@ public final class PluginWatch implements BindableService, PluginDemand {
     }
 
     private Optional<ExecutorExchange> worker() {
-        return Optional.ofNullable(worker.get());
+        return Optional.ofNullable(worker);
     }
 
     private void onFrameworkEvent(FrameworkEvent event) {

@@ -1,5 +1,6 @@
 package io.osmia.ca.internal;
 
+import com.google.common.collect.Comparators;
 import io.osmia.ca.CaException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -40,8 +41,8 @@ public final class Chain {
         Instant from = root.getNotBefore().toInstant();
         Instant until = root.getNotAfter().toInstant();
         for (X509Certificate certificate : chain) {
-            from = latest(from, certificate.getNotBefore().toInstant());
-            until = earliest(until, certificate.getNotAfter().toInstant());
+            from = Comparators.max(from, certificate.getNotBefore().toInstant());
+            until = Comparators.min(until, certificate.getNotAfter().toInstant());
         }
         if (from.isAfter(until)) {
             throw new CaException(
@@ -123,13 +124,5 @@ public final class Chain {
 
     private static String commonName(X509Certificate certificate) {
         return Subject.of(certificate).commonName();
-    }
-
-    private static Instant latest(Instant a, Instant b) {
-        return a.isAfter(b) ? a : b;
-    }
-
-    private static Instant earliest(Instant a, Instant b) {
-        return a.isBefore(b) ? a : b;
     }
 }

@@ -4,6 +4,7 @@ import io.osmia.ca.CaException;
 import io.osmia.ca.internal.client.CaClient;
 import io.osmia.ca.internal.client.RenewalRequests;
 import io.osmia.ca.internal.client.RenewalTime;
+import io.osmia.loops.Threads;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Registration;
 import io.osmia.roles.Remotes;
@@ -235,12 +236,8 @@ public final class CertificateRenewal implements AutoCloseable {
         if (Thread.currentThread() == thread) {
             return;
         }
-        try {
-            if (!thread.join(Duration.ofSeconds(5))) {
-                LOG.warn("certificate-renewal is still busy after 5 s, left behind");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (Threads.outlasts(thread, Duration.ofSeconds(5))) {
+            LOG.warn("certificate-renewal is still busy after 5 s, left behind");
         }
     }
 }

@@ -79,11 +79,6 @@ public final class NodeCertificates implements Credentials, KeyFile {
         this.logKeys = new StoredLogKeys(() -> this.state.key(), this::rewriteKey);
     }
 
-    /** Like the method with options, with {@link KeyOptions#PLAIN}. */
-    public static NodeCertificates loadOrCreate(Path directory, Ids ids, Clock clock) {
-        return loadOrCreate(directory, ids, clock, KeyOptions.PLAIN);
-    }
-
     /**
      * Loads the certificates. When the directory has none, it creates a node id, a cluster id, a manager certificate
      * and a root, unless certificate and key of a root were put there beforehand.
@@ -109,11 +104,6 @@ public final class NodeCertificates implements Credentials, KeyFile {
     public static boolean exists(Path directory) {
         CertificateFiles files = new CertificateFiles(directory);
         return Files.exists(files.key()) || Files.exists(files.certificate());
-    }
-
-    /** Like the method with options, with a week's grace for clients whose certificate has expired. */
-    public static NodeCertificates join(Path directory, Join join, Remotes remotes, Clock clock) {
-        return join(directory, join, remotes, clock, KeyOptions.JOINED);
     }
 
     /**

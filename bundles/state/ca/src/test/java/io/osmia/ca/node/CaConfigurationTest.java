@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.osmia.ca.CaRefusedException;
+import io.osmia.ca.KeyOptions;
 import io.osmia.ca.root.RootCa;
 import io.osmia.wire.swarmkit.CAConfig;
 import io.osmia.wire.swarmkit.ExternalCA;
@@ -36,7 +37,7 @@ class CaConfigurationTest {
     void manager() {
         Queue<String> ids = new ArrayDeque<>(List.of("manager1", "cluster1"));
         configuration = new CaConfiguration(
-                NodeCertificates.loadOrCreate(folder, ids::remove, () -> NOW), () -> NOW);
+                NodeCertificates.loadOrCreate(folder, ids::remove, () -> NOW, KeyOptions.PLAIN), () -> NOW);
     }
 
     private static CAConfig external(byte[] certificate) {

@@ -49,11 +49,11 @@ class NodeCertificatesTest {
     }
 
     private NodeCertificates create() {
-        return NodeCertificates.loadOrCreate(directory, ids("node1", "cluster1"), CLOCK);
+        return NodeCertificates.loadOrCreate(directory, ids("node1", "cluster1"), CLOCK, KeyOptions.PLAIN);
     }
 
     private NodeCertificates load() {
-        return NodeCertificates.loadOrCreate(directory, ids(), CLOCK);
+        return NodeCertificates.loadOrCreate(directory, ids(), CLOCK, KeyOptions.PLAIN);
     }
 
     @Test
@@ -151,7 +151,7 @@ class NodeCertificatesTest {
     void aForeignKeyIsRefused() throws Exception {
         create();
         Path other = state.resolve("other");
-        NodeCertificates.loadOrCreate(other, ids("node2", "cluster2"), CLOCK);
+        NodeCertificates.loadOrCreate(other, ids("node2", "cluster2"), CLOCK, KeyOptions.PLAIN);
         Files.copy(
                 other.resolve("swarm-node.key"),
                 directory.resolve("swarm-node.key"),
@@ -174,7 +174,7 @@ class NodeCertificatesTest {
         Map<String, byte[]> before = contents();
         Clock later = () -> NOW.plus(Duration.ofDays(91));
 
-        assertThatThrownBy(() -> NodeCertificates.loadOrCreate(directory, ids(), later))
+        assertThatThrownBy(() -> NodeCertificates.loadOrCreate(directory, ids(), later, KeyOptions.PLAIN))
                 .isInstanceOf(CaException.class)
                 .hasMessageContaining("certificate (1 - node1) not valid after Tue, 02 Apr 2030 03:04:00 UTC");
         assertUnchanged(before);
@@ -184,7 +184,7 @@ class NodeCertificatesTest {
     @Test
     void aCertificateThatHasYetToBeginSaysHowToGetAnother() throws Exception {
         Clock ahead = () -> NOW.plus(Duration.ofDays(730));
-        NodeCertificates.loadOrCreate(directory, ids("node1", "cluster1"), ahead);
+        NodeCertificates.loadOrCreate(directory, ids("node1", "cluster1"), ahead, KeyOptions.PLAIN);
 
         refusesNaming("swarm-node.crt", "not valid before Fri, 02 Jan 2032 02:04:00 UTC");
         refusesNaming("swarm-node.crt", "start this manager once with --force-new-cluster");
@@ -241,8 +241,8 @@ class NodeCertificatesTest {
     @Test
     void foundingAnewKeepsTheIdsAndSwapsWhatHandshakesUse() throws Exception {
         Clock clock = Instant::now; // the JDK's path validation always uses the system clock
-        NodeCertificates.loadOrCreate(directory, ids("node1", "cluster1"), clock);
-        NodeCertificates node = NodeCertificates.loadOrCreate(directory, ids(), clock);
+        NodeCertificates.loadOrCreate(directory, ids("node1", "cluster1"), clock, KeyOptions.PLAIN);
+        NodeCertificates node = NodeCertificates.loadOrCreate(directory, ids(), clock, KeyOptions.PLAIN);
         X509Certificate former = node.keyManager()
                 .getCertificateChain(node.keyManager().chooseEngineServerAlias("EC", null, null))[0];
         String formerAlias = node.keyManager().chooseEngineServerAlias("EC", null, null);
@@ -257,7 +257,7 @@ class NodeCertificatesTest {
         assertThatThrownBy(() -> node.trustManager().checkClientTrusted(new X509Certificate[] {former}, "EC"))
                 .isInstanceOf(java.security.cert.CertificateException.class);
         assertThat(node.rootKeyMaterial().keyPem()).isNotEmpty();
-        NodeCertificates restarted = NodeCertificates.loadOrCreate(directory, ids(), clock);
+        NodeCertificates restarted = NodeCertificates.loadOrCreate(directory, ids(), clock, KeyOptions.PLAIN);
         assertThat(restarted.rootPem()).isEqualTo(node.rootPem());
         assertThat(restarted.nodeId()).isEqualTo("node1");
     }

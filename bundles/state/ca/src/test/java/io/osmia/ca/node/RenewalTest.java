@@ -68,7 +68,7 @@ class RenewalTest {
                 folder.resolve(directory),
                 new Join(ca.address(), Optional.of(ca.token()), "active"),
                 remotes,
-                Instant::now);
+                Instant::now, KeyOptions.JOINED);
     }
 
     @AfterEach
@@ -106,7 +106,8 @@ class RenewalTest {
         assertThat(node.certificate()).isNotEqualTo(before).isEqualTo(told.getNow(before));
         renew();
         assertThat(ca.requests.get(1).getCsr()).isNotEqualTo(ca.requests.get(0).getCsr());
-        assertThat(NodeCertificates.loadOrCreate(folder.resolve("worker"), () -> "", Instant::now).certificate())
+        assertThat(NodeCertificates.loadOrCreate(folder.resolve("worker"), () -> "", Instant::now, KeyOptions.PLAIN)
+                .certificate())
                 .isEqualTo(node.certificate());
     }
 
@@ -295,7 +296,7 @@ class RenewalTest {
                 folder.resolve("late"),
                 new Join(ca.address(), Optional.of(ca.token()), "active"),
                 remotes,
-                () -> past);
+                () -> past, KeyOptions.JOINED);
         ca.clock = Instant::now;
         ca.callers.clear();
         assertThat(late(Duration.ofMinutes(1)).expired()).as("a worker leaves the limit to the managers").isTrue();
@@ -320,7 +321,8 @@ class RenewalTest {
         Clock ahead = () -> Instant.now().plus(Duration.ofDays(400));
         ca.clock = ahead;
         NodeCertificates.join(
-                folder.resolve("early"), new Join(ca.address(), Optional.of(ca.token()), "active"), remotes, ahead);
+                folder.resolve("early"), new Join(ca.address(), Optional.of(ca.token()), "active"), remotes, ahead,
+                KeyOptions.JOINED);
         KeyOptions alone = new KeyOptions(Optional.empty(), false, true, Duration.ZERO);
         node = NodeCertificates.loadOrCreate(folder.resolve("early"), () -> "", Instant::now, alone);
         CompletableFuture<X509Certificate> renewed = new CompletableFuture<>();

@@ -1,6 +1,7 @@
 package io.osmia.store.loop;
 
 import io.osmia.loops.LoopFailures;
+import io.osmia.loops.Threads;
 import io.osmia.roles.Clock;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
@@ -181,12 +182,8 @@ public final class StoreLoop implements AutoCloseable {
         if (Thread.currentThread() == thread) {
             return;
         }
-        try {
-            if (!thread.join(Duration.ofSeconds(5))) {
-                LOG.warn("{}: still busy after 5 s, left behind", name);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (Threads.outlasts(thread, Duration.ofSeconds(5))) {
+            LOG.warn("{}: still busy after 5 s, left behind", name);
         }
     }
 }

@@ -46,23 +46,6 @@ record Settings(
         }
     }
 
-    /** The default settings for this host. */
-    static Settings of(URI host) {
-        return new Settings(
-                true,
-                host,
-                Optional.empty(),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(120),
-                Duration.ofSeconds(300),
-                PullPolicy.ALWAYS,
-                16);
-    }
-
-    Settings bounded(Duration calls, Duration works) {
-        return new Settings(enabled, host, certificates, calls, works, pullSilence, pull, parallel);
-    }
-
     boolean unix() {
         return "unix".equals(host.getScheme());
     }

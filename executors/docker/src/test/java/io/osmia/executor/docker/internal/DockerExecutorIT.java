@@ -75,7 +75,7 @@ class DockerExecutorIT {
     }
 
     private static DockerExecutor attached() {
-        Settings settings = Settings.of(engine.host()).bounded(Duration.ofSeconds(5), Duration.ofSeconds(30));
+        Settings settings = TestSettings.of(engine.host(), Duration.ofSeconds(5), Duration.ofSeconds(30));
         DockerExecutor attached = new DockerExecutor(settings, "1.0.0");
         Awaitility.await("the engine is there")
                 .atMost(Duration.ofSeconds(60))
@@ -350,7 +350,7 @@ class DockerExecutorIT {
     void exitCode0AtTheEndOfTheEngineIsNoCompletion() throws Exception {
         try (PrivateDocker withoutLiveRestore = PrivateDocker.startForSwarm(List.of())) {
             executor.detach();
-            executor = new DockerExecutor(Settings.of(withoutLiveRestore.host()), "1.0.0");
+            executor = new DockerExecutor(TestSettings.of(withoutLiveRestore.host()), "1.0.0");
             assertThat(started(Tasks.shell("true")).await().message()).isEmpty();
             ExecutorTask task = Tasks.shell("trap 'exit 0' TERM; echo ready; sleep 100 & wait");
             CompletableFuture<TaskExit> awaited = InParallel.call(started(task)::await);

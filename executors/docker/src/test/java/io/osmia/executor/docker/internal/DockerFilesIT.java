@@ -89,7 +89,7 @@ class DockerFilesIT {
     }
 
     private static DockerExecutor attached(PrivateDocker engine, Path memory) {
-        DockerExecutor executor = new DockerExecutor(Settings.of(engine.host()), "1.0.0", new MountedFiles(memory));
+        DockerExecutor executor = new DockerExecutor(TestSettings.of(engine.host()), "1.0.0", new MountedFiles(memory));
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> executor.describe().available());
         return executor;
     }

@@ -73,7 +73,7 @@ class DockerNetworkIT {
     }
 
     private void attach(PrivateDocker to) {
-        executor = new DockerExecutor(Settings.of(to.host()), "1.0.0");
+        executor = new DockerExecutor(TestSettings.of(to.host()), "1.0.0");
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> executor.describe().available());
     }
 

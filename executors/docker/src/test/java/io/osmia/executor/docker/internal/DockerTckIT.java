@@ -33,7 +33,7 @@ class DockerTckIT extends ExecutorTck {
     @Override
     protected Executor open(String nodeId) {
         return new DockerExecutor(
-                Settings.of(engine.host()).bounded(Duration.ofSeconds(10), Duration.ofSeconds(60)), "1.0.0");
+                TestSettings.of(engine.host(), Duration.ofSeconds(10), Duration.ofSeconds(60)), "1.0.0");
     }
 
     @Override

@@ -60,7 +60,7 @@ class EngineFaultsTest {
     /** Replaces the executor by one with these timeouts, once it has connected. */
     private void hurry(Duration calls, Duration works) {
         executor.detach();
-        executor = new DockerExecutor(Settings.of(engine.host()).bounded(calls, works), "1");
+        executor = new DockerExecutor(TestSettings.of(engine.host(), calls, works), "1");
         Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(20))
                 .until(() -> executor.describe().available());
     }
@@ -72,7 +72,7 @@ class EngineFaultsTest {
     }
 
     private static DockerExecutor attach(URI host) {
-        return new DockerExecutor(Settings.of(host).bounded(AMPLE, AMPLE), "1");
+        return new DockerExecutor(TestSettings.of(host, AMPLE, AMPLE), "1");
     }
 
     static ExecutorTask task() {
@@ -373,7 +373,7 @@ class EngineFaultsTest {
     @Test
     void aConnectorThatFailsIsTriedAgain() throws Exception {
         AtomicBoolean halfWritten = new AtomicBoolean();
-        Settings settings = Settings.of(engine.host());
+        Settings settings = TestSettings.of(engine.host());
         try (Engine checked = new Engine(settings, () -> {
             if (halfWritten.get()) {
                 throw new IllegalStateException("half a certificate");

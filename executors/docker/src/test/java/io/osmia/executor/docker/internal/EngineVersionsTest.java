@@ -49,7 +49,7 @@ class EngineVersionsTest {
         engine.answer("GET /version", "{\"ApiVersion\":\"1.52\",\"MinAPIVersion\":\"1.44\"}");
         engine.answer("GET " + API + "/info", "{\"ServerVersion\":\"29.0.0\"}");
         engine.answer("POST " + API + "/images/create", "{}");
-        executor = new DockerExecutor(Settings.of(engine.host()), "1");
+        executor = new DockerExecutor(TestSettings.of(engine.host()), "1");
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> executor.describe().available());
     }
 

@@ -44,7 +44,7 @@ class LateNewsTest {
     }
 
     private void attach() {
-        executor = new DockerExecutor(Settings.of(engine.host()), "1");
+        executor = new DockerExecutor(TestSettings.of(engine.host()), "1");
     }
 
     @AfterEach
@@ -63,7 +63,7 @@ class LateNewsTest {
     void anEngineThatIsSlowOnceIsNotGivenUp() throws Exception {
         engine.answer(LISTED, "[]");
         engine.stickOnce(LISTED);
-        Settings settings = Settings.of(engine.host()).bounded(Duration.ofSeconds(1), Duration.ofSeconds(20));
+        Settings settings = TestSettings.of(engine.host(), Duration.ofSeconds(1), Duration.ofSeconds(20));
         try (Engine checked = new Engine(settings);
                 DockerWatch watch = new DockerWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50),
                         Duration.ofMillis(50))) {
@@ -79,7 +79,7 @@ class LateNewsTest {
         engine.answer(LISTED, "[]");
         ContainerEvents events = new ContainerEvents();
         CountDownLatch found = new CountDownLatch(2);
-        try (Engine checked = new Engine(Settings.of(engine.host()));
+        try (Engine checked = new Engine(TestSettings.of(engine.host()));
                 var _ = events.listen("ended");
                 var _ = new DockerWatch(checked, events, _ -> found.countDown(), Duration.ofMillis(50),
                         Duration.ofMillis(5))) {
@@ -92,7 +92,7 @@ class LateNewsTest {
         String plugin = """
                 {"Name": "%s", "Enabled": %s, "Config": {"Interface": {"Types": ["docker.%s/1.0"]}}}""";
         engine.answer(LISTED, "[]").answer("GET /v1.41/plugins", "[]");
-        try (Engine checked = new Engine(Settings.of(engine.host()));
+        try (Engine checked = new Engine(TestSettings.of(engine.host()));
                 DockerWatch watch =
                         new DockerWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50),
                                 Duration.ofMillis(50))) {

@@ -43,7 +43,7 @@ class TaskFilesTest {
         memory = Files.createTempDirectory(Path.of("/dev/shm"), "osmia");
         file = memory.resolve("t1/0");
         engine = new ScriptedEngine(folder.resolve("s"));
-        executor = new DockerExecutor(Settings.of(engine.host()), "1", new MountedFiles(memory));
+        executor = new DockerExecutor(TestSettings.of(engine.host()), "1", new MountedFiles(memory));
     }
 
     @AfterEach

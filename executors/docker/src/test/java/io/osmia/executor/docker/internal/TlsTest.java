@@ -105,7 +105,7 @@ class TlsTest {
     }
 
     private Settings settings(Optional<Path> certificates) {
-        Settings plain = Settings.of(URI.create("tcp://127.0.0.1:" + server.getLocalPort()));
+        Settings plain = TestSettings.of(URI.create("tcp://127.0.0.1:" + server.getLocalPort()));
         return new Settings(
                 true,
                 plain.host(),

@@ -75,11 +75,6 @@ final class Cgroups {
         this.usable = usable;
     }
 
-    /** Determines what this machine and user allow, and creates the parent groups. */
-    static Cgroups detect(Path machine) {
-        return detect(machine, ServiceUnit.own(), null);
-    }
-
     /**
      * Determines what this machine, user and systemd unit allow, and creates the parent groups.
      *

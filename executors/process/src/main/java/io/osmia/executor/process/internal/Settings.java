@@ -43,16 +43,4 @@ record Settings(boolean enabled, Set<String> users, Mode mode, long logMaxBytes,
                 throw new IllegalArgumentException("mode is '" + name + "'; it has to be auto, plain or isolated");
         };
     }
-
-    Settings allowing(String... others) {
-        return new Settings(enabled, Set.of(others), mode, logMaxBytes, fault);
-    }
-
-    Settings keeping(long bytes) {
-        return new Settings(enabled, users, mode, bytes, fault);
-    }
-
-    Settings in(Mode other) {
-        return new Settings(enabled, users, other, logMaxBytes, fault);
-    }
 }

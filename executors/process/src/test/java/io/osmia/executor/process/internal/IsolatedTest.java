@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class IsolatedTest {
 
     private static final Settings ISOLATED =
-            Settings.DEFAULT.in(Settings.Mode.ISOLATED).allowing("nobody").keeping(256 * 1024);
+            new Settings(true, Set.of("nobody"), Settings.Mode.ISOLATED, 256 * 1024, "");
 
     @TempDir
     Path root;
@@ -206,7 +207,7 @@ class IsolatedTest {
         ExecutorTask isolated = task("sleep", "60");
         started(isolated);
         executor.detach();
-        executor = open(ISOLATED.in(Settings.Mode.PLAIN));
+        executor = open(new Settings(true, ISOLATED.users(), Settings.Mode.PLAIN, ISOLATED.logMaxBytes(), ""));
         ExecutorTask plain = task("sh", "-c", "echo pid $$; sleep 60");
         started(plain);
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> !output(plain).isEmpty());

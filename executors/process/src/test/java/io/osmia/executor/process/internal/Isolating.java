@@ -14,7 +14,8 @@ final class Isolating {
 
     static void required() {
         boolean root = System.getProperty("user.name").equals("root");
-        String objection = new IsolationSupport(Settings.Mode.ISOLATED, root, Cgroups.detect(Path.of("/sys/fs/cgroup")))
+        String objection = new IsolationSupport(Settings.Mode.ISOLATED, root,
+                Cgroups.detect(Path.of("/sys/fs/cgroup"), ServiceUnit.own(), null))
                 .objection();
         if (!objection.isEmpty() && Boolean.getBoolean("osmia.requireEngines") && root) {
             Assertions.fail("processes cannot be isolated here: " + objection);

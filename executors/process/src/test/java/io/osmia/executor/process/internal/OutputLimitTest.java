@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -42,7 +43,8 @@ class OutputLimitTest {
     void open() throws IOException {
         String objection = SparseFiles.objection(root);
         Assumptions.assumeTrue(objection.isEmpty(), objection);
-        executor = new ProcessExecutor(Settings.DEFAULT.keeping(LIMIT), "1.0.0", root.resolve("process"), List.of());
+        executor = new ProcessExecutor(new Settings(true, Set.of(), Settings.Mode.PLAIN, LIMIT, ""), "1.0.0",
+                root.resolve("process"), List.of());
     }
 
     @AfterEach

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -53,7 +54,9 @@ class ProcessExecutorTest {
     }
 
     private ProcessExecutor allowing(String... users) throws IOException {
-        return new ProcessExecutor(Settings.DEFAULT.allowing(users), "1.0.0", root.resolve("process"), List.of());
+        return new ProcessExecutor(
+                new Settings(true, Set.of(users), Settings.Mode.PLAIN, Settings.DEFAULT.logMaxBytes(), ""), "1.0.0",
+                root.resolve("process"), List.of());
     }
 
     @AfterEach
@@ -279,12 +282,15 @@ class ProcessExecutorTest {
 
     @Test
     void isolatedIsRefusedWithTheReasonWhereItIsNotPossible() throws Exception {
-        Settings isolated = Settings.DEFAULT.in(Settings.Mode.ISOLATED);
-        assertThat(new IsolationSupport(Settings.Mode.ISOLATED, false, Cgroups.detect(root)).objection())
+        Settings isolated = new Settings(true, Set.of(), Settings.Mode.ISOLATED, Settings.DEFAULT.logMaxBytes(), "");
+        assertThat(new IsolationSupport(Settings.Mode.ISOLATED, false, Cgroups.detect(root, ServiceUnit.own(), null))
+                .objection())
                 .isEqualTo("the node does not run as root");
-        assertThat(new IsolationSupport(Settings.Mode.ISOLATED, true, Cgroups.detect(root)).objection()).isNotEmpty();
+        assertThat(new IsolationSupport(Settings.Mode.ISOLATED, true, Cgroups.detect(root, ServiceUnit.own(), null))
+                .objection()).isNotEmpty();
         String objection = new IsolationSupport(Settings.Mode.ISOLATED,
-                System.getProperty("user.name").equals("root"), Cgroups.detect(Path.of("/sys/fs/cgroup"))).objection();
+                System.getProperty("user.name").equals("root"),
+                Cgroups.detect(Path.of("/sys/fs/cgroup"), ServiceUnit.own(), null)).objection();
         ProcessExecutor other = new ProcessExecutor(isolated, "1.0.0", root.resolve("other"), List.of());
         assertThat(other.describe().available()).isEqualTo(objection.isEmpty());
         assertThat(other.describe().message()).endsWith(objection);
@@ -355,7 +361,8 @@ class ProcessExecutorTest {
     }
 
     private List<ProcFs.Identity> membersOf(ExecutorTask task) throws Exception {
-        return new ProcessTree(Cgroups.detect(Path.of("/sys/fs/cgroup"))).members(task.id(), ProcFs.NOBODY);
+        return new ProcessTree(Cgroups.detect(Path.of("/sys/fs/cgroup"), ServiceUnit.own(), null)).members(task.id(),
+                ProcFs.NOBODY);
     }
 
     static ExecutorTask task(String... command) {

@@ -38,7 +38,7 @@ class ProcessTckTest extends ExecutorTck {
                 Feature.FORMER_HANDLES, "version 1 is the first",
                 Feature.BACKEND_AWAY, "its machine does not go away without it"));
         try {
-            Cgroups.detect(Path.of("/sys/fs/cgroup"))
+            Cgroups.detect(Path.of("/sys/fs/cgroup"), ServiceUnit.own(), null)
                     .check(new ResourceAmounts(0, 32L << 20, Map.of(), Map.of()), 0);
         } catch (ExecutorException e) {
             reasons.put(Feature.MEMORY_LIMIT, String.valueOf(e.getMessage()));

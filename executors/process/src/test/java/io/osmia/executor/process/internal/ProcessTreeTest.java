@@ -39,7 +39,7 @@ class ProcessTreeTest {
 
     @Test
     void withoutControlGroupsTheEnvironmentAndDescentTell() throws Exception {
-        ProcessTree tree = new ProcessTree(Cgroups.detect(dir));
+        ProcessTree tree = new ProcessTree(Cgroups.detect(dir, ServiceUnit.own(), null));
         // The inner shell has the task's id in its environment, but another session. Its child has neither the id nor
         // the session, and is only found as a descendant.
         Process process = start("setsid sh -c 'env -i PATH=/bin:/usr/bin sleep 60; true' & wait", true);
@@ -56,7 +56,7 @@ class ProcessTreeTest {
     @Test
     void whoeverIsInTheControlGroupBelongsToTheTask() throws Exception {
         Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
-        Cgroups cgroups = Cgroups.detect(Path.of("/sys/fs/cgroup"));
+        Cgroups cgroups = Cgroups.detect(Path.of("/sys/fs/cgroup"), ServiceUnit.own(), null);
         List<Path> procs = cgroups.create(ID, ResourceAmounts.NONE, 0);
         Assumptions.assumeFalse(procs.isEmpty(), "no control groups here");
         try {
@@ -115,7 +115,7 @@ class ProcessTreeTest {
 
     @Test
     void whoeverIsInterruptedSeesThatAProcessLives() throws Exception {
-        ProcessTree tree = new ProcessTree(Cgroups.detect(dir));
+        ProcessTree tree = new ProcessTree(Cgroups.detect(dir, ServiceUnit.own(), null));
         start("sleep 60; true", true);
         Awaitility.await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(tree.members(ID, ProcFs.NOBODY)).hasSize(2));

@@ -5,13 +5,13 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.gson.JsonElement;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.routing.Filters;
 import io.osmia.docker.api.routing.Request;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ListRevisionsRequest;
 import io.osmia.wire.osmia.RevisionsGrpc;
@@ -93,16 +93,12 @@ final class ImagePrune {
 
     /** The targets of {@code rollback --to}. None if the service has just been removed, or if the leader is too old to keep them. */
     private static Stream<ServiceSpec> revisions(OsmiaClient client, Service service) {
-        try {
-            return RevisionsGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
-                    .listRevisions(ListRevisionsRequest.newBuilder().setServiceId(service.getId()).build())
-                    .getRevisionsList().stream().map(ServiceRevision::getSpec);
-        } catch (StatusRuntimeException e) {
-            if (Set.of(Status.Code.NOT_FOUND, Status.Code.UNIMPLEMENTED).contains(e.getStatus().getCode())) {
-                return Stream.empty();
-            }
-            throw e;
-        }
+        return ExpectedStatus.emptyOn(
+                () -> RevisionsGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                        .listRevisions(ListRevisionsRequest.newBuilder().setServiceId(service.getId()).build())
+                        .getRevisionsList().stream().map(ServiceRevision::getSpec),
+                Status.Code.NOT_FOUND, Status.Code.UNIMPLEMENTED)
+                .orElse(Stream.empty());
     }
 
     /** An image goes with its last tag. Without force, Docker refuses the id of one that has several names. */

@@ -7,7 +7,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
@@ -15,6 +14,7 @@ import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.routing.Filters;
 import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
@@ -119,14 +119,8 @@ public final class LocalVolumes {
 
     /** The routes of volumes also serve teams, which see no engines. */
     private List<EngineReply> askIfAllowed(EngineRequest.Builder request, Duration grace) throws IOException {
-        try {
-            return engines.ask(request, grace);
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
-                return List.of();
-            }
-            throw e;
-        }
+        return ExpectedStatus.emptyOn(() -> engines.ask(request, grace), Status.Code.PERMISSION_DENIED)
+                .orElse(List.of());
     }
 
     /** Unlike a list, a look-up must not miss a volume on a slow node. */

@@ -1,11 +1,11 @@
 package io.osmia.docker.api.containers;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.docker.api.containers.LocalVolumes.Copy;
 import io.osmia.docker.api.containers.LocalVolumes.Listing;
 import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
@@ -24,16 +24,13 @@ record VolumeRecords(List<LocalData> all, Listing listing) {
     private static final Pattern PIN = Pattern.compile("(constraint:[^=!]+|affinity:container)==[^~/*][^*]*");
 
     static VolumeRecords ask(Request request, Listing listing) throws HttpException {
-        try {
-            return new VolumeRecords(LocalVolumesGrpc.newBlockingStub(request.client().channel())
-                    .withDeadlineAfter(30, TimeUnit.SECONDS)
-                    .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList(), listing);
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return new VolumeRecords(List.of(), listing); // an older leader
-            }
-            throw e;
-        }
+        var leader =
+                LocalVolumesGrpc.newBlockingStub(request.client().channel()).withDeadlineAfter(30, TimeUnit.SECONDS);
+        List<LocalData> copies = ExpectedStatus.emptyOn(
+                () -> leader.listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList(),
+                Status.Code.UNIMPLEMENTED)
+                .orElse(List.of()); // an older leader
+        return new VolumeRecords(copies, listing);
     }
 
     /** The nodes with a copy that is not stale. The record of a container's volume outlasts {@code docker volume rm} for a moment. */

@@ -2,11 +2,11 @@ package io.osmia.shell.internal.addon;
 
 import io.grpc.Channel;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.plugin.Command;
 import io.osmia.client.plugin.Syntax;
 import io.osmia.client.text.SyntaxMessages;
 import io.osmia.shell.internal.command.Entry;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.CommandSyntax;
 import io.osmia.wire.osmia.CommandsGrpc;
 import io.osmia.wire.osmia.ListCommandsRequest;
@@ -38,17 +38,11 @@ public final class AddedCommands {
 
     /** Those of the manager. A manager of an older version, or a worker, has none. */
     public static List<Entry> of(Channel manager) {
-        try {
-            return CommandsGrpc.newBlockingStub(manager).withDeadlineAfter(TIME_LIMIT)
-                    .listCommands(ListCommandsRequest.getDefaultInstance()).getCommandsList().stream()
-                    .map(syntax -> entry(syntax, syntax.getName()))
-                    .toList();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return List.of();
-            }
-            throw e;
-        }
+        return ExpectedStatus.emptyOn(() -> CommandsGrpc.newBlockingStub(manager).withDeadlineAfter(TIME_LIMIT)
+                .listCommands(ListCommandsRequest.getDefaultInstance()).getCommandsList().stream()
+                .map(syntax -> entry(syntax, syntax.getName()))
+                .toList(), Status.Code.UNIMPLEMENTED)
+                .orElse(List.of());
     }
 
     /** Those of the add-ons in an installation, for help and pages without a manager. */

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.IPAMOptions;
 import io.osmia.wire.swarmkit.ListNetworksRequest;
 import io.osmia.wire.swarmkit.Network;
@@ -53,7 +54,7 @@ public final class NetworkTexts {
     public static String virtualAddress(String networkId, Service service) {
         return service.getEndpoint().getVirtualIpsList().stream()
                 .filter(virtual -> virtual.getNetworkId().equals(networkId))
-                .map(virtual -> withoutBits(virtual.getAddr()))
+                .map(virtual -> Subnet.withoutBits(virtual.getAddr()))
                 .findFirst()
                 .orElse("");
     }
@@ -68,7 +69,7 @@ public final class NetworkTexts {
     }
 
     public static String addresses(NetworkAttachment attachment) {
-        return String.join(", ", attachment.getAddressesList().stream().map(NetworkTexts::withoutBits).toList());
+        return String.join(", ", attachment.getAddressesList().stream().map(Subnet::withoutBits).toList());
     }
 
     /** The aliases of the service in the network. */
@@ -80,11 +81,5 @@ public final class NetworkTexts {
 
     private static Stream<NetworkAttachmentConfig> configs(String networkId, List<NetworkAttachmentConfig> configs) {
         return configs.stream().filter(config -> config.getTarget().equals(networkId));
-    }
-
-    /** Addresses are stored with the length of their subnet, as in {@code 10.0.1.5/24}. */
-    private static String withoutBits(String address) {
-        int slash = address.indexOf('/');
-        return slash < 0 ? address : address.substring(0, slash);
     }
 }

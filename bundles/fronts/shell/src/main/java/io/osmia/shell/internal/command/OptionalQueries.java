@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.command;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.CreateDashboardLinkRequest;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.osmia.GetSpaceRequest;
@@ -17,23 +17,12 @@ import io.osmia.wire.osmia.VolumeTrouble;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Queries for details that only Osmia has. The result is empty if the manager is SwarmKit's, or cannot answer at the moment. */
 public final class OptionalQueries {
-
-    private static final Set<Status.Code> DOES_NOT_TELL = Set.of(
-            Status.Code.UNIMPLEMENTED,
-            Status.Code.UNAVAILABLE,
-            Status.Code.ABORTED,
-            Status.Code.FAILED_PRECONDITION,
-            Status.Code.DEADLINE_EXCEEDED);
-
-    private interface Question<T> {
-        T ask();
-    }
 
     private OptionalQueries() {}
 
@@ -90,14 +79,9 @@ public final class OptionalQueries {
         return told(() -> session.dashboards().createLink(CreateDashboardLinkRequest.getDefaultInstance()).getUrl());
     }
 
-    private static <T> Optional<T> told(Question<T> question) {
-        try {
-            return Optional.of(question.ask());
-        } catch (StatusRuntimeException e) {
-            if (DOES_NOT_TELL.contains(e.getStatus().getCode())) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+    private static <T> Optional<T> told(Supplier<T> question) {
+        return ExpectedStatus.emptyOn(question::get, Status.Code.UNIMPLEMENTED, Status.Code.UNAVAILABLE,
+                Status.Code.ABORTED,
+                Status.Code.FAILED_PRECONDITION, Status.Code.DEADLINE_EXCEEDED);
     }
 }

@@ -78,7 +78,7 @@ public final class TaskTable {
         withOptional(table, "Role", tasks.stream().map(roles::text).toList()).print(session.out());
     }
 
-    private static TextTable withOptional(TextTable table, String title, List<String> cells) {
+    public static TextTable withOptional(TextTable table, String title, List<String> cells) {
         return cells.stream().allMatch(String::isEmpty) ? table : table.with(title, cells);
     }
 

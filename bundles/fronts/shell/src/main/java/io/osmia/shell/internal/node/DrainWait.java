@@ -3,6 +3,7 @@ package io.osmia.shell.internal.node;
 import io.osmia.client.NodeName;
 import io.osmia.model.DrainDeadline;
 import io.osmia.model.GoDuration;
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.service.progress.WaitOptions;
@@ -61,7 +62,7 @@ final class DrainWait {
             for (String name : nodes) {
                 Node node = session.node(name);
                 List<Task> tasks = tasksLeft(session, node);
-                hadJobs |= tasks.stream().anyMatch(task -> task.hasJobIteration() && isWanted(task));
+                hadJobs |= tasks.stream().anyMatch(task -> task.hasJobIteration() && TaskFacts.isWanted(task));
                 left.addAll(lines(session, node, tasks));
             }
             if (left.isEmpty()) {
@@ -88,12 +89,12 @@ final class DrainWait {
                 .filter(task -> !task.getServiceId().isEmpty()
                         && task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE)
                 .filter(task -> task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)
-                .filter(task -> !down || isWanted(task))
+                .filter(task -> !down || TaskFacts.isWanted(task))
                 .toList();
     }
 
     private static List<String> lines(NodeConnection session, Node node, List<Task> tasks) {
-        List<String> services = tasks.stream().filter(DrainWait::isWanted).map(Task::getServiceId).distinct().toList();
+        List<String> services = tasks.stream().filter(TaskFacts::isWanted).map(Task::getServiceId).distinct().toList();
         List<Task> all = services.isEmpty()
                 ? List.of()
                 : list(session, ListTasksRequest.Filters.newBuilder().addAllServiceIds(services));
@@ -106,7 +107,7 @@ final class DrainWait {
     }
 
     private static String state(Task task, List<Task> all) {
-        if (!isWanted(task)) {
+        if (!TaskFacts.isWanted(task)) {
             return "is stopping";
         }
         if (task.hasJobIteration()) {
@@ -116,7 +117,7 @@ final class DrainWait {
                 .filter(other -> other.getServiceId().equals(task.getServiceId()) && other.getSlot() == task.getSlot())
                 .filter(other -> task.getSlot() != 0 && !other.getId().equals(task.getId()))
                 .filter(other -> created(other).isAfter(created(task)))
-                .filter(other -> isWanted(other) || !other.getStatus().getErr().isEmpty())
+                .filter(other -> TaskFacts.isWanted(other) || !other.getStatus().getErr().isEmpty())
                 .max(Comparator.comparing((Task other) -> !other.getStatus().getErr().isEmpty())
                         .thenComparing(DrainWait::created))
                 .orElse(null);
@@ -127,15 +128,11 @@ final class DrainWait {
             return "runs until its replacement does";
         }
         return "stays to keep the minimum of running tasks; its replacement "
-                + (isWanted(next) ? "cannot start: " : "failed: ") + next.getStatus().getErr();
+                + (TaskFacts.isWanted(next) ? "cannot start: " : "failed: ") + next.getStatus().getErr();
     }
 
     private static Instant created(Task task) {
         return Times.of(task.getMeta().getCreatedAt());
-    }
-
-    private static boolean isWanted(Task task) {
-        return task.getDesiredState().getNumber() <= TaskState.COMPLETE_VALUE;
     }
 
     private static List<Task> list(NodeConnection session, ListTasksRequest.Filters.Builder filters) {

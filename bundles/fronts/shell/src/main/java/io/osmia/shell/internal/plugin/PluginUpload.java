@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.plugin;
 
+import io.osmia.model.Sha256;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.osmia.InstallPluginRequest;
@@ -12,8 +13,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -61,13 +60,11 @@ abstract class PluginUpload extends SessionCommand {
 
     private static String digest(Path jar) {
         try (InputStream in = Files.newInputStream(jar)) {
-            DigestInputStream digested = new DigestInputStream(in, MessageDigest.getInstance("SHA-256"));
+            DigestInputStream digested = new DigestInputStream(in, Sha256.newDigest());
             digested.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(digested.getMessageDigest().digest());
         } catch (IOException e) {
             throw Upload.unreadable(jar, e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // every JDK has SHA-256
         }
     }
 

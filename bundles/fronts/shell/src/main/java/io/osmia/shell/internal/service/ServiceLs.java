@@ -5,6 +5,7 @@ import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.TaskRoles;
+import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.ImageText;
@@ -51,7 +52,7 @@ public class ServiceLs extends ListCommand<Service> {
                     image(service),
                     running.replicas(service));
         }
-        table = withIfAny(table, "Update", services.stream().map(running.roles()::text).toList());
+        table = TaskTable.withOptional(table, "Update", services.stream().map(running.roles()::text).toList());
         UnaryOperator<TextTable> withHealth = health(services);
         withPorts(withNextRuns(table, services), services, withHealth).print(session.out());
     }
@@ -63,7 +64,8 @@ public class ServiceLs extends ListCommand<Service> {
                 .collect(Collectors.toMap(ServiceHealth::getId, health -> health));
         List<ServiceHealth> rows = services.stream()
                 .map(service -> byId.getOrDefault(service.getId(), ServiceHealth.getDefaultInstance())).toList();
-        return table -> withIfAny(withIfAny(table, "State", rows.stream().map(ServiceHealth::getState).toList()),
+        return table -> TaskTable.withOptional(
+                TaskTable.withOptional(table, "State", rows.stream().map(ServiceHealth::getState).toList()),
                 "Still Running", rows.stream().map(ServiceLs::formerImages).toList());
     }
 
@@ -71,10 +73,6 @@ public class ServiceLs extends ListCommand<Service> {
         return health.getFormerImagesMap().entrySet().stream()
                 .map(image -> ImageText.shown(image.getKey()) + " (" + image.getValue() + ")")
                 .sorted().collect(Collectors.joining(", "));
-    }
-
-    private static TextTable withIfAny(TextTable table, String column, List<String> cells) {
-        return cells.stream().allMatch(String::isEmpty) ? table : table.with(column, cells);
     }
 
     private TextTable withNextRuns(TextTable table, List<Service> services) {

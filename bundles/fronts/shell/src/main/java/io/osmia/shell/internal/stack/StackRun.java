@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.stack;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -12,14 +11,13 @@ import io.osmia.stack.Stacks;
 import io.osmia.stack.model.StackChange;
 import io.osmia.stack.model.StackException;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,15 +31,10 @@ record StackRun(NodeConnection session, String name) {
     private static final Duration POLL = Duration.ofMillis(100);
 
     StackRollback history() {
-        try {
-            return new StackRollback(session.client(), StackName.checked(name));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                throw Failure.refused(
-                        "the managers keep no history of stacks: they run SwarmKit or an older Osmia; nothing was changed");
-            }
-            throw e;
-        }
+        return ExpectedStatus
+                .emptyOn(() -> new StackRollback(session.client(), StackName.checked(name)), Status.Code.UNIMPLEMENTED)
+                .orElseThrow(() -> Failure.refused(
+                        "the managers keep no history of stacks: they run SwarmKit or an older Osmia; nothing was changed"));
     }
 
     /** The services after a write. */
@@ -98,18 +91,11 @@ record StackRun(NodeConnection session, String name) {
 
     private Optional<Deployment> printing(StackChanges changes, String remedy,
             Function<Consumer<StackChange>, Optional<Deployment>> writes) {
-        changes.supplyImages();
-        Deque<StackChange> left = new ArrayDeque<>(changes.changes());
-        try {
-            return writes.apply(change -> {
-                left.remove(change);
-                print(session, change);
-            });
-        } catch (StatusRuntimeException e) {
-            warn("stopped at '" + left.peek() + "' with " + left.size() + " of " + changes.changes().size()
-                    + " changes left; " + remedy);
-            throw e;
-        }
+        return changes.tracking(done -> writes.apply(done.andThen(change -> print(session, change))),
+                (where, refusal) -> {
+                    warn(where + "; " + remedy);
+                    return refusal;
+                });
     }
 
     void rollBack(StackChanges changes, long revision) {

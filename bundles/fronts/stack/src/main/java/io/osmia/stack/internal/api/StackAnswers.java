@@ -12,6 +12,7 @@ import io.osmia.stack.internal.deploy.DataChanges;
 import io.osmia.stack.model.DeployOptions;
 import io.osmia.stack.model.StackException;
 import io.osmia.stack.model.StackInput;
+import io.osmia.wire.DeploymentId;
 import io.osmia.wire.osmia.DeployStackRequest;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.ObjectChange;
@@ -91,9 +92,9 @@ public final class StackAnswers implements StackCalls {
     }
 
     private static void requireId(String id) {
-        if (!id.matches("[a-z0-9-]{0,64}")) {
-            throw new StackException("the id has up to 64 lower-case letters, digits and hyphens");
-        }
+        DeploymentId.problem(id).ifPresent(problem -> {
+            throw new StackException(problem);
+        });
     }
 
     private static DeployOptions.Resolve resolve(DeployStackRequest request) {

@@ -1,12 +1,12 @@
 package io.osmia.stack.internal.deploy;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.model.ImageReference;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.model.DeployOptions;
 import io.osmia.stack.model.LocalPlatforms;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
@@ -89,16 +89,12 @@ public final class Images {
     }
 
     public static ResolveImageResponse resolve(OsmiaClient client, ResolveImageRequest request) {
-        try {
-            return RegistriesGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
-                    .resolveImage(request);
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            // SwarmKit and older versions take the image as it is written.
-            return ResolveImageResponse.getDefaultInstance();
-        }
+        // SwarmKit and older versions take the image as it is written.
+        return ExpectedStatus
+                .emptyOn(() -> RegistriesGrpc.newBlockingStub(client.channel())
+                        .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                        .resolveImage(request), Status.Code.UNIMPLEMENTED)
+                .orElse(ResolveImageResponse.getDefaultInstance());
     }
 
     /** Without an answer a service keeps its digest, so that an outage of the registry replaces no task. */

@@ -1,7 +1,6 @@
 package io.osmia.stack.internal.deploy;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.text.Amount;
 import io.osmia.client.trial.PayloadKind;
@@ -22,6 +21,7 @@ import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.model.DeployOptions;
 import io.osmia.stack.model.StackChange;
 import io.osmia.stack.model.StackException;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
 import io.osmia.wire.osmia.PolicyFinding;
@@ -314,15 +314,10 @@ public final class StackDiff {
     }
 
     private Stream<ServiceSpec> formerSpecs() {
-        try {
-            return new StoredStack(client, specs.namespace()).revisions().stream()
-                    .flatMap(revision -> revision.getChangesList().stream()).map(StackServiceChange::getFormer);
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return Stream.empty();
-            }
-            throw e;
-        }
+        return ExpectedStatus.emptyOn(() -> new StoredStack(client, specs.namespace()).revisions().stream()
+                .flatMap(revision -> revision.getChangesList().stream()).map(StackServiceChange::getFormer),
+                Status.Code.UNIMPLEMENTED)
+                .orElse(Stream.empty());
     }
 
     /** A version stays while a present or previous spec or the history of the stack has it, so that a rollback finds it. */

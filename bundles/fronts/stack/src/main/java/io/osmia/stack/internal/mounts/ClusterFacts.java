@@ -2,7 +2,6 @@ package io.osmia.stack.internal.mounts;
 
 import com.google.common.base.Suppliers;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.NodeEngines;
@@ -11,6 +10,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.model.StackException;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
@@ -61,15 +61,12 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
     }
 
     private static List<LocalData> copies(OsmiaClient client) {
-        try {
-            return LocalVolumesGrpc.newBlockingStub(client.channel()).withDeadlineAfter(30, TimeUnit.SECONDS)
-                    .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            return List.of();
-        }
+        return ExpectedStatus
+                .emptyOn(
+                        () -> LocalVolumesGrpc.newBlockingStub(client.channel()).withDeadlineAfter(30, TimeUnit.SECONDS)
+                                .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList(),
+                        Status.Code.UNIMPLEMENTED)
+                .orElse(List.of());
     }
 
     /** The node on which the stack's slots have the path now. */
@@ -99,12 +96,10 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
     /** Asks all nodes for the path. A deployer may not ask, and gets the answer that no node has it. */
     private static NodePath ask(NodeEngines engines, String path) {
         try {
-            return NodePath.ask(engines.only(_ -> path.startsWith("/")), path);
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
-                throw e;
-            }
-            return new NodePath(Map.of(), List.of());
+            return ExpectedStatus
+                    .emptyOn(() -> NodePath.ask(engines.only(_ -> path.startsWith("/")), path),
+                            Status.Code.PERMISSION_DENIED)
+                    .orElse(new NodePath(Map.of(), List.of()));
         } catch (IOException e) {
             throw new StackException("the nodes cannot be asked for " + path + ": " + e.getMessage() + "; try again");
         }

@@ -2,7 +2,6 @@ package io.osmia.stack.internal.project;
 
 import com.google.common.base.Suppliers;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
@@ -12,6 +11,7 @@ import io.osmia.stack.internal.deploy.Images;
 import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.model.StackException;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
@@ -51,12 +51,9 @@ public record NodeFacts(List<Node> nodes, List<Task> tasks, Function<String, Lis
 
     private static List<EngineReply> ask(NodeEngines engines, String path) {
         try {
-            return engines.ask(EngineCall.request("", "GET", path));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
-                throw e;
-            }
-            return List.of();
+            return ExpectedStatus
+                    .emptyOn(() -> engines.ask(EngineCall.request("", "GET", path)), Status.Code.PERMISSION_DENIED)
+                    .orElse(List.of());
         } catch (IOException e) {
             throw new StackException("the nodes cannot be asked for " + path + ": " + e.getMessage() + "; try again");
         }

@@ -41,10 +41,6 @@ final class NodeFeed {
         return sink;
     }
 
-    Set<String> networks() {
-        return networks;
-    }
-
     /** Queues the complete state again. */
     void restart(View view, Set<String> now) {
         due.clear();

@@ -5,6 +5,7 @@ import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.model.NodeCondition;
 import io.osmia.model.Succession;
+import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskPlacement;
 import io.osmia.store.Underlay;
 import io.osmia.wire.NetworkLabels;
@@ -14,7 +15,6 @@ import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -167,7 +167,7 @@ public final class NodeState {
     private void account(Task task, int sign) {
         tasks += sign;
         reserve(task, sign);
-        if (active(task)) {
+        if (TaskFacts.isWanted(task)) {
             activeTasks += sign;
             hosts.change(task.getServiceId(), this, sign);
         }
@@ -193,16 +193,11 @@ public final class NodeState {
         return one.getNodeId().equals(other.getNodeId())
                 && one.getServiceId().equals(other.getServiceId())
                 && TaskPlacement.affinityNames(one).equals(TaskPlacement.affinityNames(other))
-                && active(one) == active(other)
+                && TaskFacts.isWanted(one) == TaskFacts.isWanted(other)
                 && Succession.awaitedId(one).equals(Succession.awaitedId(other))
                 && reservation(one).equals(reservation(other))
                 && one.getAssignedGenericResourcesList().equals(other.getAssignedGenericResourcesList())
                 && one.getEndpoint().equals(other.getEndpoint());
-    }
-
-    /** Whether the task's desired state lets it run (rule 4.2.1). */
-    static boolean active(Task task) {
-        return task.getDesiredState().getNumber() <= TaskState.COMPLETE.getNumber();
     }
 
     /** The resources that a task reserves. */

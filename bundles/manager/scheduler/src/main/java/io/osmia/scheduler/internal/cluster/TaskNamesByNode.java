@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal.cluster;
 
 import io.osmia.api.scheduling.NodeTasks;
+import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskPlacement;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collection;
@@ -43,7 +44,7 @@ final class TaskNamesByNode {
     }
 
     private void count(Task task, int sign) {
-        if (nodes == null || !NodeState.active(task)) {
+        if (nodes == null || !TaskFacts.isWanted(task)) {
             return;
         }
         Names names = nodes.computeIfAbsent(task.getNodeId(), node -> new Names());

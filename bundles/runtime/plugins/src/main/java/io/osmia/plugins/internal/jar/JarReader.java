@@ -1,11 +1,10 @@
 package io.osmia.plugins.internal.jar;
 
 import com.google.common.base.Suppliers;
+import io.osmia.model.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -133,10 +132,6 @@ public final class JarReader {
     }
 
     public static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // every Java has SHA-256
-        }
+        return HexFormat.of().formatHex(Sha256.of(bytes));
     }
 }

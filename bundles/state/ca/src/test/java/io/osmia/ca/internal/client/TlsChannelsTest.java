@@ -9,6 +9,7 @@ import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.osmia.ca.KeyOptions;
 import io.osmia.ca.node.NodeCertificates;
 import io.osmia.transport.OptionalAlpn;
 import io.osmia.wire.swarmkit.CAGrpc;
@@ -43,7 +44,7 @@ class TlsChannelsTest {
     @Test
     void aManagerThatNamesNoProtocolIsSpokenTo() throws Exception {
         Queue<String> ids = new ArrayDeque<>(List.of("manager1", "cluster1"));
-        NodeCertificates own = NodeCertificates.loadOrCreate(folder, ids::remove, Instant::now);
+        NodeCertificates own = NodeCertificates.loadOrCreate(folder, ids::remove, Instant::now, KeyOptions.PLAIN);
         SslContext withoutAlpn = SslContextBuilder.forServer(own.keyManager()).sslProvider(SslProvider.JDK).build();
         Server manager = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                 .sslContext(OptionalAlpn.of(withoutAlpn))

@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.apply;
 
+import io.osmia.loops.Threads;
 import io.osmia.raft.RaftLimits;
 import io.osmia.raft.StateException;
 import io.osmia.raft.internal.check.GroupFiles;
@@ -298,12 +299,8 @@ public final class SnapshotTaker {
             return;
         }
         running.interrupt();
-        try {
-            if (!running.join(Duration.ofMillis(millis))) {
-                LOG.warn("raft: the snapshot writer is still busy after {} ms, left behind", millis);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (Threads.outlasts(running, Duration.ofMillis(millis))) {
+            LOG.warn("raft: the snapshot writer is still busy after {} ms, left behind", millis);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.disk;
 
+import io.osmia.loops.Threads;
 import io.osmia.raft.StateException;
 import io.osmia.roles.DurableFiles;
 import java.io.IOException;
@@ -81,11 +82,7 @@ public final class ReachedFile {
 
     /** Writes the index into the file, and waits for that no longer than this. */
     public void end(long index, Duration atMost) {
-        try {
-            begin(index).join(atMost);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.outlasts(begin(index), atMost);
     }
 
     private Thread begin(long index) {

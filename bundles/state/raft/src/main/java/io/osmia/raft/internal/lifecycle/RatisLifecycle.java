@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.lifecycle;
 
+import io.osmia.loops.Threads;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.StateException;
 import io.osmia.raft.internal.apply.AppliedProgress;
@@ -329,12 +330,8 @@ public final class RatisLifecycle {
         Duration atMost = config.limits().closeTimeout();
         sealer.close();
         events.add(new LifecycleEvent.Close());
-        try {
-            if (thread.isAlive() && !thread.join(atMost)) {
-                LOG.warn("raft: the lifecycle thread is still busy after {} s, left behind", atMost.toSeconds());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (thread.isAlive() && Threads.outlasts(thread, atMost)) {
+            LOG.warn("raft: the lifecycle thread is still busy after {} s, left behind", atMost.toSeconds());
         }
         leadership.end(Reason.STOPPED);
         snapshots.close(atMost.toMillis());

@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.ratis;
 
+import io.osmia.loops.Threads;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.internal.apply.ReplicatedMachine;
 import io.osmia.raft.internal.apply.ReplicatedMachine.OwnEntry;
@@ -347,12 +348,8 @@ public final class RatisServer {
     /** Closes Ratis with a time limit; Ratis itself would wait for a day. */
     public void close(Duration atMost) {
         Thread closer = Thread.ofPlatform().name("raft-close").daemon().start(this::closeServer);
-        try {
-            if (!closer.join(atMost)) {
-                LOG.warn("raft: Ratis is still closing after {} s, left behind", atMost.toSeconds());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (Threads.outlasts(closer, atMost)) {
+            LOG.warn("raft: Ratis is still closing after {} s, left behind", atMost.toSeconds());
         }
     }
 

@@ -77,7 +77,7 @@ public final class OfflineGroup {
                 }
             }
             View view = machine.committed();
-            return new OfflineState(identity, members, snapshot, last, view.version(), objects(view));
+            return new OfflineState(identity, members, last, view.version(), objects(view));
         } catch (IOException e) {
             throw new StateException(group, "cannot be read: " + e.getMessage(), e);
         }

@@ -29,7 +29,6 @@ import io.osmia.wire.osmia.GetManagerStatusResponse;
 import io.osmia.wire.osmia.InstallLogKeyRequest;
 import io.osmia.wire.osmia.InstallLogKeyResponse;
 import io.osmia.wire.osmia.LogKey;
-import io.osmia.wire.osmia.ManagerMember;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.ManagerStatus;
 import java.io.BufferedOutputStream;
@@ -156,19 +155,8 @@ public final class ManagerStateService extends ManagerStateGrpc.ManagerStateImpl
         membership.members().stream()
                 .filter(member -> member.nodeId().equals(role.nodeId()))
                 .findFirst()
-                .ifPresent(member -> status.setMember(message(member)));
+                .ifPresent(member -> status.setMember(ManagersService.wire(member)));
         return status.build();
-    }
-
-    private static ManagerMember message(Member member) {
-        return ManagerMember.newBuilder()
-                .setRaftId(member.raftId())
-                .setNodeId(member.nodeId())
-                .setAddress(member.address())
-                .setRaftAddress(member.raftAddress())
-                .setLeader(member.leader())
-                .setReachable(member.reachable())
-                .build();
     }
 
     @Override

@@ -120,7 +120,7 @@ public final class ManagersService implements BindableService, JoinAttempts {
         });
     }
 
-    private static ManagerMember wire(Member member) {
+    static ManagerMember wire(Member member) {
         return ManagerMember.newBuilder()
                 .setRaftId(member.raftId())
                 .setNodeId(member.nodeId())

@@ -3,6 +3,7 @@ package io.osmia.raft.internal.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import io.osmia.raft.Configs;
 import io.osmia.raft.MemoryKeys;
 import io.osmia.raft.MissingKey;
 import io.osmia.raft.RaftConfig;
@@ -54,12 +55,12 @@ class ClosingLeaderTest {
 
     @BeforeEach
     void lead() throws IOException {
-        RaftConfig config = new RaftConfig(
+        RaftConfig config = Configs.alone(
                 directory,
                 new RaftIdentity("cluster1", 0x5eed, "node1"),
                 "127.0.0.1:4242",
                 true,
-                () -> Instant.EPOCH);
+                () -> Instant.EPOCH, RaftLimits.DEFAULT);
         new GroupStorage(config).prepare();
         Sealer sealer = new Sealer("cluster1", MemoryKeys.first(), MissingKey.NOBODY);
         FreeSpace space = new FreeSpace(() -> 1L << 40, System::nanoTime, 0);

@@ -2,6 +2,7 @@ package io.osmia.raft.internal.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import io.osmia.raft.Configs;
 import io.osmia.raft.MemoryKeys;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftIdentity;
@@ -47,8 +48,8 @@ class RatisLifecycleTest {
         RaftLimits limits =
                 new RaftLimits(10_000, 500, 0, Duration.ofSeconds(SECONDS), closeTimeout, 1_000);
         RaftIdentity identity = new RaftIdentity("cluster1", 0x5eed, "node1");
-        RaftConfig config = new RaftConfig(directory, identity, "127.0.0.1:4242", true, () -> Instant.EPOCH, limits);
-        return new RatisLifecycle(config.withLogKeys(keys), new StoreMachine(), notifier);
+        RaftConfig config = Configs.alone(directory, identity, "127.0.0.1:4242", true, () -> Instant.EPOCH, limits);
+        return new RatisLifecycle(Configs.withKeys(config, keys), new StoreMachine(), notifier);
     }
 
     private RatisLifecycle lifecycle() {

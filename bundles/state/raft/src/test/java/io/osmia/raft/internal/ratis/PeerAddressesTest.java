@@ -1,8 +1,8 @@
 package io.osmia.raft.internal.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.raft.Configs;
 import io.osmia.raft.Exclusion;
-import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftConfig.Addresses;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.RaftIdentity;
@@ -26,7 +26,7 @@ class PeerAddressesTest {
     }
 
     private static RaftPeer founder(String listenRaft, String advertiseRaft) {
-        return OnlyMember.of(new RaftConfig(
+        return OnlyMember.of(Configs.member(
                 Path.of("unused"),
                 new RaftIdentity("cluster1", 1, "n1"),
                 Start.FOUND,

@@ -6,6 +6,7 @@ import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.session.SpareConnections.Spare;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.loops.RunningTime;
+import io.osmia.loops.Threads;
 import io.osmia.loops.Ticker;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Remotes.Remote;
@@ -282,13 +283,9 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         spares.close();
         nudges.release();
         post(new SessionEvent.Stop());
-        try {
-            if (!thread.join(CLOSING)) {
-                thread.interrupt();
-                LOG.warn("the session with the manager is still closing");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (Threads.outlasts(thread, CLOSING)) {
+            thread.interrupt();
+            LOG.warn("the session with the manager is still closing");
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.service.flags;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.model.ImageReference;
 import io.osmia.model.RegistryAuth;
 import io.osmia.shell.internal.command.Failure;
@@ -10,6 +9,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.registry.StoredCredentials;
 import io.osmia.stack.model.LocalPlatforms;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -110,17 +110,11 @@ public final class ImageFlags {
     }
 
     private static ResolveImageResponse resolve(ContainerSpec container, NodeConnection session) {
-        try {
-            return session.registries().resolveImage(ResolveImageRequest.newBuilder()
-                    .setImage(container.getImage())
-                    .setRegistryAuth(container.getPullOptions().getRegistryAuth())
-                    .build());
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            // SwarmKit and older versions take the image as it is written.
-            return ResolveImageResponse.getDefaultInstance();
-        }
+        // SwarmKit and older versions take the image as it is written.
+        return ExpectedStatus.emptyOn(() -> session.registries().resolveImage(ResolveImageRequest.newBuilder()
+                .setImage(container.getImage())
+                .setRegistryAuth(container.getPullOptions().getRegistryAuth())
+                .build()), Status.Code.UNIMPLEMENTED)
+                .orElse(ResolveImageResponse.getDefaultInstance());
     }
 }
