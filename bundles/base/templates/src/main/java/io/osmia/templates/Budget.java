@@ -1,7 +1,7 @@
 package io.osmia.templates;
 
 /** Limits the work of the expansions that share it: characters that are read and written, and steps. */
-public final class Budget {
+final class Budget {
 
     /** The total budget, in characters: several times the longest payload (rule 1.7.2). */
     private static final long ALL = 8L << 20;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Finds names that do not exist, in all branches of a template. */
-public final class Checker {
+final class Checker {
 
     /** Placeholder for a value that is only known during an expansion. */
     private static final Object UNKNOWN = new Object();
@@ -24,13 +24,13 @@ public final class Checker {
     private final Variables variables = new Variables();
     private final Fields example;
 
-    public Checker(Fields example, Set<String> lookups) {
+    Checker(Fields example, Set<String> lookups) {
         this.example = example;
         this.lookups = lookups;
         variables.declare(Evaluation.DATA, example);
     }
 
-    public void check(List<Statement> statements) {
+    void check(List<Statement> statements) {
         check(statements, example);
     }
 

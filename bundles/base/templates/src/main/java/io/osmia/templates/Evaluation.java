@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** One expansion of a template. A value is a text, a long, a double, a truth value, a map of texts, or has fields. */
-public final class Evaluation {
+final class Evaluation {
 
     /** The variable with the data of the template. */
     static final String DATA = "$";
@@ -27,7 +27,7 @@ public final class Evaluation {
     private final Budget budget;
     private final Output result;
 
-    public Evaluation(Fields data, Map<String, Lookup> lookups, Budget budget) {
+    Evaluation(Fields data, Map<String, Lookup> lookups, Budget budget) {
         this.data = data;
         this.lookups = lookups;
         this.budget = budget;
@@ -35,7 +35,7 @@ public final class Evaluation {
         variables.declare(DATA, data);
     }
 
-    public String run(List<Statement> statements) {
+    String run(List<Statement> statements) {
         run(statements, data);
         return result.toString();
     }

@@ -3,7 +3,7 @@ package io.osmia.templates;
 import java.io.Serial;
 
 /** Ends parsing or expansion because of an error in the template. That is no defect, so it has no stack trace. */
-public final class Fault extends RuntimeException {
+final class Fault extends RuntimeException {
 
     @Serial
     private static final long serialVersionUID = 1L;
@@ -28,15 +28,15 @@ public final class Fault extends RuntimeException {
         this(at, reason, "");
     }
 
-    public int at() {
+    int at() {
         return at;
     }
 
-    public String reason() {
+    String reason() {
         return reason;
     }
 
-    public String subject() {
+    String subject() {
         return subject;
     }
 }

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a template into statements. */
-public final class Parser {
+final class Parser {
 
     /** Maximum combined nesting depth of blocks, parentheses and pipelines. */
     private static final int DEEPEST = 100;
@@ -32,7 +32,7 @@ public final class Parser {
         this.tokens = tokens;
     }
 
-    public static List<Statement> parse(String text) {
+    static List<Statement> parse(String text) {
         Parser parser = new Parser(Lexer.tokens(text));
         List<Statement> statements = parser.statements();
         Token last = parser.peek();

@@ -25,12 +25,12 @@ import java.util.stream.Stream;
  *
  * @param moved the part of the swarm that is imported
  */
-public record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapshot cluster) {
+record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapshot cluster) {
 
     private static final int FIRST_DYNAMIC_PORT = 30_000;
     private static final int LAST_DYNAMIC_PORT = 32_767;
 
-    public List<Finding> findings() {
+    List<Finding> findings() {
         List<Finding> findings = new ArrayList<>(splitNetworks());
         if (!Collections.disjoint(machines(swarm), machines(cluster))) {
             findings.addAll(numbers());

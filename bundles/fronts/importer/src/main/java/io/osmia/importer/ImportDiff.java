@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides for each network, secret, config and service of a swarm whether it is created, and tries each change. */
-public final class ImportDiff {
+final class ImportDiff {
 
     private static final String ENCRYPTED = "encrypted";
 
@@ -55,7 +55,7 @@ public final class ImportDiff {
     private final Map<String, String> trialIds = new HashMap<>();
 
     /** @param stopped whether services are created without tasks */
-    public ImportDiff(StoreSnapshot swarm, StoreSnapshot cluster, Trial trial, boolean stopped) {
+    ImportDiff(StoreSnapshot swarm, StoreSnapshot cluster, Trial trial, boolean stopped) {
         this.trial = trial;
         this.stopped = stopped;
         this.nodes = swarm.getNodesList();
@@ -245,17 +245,17 @@ public final class ImportDiff {
         findings.add(new Finding(source.kind(), source.name(), outcome, detail));
     }
 
-    public List<Finding> findings() {
+    List<Finding> findings() {
         return findings;
     }
 
     /** The accepted changes; an object comes after the objects that it refers to. */
-    public List<ImportStep> changes() {
+    List<ImportStep> changes() {
         return changes;
     }
 
     /** The ids of the cluster's objects that take the place of the swarm's, by their ids in the swarm. */
-    public Map<String, String> existingIds() {
+    Map<String, String> existingIds() {
         return existingIds;
     }
 

@@ -10,4 +10,4 @@ import java.util.function.Function;
  * @param swarmId the id that the object has in the swarm
  * @param request builds the request from the ids that the earlier objects got, by their ids in the swarm
  */
-public record ImportStep(String swarmId, Function<Map<String, String>, Message> request) {}
+record ImportStep(String swarmId, Function<Map<String, String>, Message> request) {}

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The keys that encrypt a manager's log and snapshots: one, or two during a rotation. */
-public final class LogKeys {
+final class LogKeys {
 
     /** The keys are PEM headers of the node's private key. */
     private static final Pattern HEADER = Pattern.compile("^raft-dek(?:-pending)?: *(\\S*)", Pattern.MULTILINE);
@@ -29,7 +29,7 @@ public final class LogKeys {
     }
 
     /** Reads the keys from the node's key file; the unlock key decrypts them if the swarm is locked. */
-    public static LogKeys read(Path file, byte @Nullable [] unlockKey) throws IOException {
+    static LogKeys read(Path file, byte @Nullable [] unlockKey) throws IOException {
         if (Files.notExists(file)) {
             throw new UnreadableSwarmException(file + " is missing; give a complete copy of the state directory of a"
                     + " manager, which Docker has in /var/lib/docker/swarm");

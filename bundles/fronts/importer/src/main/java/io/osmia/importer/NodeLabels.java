@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /** Plans the transfer of node labels to the nodes with the same host name. A label that a node has keeps its value. */
-public final class NodeLabels {
+final class NodeLabels {
 
     /** A machine that joined several times has several node objects; the greatest in this order is the current one. */
     private static final Comparator<Node> CURRENT = Comparator
@@ -22,7 +22,7 @@ public final class NodeLabels {
     private final List<Finding> findings = new ArrayList<>();
     private final List<ImportStep> changes = new ArrayList<>();
 
-    public NodeLabels(List<Node> swarm, List<Node> cluster) {
+    NodeLabels(List<Node> swarm, List<Node> cluster) {
         Map<String, Node> existing = byHostName(cluster);
         byHostName(swarm).forEach((name, source) -> {
             if (labels(source).isEmpty()) {
@@ -77,11 +77,11 @@ public final class NodeLabels {
         findings.add(new Finding("node", name, outcome, detail));
     }
 
-    public List<Finding> findings() {
+    List<Finding> findings() {
         return findings;
     }
 
-    public List<ImportStep> changes() {
+    List<ImportStep> changes() {
         return changes;
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Rebuilds the store of a swarm from a snapshot and the log. Entries are applied as soon as they are committed and tasks
  * are dropped, so a long log needs little memory.
  */
-public final class Replay {
+final class Replay {
 
     private record Key(Class<?> type, Object id) {}
 
@@ -40,7 +40,7 @@ public final class Replay {
     private long logEnd;
     private @Nullable Path damagedSnapshot;
 
-    public Replay(LogKeys keys, Consumer<String> warn) {
+    Replay(LogKeys keys, Consumer<String> warn) {
         this.keys = keys;
         this.warn = warn;
     }
@@ -114,7 +114,7 @@ public final class Replay {
      *
      * @throws UnreadableSwarmException if the snapshot and the log together lack a committed entry
      */
-    public StoreSnapshot finish() throws IOException {
+    StoreSnapshot finish() throws IOException {
         if (applied < committed) {
             throw UnreadableSwarmException.badCopy(damagedSnapshot != null
                     ? damagedSnapshot + " is damaged, and the log does not have its content"

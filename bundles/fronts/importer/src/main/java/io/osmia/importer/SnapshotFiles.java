@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reads the snapshots of a manager. A young swarm has none. */
-public final class SnapshotFiles {
+final class SnapshotFiles {
 
     private static final int CRC_FIELD = 1;
     private static final int DATA_FIELD = 2;
@@ -20,7 +20,7 @@ public final class SnapshotFiles {
      * Restores the newest snapshot with a correct checksum. Skipping a damaged one loses nothing: the replay fails
      * unless the log has all entries after the restored state.
      */
-    public static void restoreNewest(Path folder, Replay replay, Consumer<String> warn) throws IOException {
+    static void restoreNewest(Path folder, Replay replay, Consumer<String> warn) throws IOException {
         for (Path file : RaftFiles.list(folder, "snap").reversed()) {
             Optional<ByteString> data = verifiedData(file);
             if (data.isPresent()) {

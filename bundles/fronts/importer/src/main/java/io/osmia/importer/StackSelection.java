@@ -12,20 +12,20 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** Reduces a swarm to some of its stacks. */
-public final class StackSelection {
+final class StackSelection {
 
     private static final String LABEL = "com.docker.stack.namespace";
 
     private StackSelection() {}
 
     /** The names of the stacks that have services, sorted. */
-    public static List<String> names(StoreSnapshot swarm) {
+    static List<String> names(StoreSnapshot swarm) {
         return swarm.getServicesList().stream().map(service -> stack(service.getSpec().getAnnotations()))
                 .filter(name -> !name.isEmpty()).distinct().sorted().toList();
     }
 
     /** The objects of the stacks and those that their services use, with the nodes and settings of the swarm. */
-    public static StoreSnapshot of(StoreSnapshot swarm, Set<String> stacks) {
+    static StoreSnapshot of(StoreSnapshot swarm, Set<String> stacks) {
         List<Service> services =
                 select(swarm.getServicesList(), service -> stacks.contains(stack(service.getSpec().getAnnotations())));
         Set<String> used = new HashSet<>();

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * Reads etcd's write-ahead log. A segment file is a sequence of frames: a header of 8 bytes with the length, a record,
  * and padding to a multiple of 8. Each record has the checksum of all data so far, across segments.
  */
-public final class WalFiles {
+final class WalFiles {
 
     /**
      * A new segment is filled with zeros to this size, and the next one begins when the records exceed it. So the newest
@@ -50,7 +50,7 @@ public final class WalFiles {
     }
 
     /** Passes all records in the folder to the replay, one frame at a time. */
-    public static void replay(Path folder, Replay replay, Consumer<String> warn) throws IOException {
+    static void replay(Path folder, Replay replay, Consumer<String> warn) throws IOException {
         List<Path> segments = RaftFiles.list(folder, "wal");
         if (segments.isEmpty()) {
             throw UnreadableSwarmException.badCopy(folder + " has no raft log");

@@ -19,7 +19,6 @@ import io.osmia.settings.StrategyWeight;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.node.OptionalBundle;
-import io.osmia.store.teams.Teams;
 import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.VolumeKeys;

@@ -9,10 +9,10 @@ import io.osmia.model.Ownership;
 import io.osmia.store.By;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
+import io.osmia.store.Teams;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.teams.TeamScope;
-import io.osmia.store.teams.Teams;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

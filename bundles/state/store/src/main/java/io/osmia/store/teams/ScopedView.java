@@ -3,6 +3,7 @@ package io.osmia.store.teams;
 import com.google.protobuf.Message;
 import io.osmia.store.By;
 import io.osmia.store.Table;
+import io.osmia.store.Teams;
 import io.osmia.store.View;
 import io.osmia.store.machine.StoreMachine;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.osmia.model.Ownership;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
+import io.osmia.store.Teams;
 import io.osmia.store.View;
 import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.Team;

@@ -1,4 +1,4 @@
-/** The teams of a cluster, and the part of the store that their members see. */
+/** The part of the store that the members of a team see. */
 @Export
 @NullMarked
 @Version("0.1.0")

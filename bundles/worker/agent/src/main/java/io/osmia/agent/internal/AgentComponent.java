@@ -2,19 +2,18 @@ package io.osmia.agent.internal;
 
 import static io.osmia.settings.node.NodeSetting.EXECUTOR;
 import static io.osmia.settings.node.NodeSetting.GENERIC_NODE_RESOURCES;
-
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
 import io.osmia.agent.internal.attachments.AttachmentExecutor;
 import io.osmia.agent.internal.hosting.EngineMemory;
 import io.osmia.agent.internal.hosting.TaskHost;
+import io.osmia.agent.internal.hosting.TaskSockets;
 import io.osmia.agent.internal.journal.BootRecord;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.session.Agent;
 import io.osmia.agent.internal.session.MachineMemory;
 import io.osmia.agent.internal.session.NodeDescriber;
 import io.osmia.agent.internal.sockets.NodeSockets;
-import io.osmia.agent.internal.sockets.TaskSockets;
 import io.osmia.agent.internal.task.ExecutorQuestions;
 import io.osmia.agent.internal.task.HandOver;
 import io.osmia.agent.internal.volumes.NodeVolumes;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,8 @@ class IsolatedTckTest extends ExecutorTck {
     @Override
     protected Executor open(String nodeId) throws IOException {
         return new ProcessExecutor(
-                Settings.DEFAULT.in(Settings.Mode.ISOLATED), "1.0.0", machine.resolve(nodeId), List.of());
+                new Settings(true, Set.of(), Settings.Mode.ISOLATED, Settings.DEFAULT.logMaxBytes(), ""), "1.0.0",
+                machine.resolve(nodeId), List.of());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.osmia.agent.internal.hosting;
 
-import io.osmia.agent.internal.sockets.TaskSockets;
 import io.osmia.agent.internal.volumes.TaskVolumes;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -10,27 +9,27 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = TaskHost.class)
 public final class TaskHost {
 
-private final ExecutorRegistry executors;
-private final ExecutorChoice choice;
+    private final ExecutorRegistry executors;
+    private final ExecutorChoice choice;
     private final NodeNetworks networks = new NodeNetworks();
     private volatile TaskVolumes volumes = TaskVolumes.NONE;
     private volatile TaskSockets sockets = TaskSockets.NONE;
     private final DataGuard data = new DataGuard();
     private volatile TaskLeftovers leftovers = TaskLeftovers.NONE;
 
-@Activate
-public TaskHost(@Reference ExecutorRegistry executors) {
-this.executors = executors;
-this.choice = new ExecutorChoice(executors, networks);
-}
+    @Activate
+    public TaskHost(@Reference ExecutorRegistry executors) {
+        this.executors = executors;
+        this.choice = new ExecutorChoice(executors, networks);
+    }
 
-public ExecutorRegistry executors() {
-return executors;
-}
+    public ExecutorRegistry executors() {
+        return executors;
+    }
 
-public ExecutorChoice choice() {
-return choice;
-}
+    public ExecutorChoice choice() {
+        return choice;
+    }
 
     /** The networks that tasks can belong to. */
     public NodeNetworks networks() {

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.sockets;
 import io.grpc.Channel;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
+import io.osmia.agent.internal.hosting.TaskSockets;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
@@ -77,8 +78,9 @@ public final class NodeSockets implements TaskSockets, DockerSockets.Node, Manag
      * runs unconfined, unless its service has SELinux options of its own.
      */
     private Privileges withSocketAccess(Task task, Privileges given) {
-        boolean onEngine = host.choice().forTask(task).filter(offer -> offer.description().honours().contains("privileges"))
-                .flatMap(NodeSockets::socket).isPresent();
+        boolean onEngine =
+                host.choice().forTask(task).filter(offer -> offer.description().honours().contains("privileges"))
+                        .flatMap(NodeSockets::socket).isPresent();
         if (!onEngine || !given.seLinux().equals(Privileges.SeLinux.DEFAULT)) {
             return given;
         }

@@ -1,4 +1,4 @@
-package io.osmia.agent.internal.sockets;
+package io.osmia.agent.internal.hosting;
 
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;

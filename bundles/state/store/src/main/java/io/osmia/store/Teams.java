@@ -1,10 +1,7 @@
-package io.osmia.store.teams;
+package io.osmia.store;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.osmia.store.By;
-import io.osmia.store.Table;
-import io.osmia.store.View;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Resource;
