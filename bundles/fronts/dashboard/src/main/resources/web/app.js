@@ -5,6 +5,7 @@ import { Frame } from './ui/frame.js';
 import { useCall, useConnection, useStream } from './ui/live.js';
 import { Empty, Page, Pending } from './ui/page.js';
 import { href, useRoute } from './ui/route.js';
+import { Audit } from './views/audit.js';
 import { Backups } from './views/backups.js';
 import { Cluster } from './views/cluster.js';
 import { Configs } from './views/configs.js';
@@ -50,6 +51,7 @@ const VIEWS = new Map(
     tasks: [Services, Task],
     plugins: [Plugins, Plugins],
     events: [Events],
+    audit: [Audit],
   }),
 );
 

@@ -25,6 +25,7 @@ import { Plan } from './plan.js';
  * @property {string} subject the name of the object
  * @property {string} [explanation]
  * @property {Field} [field]
+ * @property {unknown} [children] in place of a field: a form as the first step, whose state the caller keeps
  * @property {(value: string) => Promise<Change>} prepare
  * @property {boolean} [danger]
  *
@@ -55,23 +56,28 @@ export function DialogButton({ Content, ...props }) {
 }
 
 /** @param {Props & {onClose: () => void}} props */
-export function PlanDialog({ label, subject, explanation, field, prepare, danger, onClose }) {
+export function PlanDialog({ label, subject, explanation, field, prepare, danger, children, onClose }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const [value, setValue] = useState(field?.initial ?? '');
   // The value to plan for; each new object makes a new plan.
-  const [asked, setAsked] = useState(field?.planOnSubmit ? null : { value });
+  const [asked, setAsked] = useState(children || field?.planOnSubmit ? null : { value });
   const [failure, setFailure] = useState('');
   const [applying, setApplying] = useState(false);
   const { change, plan, error } = usePlan(asked, prepare, field && !field.planOnSubmit ? TYPING_MILLIS : 0);
   useLayoutEffect(() => {
     dialog.current?.showModal();
-    dialog.current?.querySelector('input')?.select();
+    if (field) dialog.current?.querySelector('input')?.select();
   }, []);
 
   function typed(/** @type {{currentTarget: HTMLInputElement}} */ { currentTarget: { value, validity } }) {
     setValue(value);
     setFailure('');
     setAsked(validity.valid && !field?.planOnSubmit ? { value } : null);
+  }
+
+  function back() {
+    setFailure('');
+    setAsked(null);
   }
 
   async function submit(/** @type {Event} */ event) {
@@ -105,7 +111,8 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
           ${explanation && html`<p class="muted">${explanation}</p>`}
         </div>
         ${field && html`<label class="field">${field.label}${input}</label>`}
-        <div class="plan stack" aria-live="polite" aria-busy=${planning}>
+        ${!asked && children}
+        <div class=${children && !asked ? 'unseen' : 'plan stack'} aria-live="polite" aria-busy=${planning}>
           ${[failure, error?.message].map((text) => text && html`<${Notice} tone="bad"><${Text} value=${text} limit=${1000} /><//>`)}
           ${change?.warnings?.map((text) => text && html`<${Notice} tone="warn"><${Text} value=${text} limit=${1000} /><//>`)}
           ${change?.notes?.map((text) => html`<p><${Text} value=${text} limit=${1000} /></p>`)}
@@ -113,6 +120,7 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
           ${plan && html`<${Plan} plan=${plan} />`}
         </div>
         <footer>
+          ${children && asked && html`<button type="button" class="back" disabled=${applying} onClick=${back}>Back</button>`}
           <button type="button" onClick=${() => dialog.current?.close()}>Cancel</button>
           <button class=${short || danger ? 'danger' : 'primary'} disabled=${planning || applying || plan?.outcome === 'NO_CHANGE'}>
             ${short ? `${label} anyway` : plan || planning ? label : 'Show the plan'}

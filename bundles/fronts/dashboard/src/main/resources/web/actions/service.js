@@ -4,7 +4,9 @@ import { imageName } from '../ui/format.js';
 import { isJob } from '../ui/overview.js';
 import { go } from '../ui/route.js';
 import { awaitsPromotion, isUpdating } from '../ui/service-state.js';
+import { undoWarning } from '../ui/updates.js';
 import { Action } from './action.js';
+import { EditAction } from './edit.js';
 import { FormAction } from './form.js';
 import { registry, setImage } from './image.js';
 import { RebalanceAction } from './rebalance.js';
@@ -33,7 +35,7 @@ export function ServiceActions({ service, stored }) {
     const change = await updateService(id, async (spec) => {
       warning = await setImage(spec.task, value.trim());
     });
-    return { ...change, warnings: [warning] };
+    return { ...change, warnings: [warning, await undoWarning(service.stack)] };
   }
   /** @returns {Promise<import('./action.js').Change>} */
   const remove = async () => ({
@@ -59,6 +61,7 @@ export function ServiceActions({ service, stored }) {
     <${Action} label="Scale" subject=${name} offered=${Boolean(replicated)} prepare=${scale} field=${replicas} />
     <${Action} label="Change image" subject=${name} offered=${Boolean(task.container)} prepare=${changeImage}
       field=${image} />
+    <${EditAction} service=${service} spec=${stored.spec} />
     <${Action} label="Restart" subject=${name} offered=${!annotations.labels['osmia.schedule']} prepare=${restart}
       explanation="Replaces each task, with the update settings of the service." />
     <${RebalanceAction} subject=${name} serviceIds=${[id]} offered=${Boolean(replicated) && !isUpdating(service)} />

@@ -1,5 +1,5 @@
 import { html } from '../lib/preact.js';
-import { count } from './format.js';
+import { bytes, cores, count } from './format.js';
 import { Text } from './text.js';
 
 const MOST = 50;
@@ -11,12 +11,18 @@ export const Changes = ({ fields }) => html`
       ({ path, before, after }) => html`
         <li>
           <span class="muted"><${Text} value=${path} /></span>
-          ${before && html`<del class="bad"><${Text} value=${before} /></del>`}
-          ${after && html`<ins class="good"><${Text} value=${after} /></ins>`}
+          ${before && html`<del class="bad"><${Text} value=${withUnit(path, before)} /></del>`}
+          ${after && html`<ins class="good"><${Text} value=${withUnit(path, after)} /></ins>`}
         </li>`,
     )}
     ${fields.length > MOST && html`<li class="muted">and ${count(fields.length - MOST)} more</li>`}
   </ul>`;
+
+/** @param {string} path @param {string} value */
+function withUnit(path, value) {
+  if (/\.memory_?bytes$/i.test(path)) return `${value} (${bytes(value)})`;
+  return /\.nano_?cpus$/i.test(path) ? `${value} (${cores(value)})` : value;
+}
 
 /**
  * The differences of two messages in their JSON form.
@@ -25,7 +31,7 @@ export const Changes = ({ fields }) => html`
  */
 export function differences(before, after, path = '') {
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
-  const [old, next] = [entries(before), entries(after)];
+  const [old, next] = [entries(before, path), entries(after, path)];
   if (!old.size && !next.size) return [{ path, before: text(before), after: text(after) }];
   const list = Array.isArray(before ?? after);
   return [...new Set([...old.keys(), ...next.keys()])].flatMap((key) =>
@@ -33,8 +39,14 @@ export function differences(before, after, path = '') {
   );
 }
 
-/** @param {unknown} value */
-const entries = (value) => new Map(value && typeof value === 'object' ? Object.entries(value) : []);
+/**
+ * Environment variables are compared by name, so that a new one does not shift the others.
+ * @param {unknown} value @param {string} path @returns {Map<string, unknown>}
+ */
+function entries(value, path) {
+  if (Array.isArray(value) && path.endsWith('.env')) return new Map(value.map((entry) => [entry.split('=')[0], entry]));
+  return new Map(value && typeof value === 'object' ? Object.entries(value) : []);
+}
 
 /** @param {unknown} value */
 const text = (value) => (typeof value === 'string' && value ? value : JSON.stringify(value));

@@ -1,6 +1,6 @@
 // The navigation, the session and the state of the connection.
 import { signOut } from '../api.js';
-import { html, useEffect } from '../lib/preact.js';
+import { html, useEffect, useState } from '../lib/preact.js';
 import { Icon } from './icon.js';
 import { useConnection } from './live.js';
 import { href } from './route.js';
@@ -8,12 +8,13 @@ import { Notice, State } from './state.js';
 import { Text } from './text.js';
 
 const SECTIONS = [
-  ['Cluster', 'Problems', 'Events'],
+  ['Cluster', 'Problems', 'Events', 'Audit'],
   ['Stacks', 'Services', 'Containers', 'Routes'],
   ['Networks', 'Secrets', 'Configs', 'Volumes'],
   ['Nodes', 'Backups', 'Teams', 'Plugins'],
 ];
 const CLOSED_TO_TEAMS = ['Containers', 'Plugins'];
+const FOR_OPERATORS = ['Audit'];
 const THEME = 'osmia-theme';
 
 document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? '';
@@ -42,19 +43,25 @@ export const Brand = () =>
 /** @param {{section: string, summary?: Wire.ClusterSummary, children: unknown}} props */
 export function Frame({ section, summary, children }) {
   const { state, user } = useConnection();
+  // Only a narrow window folds the menu.
+  const [unfolded, setUnfolded] = useState(false);
   useEffect(() => {
     addEventListener('keydown', focusSearch);
     return () => removeEventListener('keydown', focusSearch);
   }, []);
   const current = section === 'deploy' ? 'stacks' : section === 'tasks' ? 'services' : section;
-  const titles = SECTIONS.flat().filter((title) => !(user?.teams && CLOSED_TO_TEAMS.includes(title)));
+  const closed = [...(user?.teams ? CLOSED_TO_TEAMS : []), ...(user?.role === 'operator' ? [] : FOR_OPERATORS)];
+  const titles = SECTIONS.flat().filter((title) => !closed.includes(title));
   const lost = state === 'lost';
   return html`
     <div class="frame ${lost ? 'stale' : ''}">
       <button class="skip" onClick=${() => document.querySelector('main')?.focus()}>Skip to the content</button>
-      <header class="side">
+      <header class="side ${unfolded ? '' : 'folded'}">
         <${Brand} />
-        <nav aria-label="Main">
+        <button class="menu" aria-label="Menu" aria-expanded=${unfolded} onClick=${() => setUnfolded(!unfolded)}>
+          <${Icon} name="menu" />Menu${summary && html`<${ProblemCount} summary=${summary} />`}
+        </button>
+        <nav aria-label="Main" onClick=${() => setUnfolded(false)}>
           ${titles.map((title) => {
             const name = title.toLowerCase();
             return html`

@@ -1,8 +1,10 @@
-import { call, toBytes, watch } from '../api.js';
+import { call, collect, toBytes, watch } from '../api.js';
 import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from '../lib/preact.js';
 import { useCanaries } from './canaries.js';
 import { clock, count, counted } from './format.js';
 import { hue } from './links.js';
+import { useAnswer } from './live.js';
+import { taskName } from './overview.js';
 import { Checkbox, Empty, Search, Section, useFound } from './page.js';
 import { href, useParameter } from './route.js';
 import { byTime } from './sorting.js';
@@ -16,6 +18,8 @@ const KEPT_LINES = 2000;
 const LINE_LENGTH = 2000;
 const MOST_TASKS = 200;
 const DRAW_MILLIS = 100;
+const LAST_LINES = 12;
+const LAST_LINES_MILLIS = 5000;
 const decoder = new TextDecoder();
 let lastLine = 0;
 
@@ -65,6 +69,26 @@ function Output({ selector, tasks }) {
     <//>`;
 }
 
+/** The end of a task's output. @param {{taskId: string, running: boolean}} props */
+export function LastLines({ taskId, running }) {
+  const request = { selector: { taskIds: [taskId] }, options: { tail: last(LAST_LINES) } };
+  const read = async () =>
+    (await collect('Logs/SubscribeLogs', request)).flatMap(({ messages }) => messages.map(toLine));
+  const { data, error } = useAnswer(read, [taskId, running], running ? LAST_LINES_MILLIS : undefined);
+  const instead = error
+    ? `The output cannot be read: ${error.message}`
+    : data
+      ? 'The task has written nothing.'
+      : 'Loading…';
+  return html`
+    <div class="log last mono">
+      ${data?.length ? data.map((line) => html`<${LogLine} line=${line} find="" />`) : html`<div class="muted"><${Text} value=${instead} /></div>`}
+    </div>`;
+}
+
+/** The `tail` that asks for the last lines of each task. @param {number} lines */
+const last = (lines) => -lines - 1;
+
 /** @param {{line: Line, name?: string, mark?: string, find: string}} props */
 function LogLine({ line, name, mark, find }) {
   return useMemo(() => {
@@ -99,8 +123,7 @@ function useLines(selector, tasks) {
       setLines([...kept]);
     }
     setProblem('');
-    // A tail of -N-1 asks for the last N lines of each task.
-    const options = { follow: true, tail: -Math.ceil(KEPT_LINES / 4 / Math.max(1, tasks)) - 1 };
+    const options = { follow: true, tail: last(Math.ceil(KEPT_LINES / 4 / Math.max(1, tasks))) };
     const cancel = watch(
       'Logs/SubscribeLogs',
       { selector, options },
@@ -144,7 +167,7 @@ function useTaskNames(lines) {
       call('Control/GetTask', { taskId })
         .then(
           ({ task }) => ({
-            name: `${task.serviceAnnotations.name}.${Number(task.slot) || short}`,
+            name: taskName(task),
             specVersion: Number(task.specVersion?.index),
           }),
           () => ({ name: short, specVersion: 0 }),

@@ -1,10 +1,10 @@
 // Nodes as boxes with their tasks. Each row of boxes asks for its tasks while it is near the screen.
 import { html, useMemo } from '../lib/preact.js';
-import { bytes, cores, counted, number } from './format.js';
+import { bytes, cores, counted } from './format.js';
 import { useNodes } from './live.js';
 import { ReservedMeter } from './meter.js';
 import { NodeTasks } from './node-tasks.js';
-import { active, nodeName, nodeRole } from './overview.js';
+import { active, nodeName, nodeRole, unreserved } from './overview.js';
 import { href } from './route.js';
 import { NodeState } from './state.js';
 import { Text } from './text.js';
@@ -104,8 +104,8 @@ function Box({ node, services, marked, named }) {
         </header>
         <${NodeTasks} tasks=${node.tasks} services=${services} marked=${marked} named=${named} />
         <footer>
-          <${Free} name="CPU" reserved=${node.reservedNanoCpus} capacity=${node.nanoCpus} format=${cores} />
-          <${Free} name="Memory" reserved=${node.reservedMemoryBytes} capacity=${node.memoryBytes} format=${bytes} />
+          <${Unreserved} name="CPU" reserved=${node.reservedNanoCpus} capacity=${node.nanoCpus} format=${cores} />
+          <${Unreserved} name="Memory" reserved=${node.reservedMemoryBytes} capacity=${node.memoryBytes} format=${bytes} />
         </footer>
       </li>`,
     [node, services, marked, named],
@@ -113,9 +113,9 @@ function Box({ node, services, marked, named }) {
 }
 
 /** @param {{name: string, reserved: string, capacity: string, format: (amount: string | number) => string}} props */
-const Free = ({ name, reserved, capacity, format }) => html`
+const Unreserved = ({ name, reserved, capacity, format }) => html`
   <span>${name}</span>
   <${ReservedMeter} reserved=${reserved} capacity=${capacity} />
   <span title="${format(reserved)} of ${format(capacity)} reserved">
-    ${format(Math.max(0, number(capacity) - number(reserved)))} free
+    ${format(unreserved(capacity, reserved))} unreserved
   </span>`;

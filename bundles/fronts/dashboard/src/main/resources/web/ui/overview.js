@@ -29,3 +29,9 @@ export const nodeTexts = (node) => [
   node.availability,
   ...Object.entries(node.labels).map(([key, value]) => `${key}=${value}`),
 ];
+
+/** The amount that is left for further reservations, whatever the tasks use. @param {string} capacity @param {string} reserved */
+export const unreserved = (capacity, reserved) => Math.max(0, Number(capacity) - Number(reserved));
+
+/** @param {Wire.Task} task */
+export const taskName = (task) => `${task.serviceAnnotations.name}.${Number(task.slot) || task.id.slice(0, 12)}`;

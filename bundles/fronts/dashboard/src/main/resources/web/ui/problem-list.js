@@ -7,13 +7,22 @@ import { useDeployer } from './live.js';
 import { href } from './route.js';
 import { Command, Text, Time } from './text.js';
 
-/** What needs attention, with the reason and the next step. @param {{problems: Wire.Concern[], total?: number, folded?: number}} props */
-export function ProblemList({ problems, total = problems.length, folded = 4 }) {
+/**
+ * What needs attention, with the reason and the next step. A problem that follows from another one stands inside it.
+ * @param {{problems: Wire.Concern[], total?: number, folded?: number}} props
+ */
+export function ProblemList({ problems: given, total = 0, folded = 4 }) {
   const [all, setAll] = useState(false);
+  const open = new Set(given.filter((problem) => !problem.ended).map((problem) => problem.key));
+  const byCause = Map.groupBy(given, ({ causedBy }) => (open.has(causedBy) ? causedBy : ''));
+  const problems = byCause.get('') ?? [];
   if (!problems.length) return null;
   return html`
     <ul class="problems card" aria-label=${problems[0]?.ended ? 'Ended' : 'Needs attention'}>
-      ${(all ? problems : problems.slice(0, folded)).map((problem) => html`<${Item} key=${problem.key + (problem.ended ?? '')} problem=${problem} />`)}
+      ${(all ? problems : problems.slice(0, folded)).map(
+        (problem) => html`<${Item} key=${problem.key + (problem.ended ?? '')} problem=${problem}
+        effects=${byCause.get(problem.key)} />`,
+      )}
       ${
         problems.length > folded &&
         html`
@@ -27,22 +36,39 @@ export function ProblemList({ problems, total = problems.length, folded = 4 }) {
     </ul>`;
 }
 
-/** @param {{problem: Wire.Concern}} props */
-function Item({ problem }) {
+/** @param {Wire.Concern} problem */
+const subject = ({ kind, id, name }) =>
+  id && ['node', 'service', 'stack'].includes(kind) ? link(kind, id, name) : html`<${Text} value=${name || kind} />`;
+
+/** A crash loop soon replaces its task, so the link leads to the service. @param {Wire.Concern} problem */
+function causeLink({ kind, id, taskId }) {
+  const page = ['service', 'stack'].includes(kind) ? href(`${kind}s`, id) : href('tasks', taskId);
+  return (taskId || kind === 'stack') && page !== location.hash && html`<a href=${page}>Show the cause</a>${' '}`;
+}
+
+/** @param {{problem: Wire.Concern, children?: unknown}} props */
+const NextStep = ({ problem, children }) => html`
+  <p class="muted">
+    <${Text} value=${problem.nextStep} />${' '}${children}${problem.command && html`<${Command} value=${problem.command} />`}
+  </p>`;
+
+/** @param {{problem: Wire.Concern, effects?: Wire.Concern[]}} props */
+function Item({ problem, effects }) {
   const tone = problem.acknowledgement || problem.ended ? 'idle' : problem.severity === 'CRITICAL' ? 'bad' : 'warn';
-  const name =
-    problem.id && ['node', 'service'].includes(problem.kind)
-      ? link(problem.kind, problem.id, problem.name)
-      : html`<${Text} value=${problem.name || problem.kind} />`;
   return html`
     <li class="problem ${tone}">
       <${Icon} name=${tone} /><span class="unseen">${problem.severity.toLowerCase()}</span>
-      <div><strong>${name}</strong>: <${Text} value=${problem.reason} limit=${1000} /></div>
-      <p class="muted" hidden=${Boolean(problem.ended)}>
-        <${Text} value=${problem.nextStep} />${' '}
-        ${problem.taskId && html`<a href=${href('tasks', problem.taskId)}>Show a task</a>${' '}`}
-        ${problem.command && html`<${Command} value=${problem.command} />`}
-      </p>
+      <div class="texts">
+        <div><strong>${subject(problem)}</strong>: <${Text} value=${problem.reason} limit=${1000} /></div>
+        ${!problem.ended && html`<${NextStep} problem=${problem}>${causeLink(problem)}<//>`}
+        ${effects?.map(
+          (effect) => html`
+            <div class="follows">
+              ${effect.id !== problem.id && html`<strong>${subject(effect)}</strong>: `}<${Text} value=${effect.reason} limit=${1000} />
+              <${NextStep} problem=${effect} />
+            </div>`,
+        )}
+      </div>
       <footer class="muted">
         <span>${problem.code}${problem.since && html`, began <${Time} value=${problem.since} />`}</span>
         <p>${problem.ended ? html`ended <${Time} value=${problem.ended} />` : html`<${Acknowledgement} problem=${problem} />`}</p>

@@ -48,3 +48,10 @@ export function useParameter(name) {
   }
   return [useRoute().query.get(name) ?? '', set];
 }
+
+/** Replaces the name of an object in the address by its id, once that is known. @param {string | undefined} id */
+export function useRedirect(id) {
+  useEffect(() => {
+    if (id) location.replace(location.hash.replace(/(?<=^#\/?\w+\/)[^/?]+/, id));
+  }, [id]);
+}

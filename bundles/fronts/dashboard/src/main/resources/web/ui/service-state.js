@@ -1,5 +1,5 @@
 import { html } from '../lib/preact.js';
-import { count } from './format.js';
+import { count, counted } from './format.js';
 import { Meter } from './meter.js';
 import { isJob } from './overview.js';
 import { State } from './state.js';
@@ -54,3 +54,15 @@ export function ServiceProgress({ service }) {
       <${Meter} whole=${desired} parts=${[[done, 'good'], [busy, 'busy'], [tasks.waiting, 'warn'], [tasks.failed, 'bad']]} />
     </div>`;
 }
+
+/** @param {{service: Wire.ServiceSummary}} props */
+export const ReadyTasks = ({ service: { ready, desired } }) =>
+  html`<${State} tone=${ready >= desired ? 'good' : ready ? 'warn' : 'bad'}>${count(ready)} of ${counted(desired, 'task')}<//>`;
+
+/** @param {{service: Wire.ServiceSummary}} props */
+export const Roles = ({ service }) => html`
+  <div class="row">
+    ${Object.entries(service.roles)
+      .sort()
+      .map(([role, tasks]) => html`<${State} tone=${tasks ? 'good' : 'warn'}>${role}: ${counted(tasks, 'task')}<//>`)}
+  </div>`;

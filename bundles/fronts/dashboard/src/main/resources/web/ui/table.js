@@ -88,3 +88,15 @@ function cell(column, row) {
     ? html`<td class=${classes(column)} title=${value.length > 20 ? visible(value) : undefined}><${Text} value=${value} /></td>`
     : html`<td class=${classes(column)}>${value}</td>`;
 }
+
+/**
+ * A short table whose texts wrap and are never cut. In a narrow window each row becomes a block.
+ * @template T @param {{label: string, columns: Column<T>[], rows: T[]}} props
+ */
+export const WrappingTable = ({ label, columns, rows }) => html`
+  <div class="table wrapping">
+    <table aria-label=${label}>
+      <thead><tr>${columns.map(({ name, width }) => html`<th scope="col" style=${{ width }}>${name}</th>`)}</tr></thead>
+      <tbody>${rows.map((row) => html`<tr>${columns.map((column) => cell(column, row))}</tr>`)}</tbody>
+    </table>
+  </div>`;

@@ -1,6 +1,6 @@
 import { html, useState } from '../lib/preact.js';
 import { useCanaries } from './canaries.js';
-import { count, imageName } from './format.js';
+import { count, counted, imageName } from './format.js';
 import { link } from './links.js';
 import { useStream } from './live.js';
 import { Checkbox, Empty, Pending, Section } from './page.js';
@@ -17,13 +17,26 @@ const ORDERS = { Task: 'SLOT', State: 'STATE', Since: 'SINCE', Node: 'HOSTNAME',
 /** @param {Wire.TaskSummary} task */
 const stopping = (task) => task.state === 'RUNNING' && ['SHUTDOWN', 'REMOVE'].includes(task.desiredState);
 
+/** @param {Wire.TaskSummary} task */
+function state(task) {
+  if (stopping(task)) return html`<${State} tone="busy">stopping<//>`;
+  if (task.state !== 'RUNNING' || !task.ready) return html`<${TaskState} state=${task.state} />`;
+  if (task.ready === 'yes') return html`<${State} tone="good">ready<//>`;
+  return html`<${State} tone="warn">${task.ready === 'no' ? 'unready' : task.ready}<//>`;
+}
+
+/** @param {Wire.TaskSummary} task */
+function message(task) {
+  const text = task.err || (task.state === 'RUNNING' ? '' : task.message);
+  return [task.restarts && counted(task.restarts, 'restart'), text].filter(Boolean).join('; ');
+}
+
 /** @type {import('./table.js').Column<Wire.TaskSummary>[]} */
 const COLUMNS = [
   {
     name: 'State',
     width: '7.5rem',
-    cell: (task) =>
-      stopping(task) ? html`<${State} tone="busy">stopping<//>` : html`<${TaskState} state=${task.state} />`,
+    cell: state,
   },
   {
     name: 'Since',
@@ -43,7 +56,7 @@ const COLUMNS = [
     name: 'Message',
     from: 'medium',
     width: '22%',
-    cell: (task) => task.err || (task.state === 'RUNNING' ? '' : task.message),
+    cell: message,
   },
 ];
 
@@ -67,7 +80,11 @@ export function TaskTable({ owner, title, command }) {
   const canaries = useCanaries();
   function name(/** @type {Wire.TaskSummary} */ task) {
     const mark = !task.outdated && canaries.get(task.serviceId)?.word;
-    return [link('task', task.id, task.name), mark && html` <span class="badge busy">${mark}</span>`];
+    return [
+      link('task', task.id, task.name),
+      mark && html` <span class="badge busy">${mark}</span>`,
+      task.roles.map((role) => html` <span class="badge good"><${Text} value=${role} /></span>`),
+    ];
   }
   const columns = [
     { name: 'Task', cell: name },

@@ -14,8 +14,11 @@ const PERIOD_MILLIS = 15000;
 /** @param {string} command @param {Record<string, string[]>} values */
 function useRows(command, values) {
   const { data } = useAnswer(() => runCommand(command, values), [], PERIOD_MILLIS);
-  return (data ?? []).flatMap((output) => output.table?.rows ?? []);
+  return rowsOf(data ?? []);
 }
+
+/** @param {Wire.Answer<'Commands/RunCommand'>[]} outputs */
+const rowsOf = (outputs) => outputs.flatMap((output) => output.table?.rows ?? []);
 
 /** @type {Columns} */
 const IMAGES = [
@@ -44,13 +47,24 @@ const COMMITS = [
   { name: 'Difference', from: 'medium', cell: ({ words }) => words[5] },
 ];
 
-/** @param {{stack?: string}} props without a stack, all are listed */
-export function Commits({ stack }) {
+/** Without a stack, all are listed. @param {{stack?: string, problems?: Wire.Concern[]}} props problems: those that the page shows */
+export function Commits({ stack, problems = [] }) {
   const rows = useRows('git ls', {}).filter(({ words }) => !stack || words[0] === stack);
   if (!rows.length) return null;
+  const reported = problems.some(({ code }) => ['git-commit-failed', 'git-sync-failing'].includes(code));
   return html`
     <${Section} title="Git">
-      <${Failures} failures=${rows.map(({ words }) => [words[0], words[6]])} />
+      ${!reported && html`<${Failures} failures=${rows.map(({ words }) => [words[0], words[6]])} />`}
       <${Table} label="Git" columns=${COMMITS} rows=${rows} />
     <//>`;
+}
+
+/** Says what will undo a change of one of the stack's services. @param {string} stack empty for none, which needs no warning */
+export async function undoWarning(stack) {
+  if (!stack) return '';
+  const followed = (await runCommand('git ls', {}).then(rowsOf, () => [])).find(({ words }) => words[0] === stack);
+  if (!followed)
+    return `The next deployment of the stack ${stack} undoes this change. To keep it, make it in the stack's file too.`;
+  const [, repository, branch] = followed.words;
+  return `The stack ${stack} follows ${branch} of ${repository}. The next commit that changes the stack undoes this change. To keep it, commit it.`;
 }

@@ -2,13 +2,13 @@ import { NodeActions } from '../actions/node.js';
 import { html } from '../lib/preact.js';
 import { diskSpace } from '../ui/disks.js';
 import { EventTable } from '../ui/event-table.js';
-import { bytes, cores, number } from '../ui/format.js';
+import { bytes, cores } from '../ui/format.js';
 import { useCall, useNodes, useWholeCluster } from '../ui/live.js';
 import { ReservedMeter } from '../ui/meter.js';
-import { nodeName, nodeRole } from '../ui/overview.js';
+import { nodeName, nodeRole, unreserved } from '../ui/overview.js';
 import { Facts, Gone, Page, Pending, Section, Tabs } from '../ui/page.js';
 import { ProblemList } from '../ui/problem-list.js';
-import { href } from '../ui/route.js';
+import { href, useRedirect } from '../ui/route.js';
 import { NodeState } from '../ui/state.js';
 import { TaskTable } from '../ui/task-table.js';
 import { labelTags, Time, tags } from '../ui/text.js';
@@ -22,7 +22,7 @@ export function Node({ id, tab, summary }) {
   const { data, error } = useNodes({ nodeIds: [id] });
   const node = data?.[0];
   if (!data) return html`<${Pending} error=${error} />`;
-  if (!node) return html`<${Gone} kind="node" id=${id} />`;
+  if (!node) return html`<${ByName} name=${id} />`;
   return html`
     <${Page} title=${nodeName(node)} crumbs=${[['Nodes', href('nodes')]]}
       state=${html`<${NodeState} state=${node.state} availability=${node.availability} />`}
@@ -82,5 +82,14 @@ function Overview({ node }) {
 
 /** @param {string} amount @param {string} capacity @param {(amount: string | number) => string} format */
 const reserved = (amount, capacity, format) => html`
-  ${format(amount)} <span class="muted">of ${format(capacity)}, ${format(Math.max(0, number(capacity) - number(amount)))} free</span>
+  ${format(amount)} <span class="muted">of ${format(capacity)}, ${format(unreserved(capacity, amount))} unreserved</span>
   <${ReservedMeter} reserved=${amount} capacity=${capacity} />`;
+
+/** A machine that has joined again shares its name with its former node, which is down. @param {{name: string}} props */
+function ByName({ name }) {
+  const { data, error } = useNodes();
+  const named = data?.filter((node) => node.hostname === name) ?? [];
+  const id = (named.find((node) => node.state === 'READY') ?? named[0])?.id;
+  useRedirect(id);
+  return data && !id ? html`<${Gone} kind="node" id=${name} />` : html`<${Pending} error=${error} />`;
+}

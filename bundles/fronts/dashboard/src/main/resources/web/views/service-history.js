@@ -32,12 +32,16 @@ export function History({ service }) {
 }
 
 /** @param {{revision: Wire.ServiceRevision, former?: Wire.ServiceRevision}} props */
-function Difference({ revision, former }) {
+export function Difference({ revision, former }) {
   if (!former)
     return html`<p class="muted">${revision.number === '1' ? 'The service was created.' : 'Earlier revisions are not kept.'}</p>`;
   if (!revision.spec || !former.spec)
     return html`<p class="muted">A spec was too large to keep, so the differences are unknown.</p>`;
   // Scaling makes no revision, so a difference of the replicas does not belong to this one.
   const fields = differences(former.spec, { ...revision.spec, replicated: former.spec.replicated });
-  return fields.length ? html`<${Changes} fields=${fields} />` : html`<p class="muted">No setting has changed.</p>`;
+  // The names of secrets and configs say more than their ids.
+  const shown = fields.filter(({ path }) => !/]\.(secret|config)Id$/.test(path));
+  return fields.length
+    ? html`<${Changes} fields=${shown.length ? shown : fields} />`
+    : html`<p class="muted">No setting has changed.</p>`;
 }

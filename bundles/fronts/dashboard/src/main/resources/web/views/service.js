@@ -1,5 +1,5 @@
 import { ServiceActions } from '../actions/service.js';
-import { html, useEffect } from '../lib/preact.js';
+import { html } from '../lib/preact.js';
 import { EventTable } from '../ui/event-table.js';
 import { bytes, commandLine, cores, number } from '../ui/format.js';
 import { useCall, useServices } from '../ui/live.js';
@@ -7,12 +7,13 @@ import { Logs } from '../ui/logs.js';
 import { active } from '../ui/overview.js';
 import { Facts, Gone, Page, Pending, Section, Tabs } from '../ui/page.js';
 import { ProblemList } from '../ui/problem-list.js';
-import { href } from '../ui/route.js';
-import { ServiceProgress, ServiceState } from '../ui/service-state.js';
+import { href, useRedirect } from '../ui/route.js';
+import { ReadyTasks, Roles, ServiceProgress, ServiceState } from '../ui/service-state.js';
 import { uses } from '../ui/service-uses.js';
 import { TaskTable } from '../ui/task-table.js';
 import { labelTags, Text, Time, tags } from '../ui/text.js';
 import { Usage } from '../ui/usage.js';
+import { ProblemCause, withCause } from './cause.js';
 import { History } from './service-history.js';
 import { Runs } from './service-runs.js';
 import { Spec } from './service-spec.js';
@@ -27,6 +28,8 @@ export function Service({ id, tab, summary }) {
   const stored = useCall('Control/GetService', { serviceId: id }, service?.version).data?.service;
   if (!data) return html`<${Pending} error=${error} />`;
   if (!service) return html`<${ByName} name=${id} />`;
+  const problems = summary.concerns.filter((problem) => problem.id === id);
+  const explained = !tab && withCause(problems);
   const crumbs = [
     ['Services', href('services')],
     ...(service.stack ? [[service.stack, href('stacks', service.stack)]] : []),
@@ -34,8 +37,9 @@ export function Service({ id, tab, summary }) {
   return html`
     <${Page} title=${service.name} crumbs=${crumbs} state=${html`<${ServiceState} service=${service} />`}
       actions=${stored && html`<${ServiceActions} service=${service} stored=${stored} />`}>
-      <${ProblemList} problems=${summary.concerns.filter((problem) => problem.id === id)} />
+      <${ProblemList} problems=${problems} />
       <${Tabs} base=${['services', id]} names=${['Overview', 'Spec', 'Logs', 'History', 'Events']} current=${tab} />
+      ${explained && html`<${ProblemCause} problem=${explained} stack=${service.stack} />`}
       <${Tab} tab=${tab} service=${service} stored=${stored} />
     <//>`;
 }
@@ -72,6 +76,8 @@ function Details({ service, stored }) {
   return html`
     <${Facts} facts=${{
       Tasks: html`<${ServiceProgress} service=${service} />`,
+      Ready: task?.container?.labels['osmia.ready'] && html`<${ReadyTasks} service=${service} />`,
+      Roles: Object.keys(service.roles).length > 0 && html`<${Roles} service=${service} />`,
       Nodes:
         active(service.tasks) > 0 && html`<a href="${href('cluster')}?service=${service.id}">Mark in the cluster</a>`,
       Mode: service.mode.replace('-', ' '),
@@ -109,12 +115,10 @@ function amounts({ nanoCpus, memoryBytes } = {}) {
   return text && `${text} for each task`;
 }
 
-/** Replaces the name of a service in the address by its id. @param {{name: string}} props */
+/** @param {{name: string}} props */
 function ByName({ name }) {
   const { data, error } = useCall('Control/ListServices', { filters: { names: [name] } });
   const id = data?.services[0]?.id;
-  useEffect(() => {
-    if (id) location.replace(location.hash.replace(/services\/[^/?]+/, `services/${id}`));
-  }, [id]);
+  useRedirect(id);
   return data && !id ? html`<${Gone} kind="service" id=${name} />` : html`<${Pending} error=${error} />`;
 }

@@ -2,12 +2,13 @@
 import { html } from '../lib/preact.js';
 import { counted, words } from '../ui/format.js';
 import { useCall } from '../ui/live.js';
-import { Empty, Pending, Section } from '../ui/page.js';
+import { Empty, Pending } from '../ui/page.js';
 import { Notice, State } from '../ui/state.js';
 import { Text, Time, tags } from '../ui/text.js';
 
 /** A stream would follow one deployment, and miss the next. */
 const PERIOD_MILLIS = 2000;
+const LIST_MILLIS = 5000;
 
 /** @type {Record<string, import('../ui/state.js').Tone>} */
 const TONES = {
@@ -32,19 +33,27 @@ export function StackDeployments({ stack }) {
     </ol>`;
 }
 
-/** @param {{stack: string, onlyFailed?: boolean}} props */
-export function LastDeployment({ stack, onlyFailed }) {
-  const { data } = useCall('Deployments/GetDeployment', { stack }, undefined, PERIOD_MILLIS);
-  if (!data || (onlyFailed && !data.failure)) return null;
-  return html`<${Section} title="Last deployment"><${Deployment} deployment=${data} /><//>`;
+/** @param {string} stack */
+export const useLastDeployment = (stack) =>
+  useCall('Deployments/GetDeployment', { stack }, undefined, PERIOD_MILLIS).data;
+
+/** The last deployment of each stack, by its name. */
+export function useLastDeployments() {
+  const { data } = useCall('Deployments/ListDeployments', {}, undefined, LIST_MILLIS);
+  return new Map(data?.deployments.map((each) => [each.stack, each]));
 }
 
+/** @param {{state: string}} props */
+export const DeploymentState = ({ state }) => html`<${State} tone=${TONES[state] ?? 'busy'}>${words(state)}<//>`;
+
 /** @param {{deployment: Wire.Deployment}} props */
-function Deployment({ deployment: { state, source, submitted, author, failure, reason, changes, warnings, mounts } }) {
+export function Deployment({
+  deployment: { state, source, submitted, author, failure, reason, changes, warnings, mounts },
+}) {
   return html`
     <div class="card stack">
       <div class="row">
-        <${State} tone=${TONES[state] ?? 'busy'}>${words(state)}<//>
+        <${DeploymentState} state=${state} />
         <strong class="clip"><${Text} value=${source} /></strong>
         <span class="muted"><${Time} value=${submitted} /> by <${Text} value=${author} /></span>
       </div>

@@ -1,6 +1,6 @@
 import { DeployButton } from '../actions/stack.js';
 import { html } from '../lib/preact.js';
-import { byName, count } from '../ui/format.js';
+import { byName, count, counted } from '../ui/format.js';
 import { link, listed } from '../ui/links.js';
 import { useServices, useWholeCluster } from '../ui/live.js';
 import { isJob, portText } from '../ui/overview.js';
@@ -9,9 +9,10 @@ import { mostUrgent, ServiceState } from '../ui/service-state.js';
 import { routeLink } from '../ui/service-uses.js';
 import { Table } from '../ui/table.js';
 import { Commits } from '../ui/updates.js';
+import { DeploymentState, useLastDeployments } from './stack-deployments.js';
 import { OwnTeams } from './teams.js';
 
-/** @type {import('../ui/table.js').Column<{id: string, services: Wire.ServiceSummary[]}>[]} */
+/** @type {import('../ui/table.js').Column<{id: string, services: Wire.ServiceSummary[], deployment?: Wire.Deployment}>[]} */
 const COLUMNS = [
   { name: 'Stack', cell: ({ id }) => link('stack', id, id) },
   {
@@ -20,6 +21,7 @@ const COLUMNS = [
     key: ({ services }) => mostUrgent(services).state,
     cell: ({ services }) => html`<${ServiceState} service=${mostUrgent(services)} />`,
   },
+  { name: 'Last deployment', from: 'medium', cell: ({ deployment }) => deployment && outcome(deployment) },
   { name: 'Services', from: 'wide', width: '6rem', number: true, cell: ({ services }) => count(services.length) },
   {
     name: 'Tasks',
@@ -35,14 +37,19 @@ const COLUMNS = [
   },
 ];
 
+/** @param {Wire.Deployment} deployment */
+const outcome = ({ state, warnings }) =>
+  html`<${DeploymentState} state=${state} /> ${warnings.length > 0 && html`<span class="badge warn">${counted(warnings.length, 'warning')}</span>`}`;
+
 /** A canary must not hide the missing task of another service. @param {Wire.ServiceSummary[]} services */
 const running = (services) =>
   `${count(services.reduce((sum, each) => sum + Math.min(each.desired, each.tasks.running), 0))} of ${count(services.reduce((sum, each) => sum + each.desired, 0))}`;
 
 export function Stacks() {
   const { data, error } = useServices();
+  const deployments = useLastDeployments();
   const stacks = [...Map.groupBy(data ?? [], (service) => service.stack)]
-    .map(([id, services]) => ({ id, services }))
+    .map(([id, services]) => ({ id, services, deployment: deployments.get(id) }))
     .filter((stack) => stack.id)
     .sort((a, b) => byName(a.id, b.id));
   const found = useFound(stacks, (stack) => [stack.id]);

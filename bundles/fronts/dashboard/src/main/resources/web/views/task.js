@@ -1,19 +1,18 @@
 import { html } from '../lib/preact.js';
-import { clock, commandLine, count, counted, span, words } from '../ui/format.js';
+import { clock, commandLine, count, span, words } from '../ui/format.js';
 import { link } from '../ui/links.js';
 import { useCall, useDeployer, useNodes, useStream } from '../ui/live.js';
 import { Logs } from '../ui/logs.js';
-import { Facts, Gone, Page, Pending, Search, Section, Tabs, useFound } from '../ui/page.js';
+import { taskName } from '../ui/overview.js';
+import { Facts, Gone, Page, Pending, Section, Tabs } from '../ui/page.js';
 import { href } from '../ui/route.js';
 import { Notice, TaskState, taskTone } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 import { Text, Time, tags } from '../ui/text.js';
+import { TaskCause } from './cause.js';
 import { Terminal } from './task-terminal.js';
 
 /** @typedef {{state: string, time: string, detail: string, lasted?: number}} Step */
-
-// The reasons change with other tasks and with nodes, which no event of this task announces.
-const OBJECTIONS_MILLIS = 2000;
 
 /** @param {{id: string, tab?: string}} props */
 export function Task({ id, tab }) {
@@ -33,7 +32,7 @@ export function Task({ id, tab }) {
     [service, href('services', task.serviceId)],
   ];
   return html`
-    <${Page} title="${service}.${Number(task.slot) || id.slice(0, 12)}" crumbs=${crumbs} state=${html`<${TaskState} state=${task.status.state} />`}>
+    <${Page} title=${taskName(task)} crumbs=${crumbs} state=${html`<${TaskState} state=${task.status.state} />`}>
       ${task.status.err && html`<${Notice} tone=${taskTone(task.status.state) === 'bad' ? 'bad' : 'warn'}><${Text} value=${task.status.err} limit=${1000} /><//>`}
       <${Tabs} base=${['tasks', id]} names=${['Overview', 'Logs', ...(deployer ? ['Terminal'] : [])]} current=${tab} />
       <${Tab} tab=${tab === 'terminal' && !deployer ? '' : tab} task=${task} events=${events ?? []} />
@@ -45,11 +44,11 @@ function Tab({ tab, task, events }) {
   if (tab === 'logs') return html`<${Logs} selector=${{ taskIds: [task.id] }} tasks=${task.nodeId ? 1 : 0} />`;
   if (tab === 'terminal') return html`<${Terminal} taskId=${task.id} running=${task.status.state === 'RUNNING'} />`;
   return html`
+    <${TaskCause} task=${task} />
     <div class="columns">
       <${Section} title="Details"><${Details} task=${task} /><//>
       <${Section} title="States"><${Table} label="States" columns=${STEP_COLUMNS} rows=${steps(task, events)} /><//>
-    </div>
-    ${task.status.state === 'PENDING' && task.desiredState !== 'SHUTDOWN' && html`<${Objections} taskId=${task.id} />`}`;
+    </div>`;
 }
 
 /** @param {{task: Wire.Task}} props */
@@ -116,24 +115,4 @@ function steps({ meta, status }, events) {
     ...step,
     lasted: known[index + 1] && Math.max(0, Date.parse(known[index + 1].time) - Date.parse(step.time)),
   }));
-}
-
-/** @type {import('../ui/table.js').Column<{id: string, name: string, reason: string}>[]} */
-const OBJECTION_COLUMNS = [
-  { name: 'Node', width: '25%', cell: (row) => link('node', row.id, row.name) },
-  { name: 'Reason', cell: (row) => row.reason },
-];
-
-/** @param {{taskId: string}} props */
-function Objections({ taskId }) {
-  const { data, error } = useCall('Placements/ListObjections', { taskId }, undefined, OBJECTIONS_MILLIS);
-  const reasons = new Map(data?.nodes.map((node) => [node.nodeId, node.reasons.join('; ')]));
-  const rows = (useNodes().data ?? [])
-    .filter((node) => reasons.has(node.id))
-    .map((node) => ({ id: node.id, name: node.hostname, reason: reasons.get(node.id) || 'no objection' }));
-  const found = useFound(rows, (row) => [row.name, row.reason]);
-  return html`
-    <${Section} title=${html`Why it waits <span class="muted">${data && counted(rows.length, 'node')}</span>`} tools=${html`<${Search} label="Search the nodes" />`}>
-      ${data ? html`<${Table} label="Why it waits" columns=${OBJECTION_COLUMNS} rows=${found} />` : html`<${Pending} error=${error} />`}
-    <//>`;
 }

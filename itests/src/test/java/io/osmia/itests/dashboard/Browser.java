@@ -9,6 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -113,6 +114,20 @@ public final class Browser implements AutoCloseable {
         });
     }
 
+    /** The text of the section with this heading; empty if there is none. */
+    private String section(String heading) {
+        return script("return [...document.querySelectorAll('section h2')].find((e) => e.innerText === arguments[0])"
+                + "?.closest('section').innerText ?? ''", heading).getAsString();
+    }
+
+    /** Waits until the section with this heading matches all of these patterns at once. */
+    Browser awaitIn(String heading, String... patterns) {
+        return await(heading + " shows " + List.of(patterns), () -> {
+            String text = section(heading);
+            return Stream.of(patterns).allMatch(pattern -> Pattern.compile(pattern).matcher(text).find());
+        });
+    }
+
     public boolean hasButton(String name) {
         return !script(FIND, "button", name).isJsonNull();
     }
@@ -142,6 +157,7 @@ public final class Browser implements AutoCloseable {
     public Browser picture(String name) throws IOException {
         String folder = System.getProperty("osmia.screenshots");
         if (folder != null) {
+            devTools("Emulation.setScrollbarsHidden", Map.of("hidden", true));
             look(400, 800, true).screenshot(Path.of(folder, "narrow-" + name + ".png"));
             look(1280, 800, false).screenshot(Path.of(folder, "wide-" + name + ".png"));
         }

@@ -121,10 +121,10 @@ class DashboardIT {
         create("picky", "true", "--constraint", "node.labels.disk==ssd");
         page("/", "Needs attention", "1 task waits", "osmia task why");
         browser.click("Acknowledge").await("acknowledged by administrator").click("Undo").awaitGone("acknowledged by");
-        browser.click("Show a task").await("Why it waits", "m1", "m2", "m3", "node.labels.disk");
+        browser.click("Show the cause").await("Why it waits", "m1", "m2", "m3", "node.labels.disk");
         browser.picture("task-waits");
         osmia("service", "rm", "picky");
-        browser.await("No such task").go("/").await("nothing needs attention");
+        browser.await("No such service").go("/").await("nothing needs attention");
     }
 
     @Test
@@ -224,7 +224,7 @@ class DashboardIT {
         page("/services/" + id + "/logs", shown, "more characters");
         page("/nodes/" + cluster.node("m1").id().orElseThrow(), shown);
         page("/?group=node.labels.note", "note = " + shown, "0 of 1 tasks run");
-        browser.click("Show a task").await("Lasted", HTML);
+        browser.click("Show the cause").await("Last output of").click("broken.1").await("Lasted", HTML);
         page("/events", HTML);
         assertThat(browser.text()).doesNotContain("\u001b", "\u202e");
         assertThat(browser.script("return 'hacked' in window").getAsBoolean()).isFalse();

@@ -97,7 +97,7 @@ class DashboardQuickstartIT {
                 .picture("stack-file");
         browser.planEdit("exec sleep 100000", "exit 7").await("update service shop_web").confirm("Deploy")
                 .await("The update is paused", "non-zero exit (7)").picture("stack-broken");
-        browser.click("Show a task").await("non-zero exit (7)", "Lasted");
+        browser.await("Why it fails", "exit code 7", "revision 2");
 
         browser.go("/stacks/shop").await("File").click("Roll back").await("exec sleep 100000").confirm("Roll back")
                 .await("2 of 2 tasks running");

@@ -53,7 +53,7 @@ class DashboardUsabilityIT {
                 return Math.max(...pair) / Math.min(...pair) < 4.5;
               })
               .map((e) => e.outerHTML);
-            if (document.querySelector('th')?.offsetWidth < 70) flaws.push('no room for the first column');
+            if (document.querySelector('.table:not(.wrapping) th')?.offsetWidth < 70) flaws.push('no room for the first column');
             const page = document.documentElement;
             return page.scrollWidth > page.clientWidth ? [...flaws, 'too wide: ' + page.scrollWidth] : flaws;""";
 

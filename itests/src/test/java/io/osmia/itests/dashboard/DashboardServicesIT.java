@@ -1,0 +1,96 @@
+package io.osmia.itests.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
+import io.osmia.wire.swarmkit.GetServiceRequest;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The edits of a service with their audit records, its probes, and names in addresses. No service may get a port in mode ingress:
+ * the node would set up its gateway in the network of the test's machine.
+ */
+@LongTest
+class DashboardServicesIT extends OneManager {
+
+    @Test
+    void variablesLimitsAndPortsAreEditedAfterThePlan() throws IOException {
+        String id = osmia(
+                "service create --name web --replicas 0 --env A=1 --env B=two\r\nlines --env C=3 --limit-memory 100000001"
+                        + " --publish published=18080,target=80,mode=host localhost/web");
+        ServiceSpec before = spec(id);
+        browser.go("/services/web").click("Edit").click("Show the plan").await("Nothing would change").click("Back");
+        browser.type("Variable 1", "A=2").click("Remove variable 3").click("Add a variable").type("Variable 3", "D 4")
+                .type("CPU limit, in cores", "0.05").type("Published port", "18081").picture("edit")
+                .click("Show the plan").await("Write variable 3 as NAME=value").click("Back");
+        browser.type("Variable 3", "D=4").click("Show the plan").await("would converge", "D=4", "0.05 cores", "18081")
+                .picture("edit-plan");
+        assertThat(browser.text()).doesNotContain("undoes");
+        assertThat(spec(id)).isEqualTo(before);
+
+        browser.confirm("Update");
+
+        ServiceSpec.Builder edited = before.toBuilder();
+        edited.getTaskBuilder().getContainerBuilder().setEnv(0, "A=2").setEnv(2, "D=4");
+        edited.getTaskBuilder().getResourcesBuilder().getLimitsBuilder().setNanoCpus(50_000_000);
+        edited.getEndpointBuilder().getPortsBuilder(0).setPublishedPort(18081);
+        assertThat(spec(id)).isEqualTo(edited.build());
+    }
+
+    @Test
+    void anEditOverwritesNoChangeOfOthers() {
+        String id = osmia("service create --name shared --replicas 0 --env A=1 osmia/host true");
+        browser.go("/services/shared").click("Edit").type("Variable 1", "A=2").type("Memory limit, in MiB", "64");
+        osmia("service update shared --env-add COLLEAGUE=anna");
+        browser.click("Show the plan").await("The environment variables have changed meanwhile").click("Back");
+        browser.type("Variable 1", "A=1").click("Show the plan").await("64 MiB").confirm("Update");
+        assertThat(spec(id).getTask().getContainer().getEnvList()).containsExactly("A=1", "COLLEAGUE=anna");
+    }
+
+    @Test
+    void aDeployerEditsWithinItsTeamAndOnlyOperatorsReadTheRecord() throws IOException {
+        osmia("team create shop --ports 18000-18009");
+        osmia("service create --name shop_web --label com.docker.stack.namespace=shop --replicas 0 localhost/web");
+        browser.open(Links.of(node, dir, "dora", "deployer", "--team", "shop")).await("dora · deployer");
+        assertThat(browser.text()).doesNotContain("Audit");
+        browser.go("/audit").await("Only operators may read");
+        assertThat(browser.api("api.call('Audit/ListAuditRecords', {})")).startsWith("PERMISSION_DENIED");
+        browser.go("/services/shop_web").click("Edit").click("Add a variable").type("Variable 1", "TOKEN=sesame")
+                .click("Add a port").type("Published port", "19000").type("Port in the task", "80")
+                .click("Show the plan").await("19000", "is not the team's");
+        assertThat(browser.hasButton("Update")).isFalse();
+        browser.click("Back").click("Remove port 1").click("Show the plan")
+                .await("The next deployment of the stack shop undoes this change").confirm("Update");
+
+        signIn();
+        browser.click("Audit").await("Teams.SetTeam", "permission denied").picture("audit");
+        browser.click("dora").awaitGone("Teams.SetTeam").click("Leave out refusals").awaitGone("permission denied")
+                .await("Control.UpdateService", "shop_web");
+        assertThat(browser.text()).doesNotContain("sesame");
+        browser.type("Object", "none\n").await("No record matches");
+    }
+
+    @Test
+    void aServiceShowsItsReadyTasksAndRoles() throws IOException {
+        Links.run(node, "service", "create", "--name", "pg", "--replicas", "2", "--env", "SLOT={{.Task.Slot}}",
+                "--ready", "exec:sh -c 'test $SLOT = 1 -o -e " + dir + "/synced'",
+                "--role", "primary=exec:sh -c 'test $SLOT = 1'", "--role", "replica=exec:false",
+                "osmia/host", "sleep", "100000");
+        browser.go("/services/pg").awaitIn("Details", "Ready\\s+1 of 2 tasks", "primary: 1 task", "replica: 0 tasks")
+                .awaitIn("Slots 2", "pg.1 primary\\s+ready", "pg.2\\s+unready").picture("probes");
+        file("synced", "");
+        browser.awaitIn("Details", "Ready\\s+2 of 2 tasks");
+        osmia("service rm pg");
+    }
+
+    @Test
+    void aNodeIsFoundByItsName() {
+        browser.go("/nodes/m1/engine").await("Platform").go("/nodes/m9").await("The cluster has no node m9");
+    }
+
+    private ServiceSpec spec(String id) {
+        return node.control().getService(GetServiceRequest.newBuilder().setServiceId(id).build()).getService()
+                .getSpec();
+    }
+}
