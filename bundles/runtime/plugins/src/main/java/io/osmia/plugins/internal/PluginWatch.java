@@ -1,7 +1,6 @@
 package io.osmia.plugins.internal;
 
 import static io.osmia.settings.node.NodeSetting.PLUGINS_SIGNED;
-
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
