@@ -1,7 +1,6 @@
 package io.osmia.overview.internal;
 
 import static io.osmia.overview.internal.TaskIndex.BY_END;
-
 import com.google.protobuf.Timestamp;
 import io.osmia.api.notification.Problem;
 import io.osmia.convergence.ConvergenceRules;

@@ -1,7 +1,6 @@
 package io.osmia.overview.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
 import io.osmia.api.notification.Problem;

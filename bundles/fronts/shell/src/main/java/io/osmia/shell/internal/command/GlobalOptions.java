@@ -19,7 +19,7 @@ public final class GlobalOptions implements Runnable {
     public static final String HOST_VARIABLE = "OSMIA_HOST";
 
     private @Nullable Path socket;
-    public boolean inNode;
+    boolean inNode;
     boolean forThinClient;
     private boolean discovered;
     private boolean noResolve;
@@ -84,6 +84,10 @@ public final class GlobalOptions implements Runnable {
         "--version"}, versionHelp = true, order = 107, description = "Print the version of this command.")
     void setVersion(boolean version) {
         // picocli handles this flag itself
+    }
+
+    public void runsInNode(boolean inNode) {
+        this.inNode = inNode;
     }
 
     public void whenBare(Runnable action) {

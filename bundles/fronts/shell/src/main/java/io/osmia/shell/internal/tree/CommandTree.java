@@ -76,7 +76,7 @@ public final class CommandTree {
         root.getCommandSpec().versionProvider(VersionCommand::text);
         options.whenBare(() -> root.usage(root.getOut()));
         this.inNode = context.isInNode();
-        options.inNode = inNode;
+        options.runsInNode(inNode);
         if (inNode) {
             root.getCommandSpec().usageMessage().footer("", "'exit' or Ctrl-D leaves the shell.");
             withoutFlags(root.getCommandSpec(), FLAGS_OF_THE_COMMAND_LINE);
