@@ -58,7 +58,7 @@ final class RunOptions {
     /** 0 for no limit. */
     long memoryBytes() {
         long bytes = Failure.parsing(() -> Amount.bytes(memory));
-        if (bytes > 0 && bytes < 1 << 20) { // no engine starts such a container, and their errors name no unit
+        if (bytes > 0 && bytes <= 64 << 10) { // no engine starts such a container, and their errors name no unit
             throw Failure.refused("--memory " + memory + " is too little for any program; " + Amount.UNIT_ADVICE);
         }
         return bytes;
