@@ -9,6 +9,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +25,8 @@ class CollectableTest {
     /** Loads this executor's classes itself and shares its libraries, as a bundle does. */
     private static final class BundleLike extends URLClassLoader {
 
-        BundleLike(URL classes, ClassLoader parent) {
-            super(new URL[] {classes}, parent);
+        BundleLike(URL[] classes, ClassLoader parent) {
+            super(classes, parent);
         }
 
         @Override
@@ -55,12 +56,13 @@ class CollectableTest {
 
     private static WeakReference<ClassLoader> usedAndDetached(ScriptedEngine engine) throws Exception {
         engine.answer("GET /v1.41/containers/json", "[]");
-        URL classes = DockerExecutor.class.getProtectionDomain().getCodeSource().getLocation();
+        URL[] classes = Stream.of(DockerExecutor.class, TestSettings.class)
+                .map(type -> type.getProtectionDomain().getCodeSource().getLocation()).toArray(URL[]::new);
         try (URLClassLoader loader = new BundleLike(classes, DockerExecutor.class.getClassLoader())) {
             Class<?> settings = loader.loadClass(PACKAGE + "Settings");
             Class<?> type = loader.loadClass(PACKAGE + "DockerExecutor");
             assertThat(type).isNotSameAs(DockerExecutor.class);
-            Method of = settings.getDeclaredMethod("of", URI.class);
+            Method of = loader.loadClass(PACKAGE + "TestSettings").getDeclaredMethod("of", URI.class);
             of.setAccessible(true);
             Constructor<?> constructor = type.getDeclaredConstructor(settings, String.class);
             constructor.setAccessible(true);
