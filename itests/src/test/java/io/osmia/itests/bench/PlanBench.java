@@ -49,7 +49,7 @@ public final class PlanBench {
 
     public static void main(String[] arguments) throws Exception {
         Figures.machine();
-        try (DryRunPlugins placement = new DryRunPlugins(Instant::now, SchedulerBench.PLUGINS::plugins, Map::of)) {
+        try (DryRunPlugins placement = DryRunPlugins.of(Instant::now, SchedulerBench.PLUGINS::plugins, Map::of)) {
             PlanBench large = new PlanBench(placement, 1_000, 100, 1_000);
             large.measure("update of 1,000 tasks one by one, 1,000 nodes, 100,000 tasks", large.update(1));
             large.measure("the same, 100 at a time", large.update(100));

@@ -40,7 +40,7 @@ public final class TeamBench {
         for (int teams : List.of(1, 1_000)) {
             try (LocalStore store = new LocalStore(Instant::now);
                     DryRunPlugins placement =
-                            new DryRunPlugins(Instant::now, SchedulerBench.PLUGINS::plugins, Map::of)) {
+                            DryRunPlugins.of(Instant::now, SchedulerBench.PLUGINS::plugins, Map::of)) {
                 store.update(1, tx -> tx.create(Table.EXTENSIONS, Extension.newBuilder().setId("teams")
                         .setAnnotations(Annotations.newBuilder().setName(Teams.KIND)).build()));
                 IntStream.range(0, teams).forEach(number -> store.update(1, tx -> addTeam(tx, "t" + number)));

@@ -27,7 +27,7 @@ final class SimulatedPlans implements AutoCloseable {
 
     SimulatedPlans(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.placement = new DryRunPlugins(cluster.clock(), cluster.placement().plugins()::plugins,
+        this.placement = DryRunPlugins.of(cluster.clock(), cluster.placement().plugins()::plugins,
                 new LoadCache(cluster.load()::machines, cluster::now, Runnable::run)::await);
     }
 

@@ -51,9 +51,13 @@ public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
         this(clock, () -> plugins.current().plugins(), loads::await, plugins::executorRefusal);
     }
 
-    /** @param clock measures how long plugins take */
-    public DryRunPlugins(Clock clock, Supplier<PluginSet> installed, Supplier<Map<String, NodeLoad>> loads) {
-        this(clock, installed, loads, _ -> Optional.empty());
+    /**
+     * Creates one outside of a framework. Declarative Services would try a second public constructor, and log an error.
+     *
+     * @param clock measures how long plugins take
+     */
+    public static DryRunPlugins of(Clock clock, Supplier<PluginSet> installed, Supplier<Map<String, NodeLoad>> loads) {
+        return new DryRunPlugins(clock, installed, loads, _ -> Optional.empty());
     }
 
     private DryRunPlugins(Clock clock, Supplier<PluginSet> installed, Supplier<Map<String, NodeLoad>> loads,
