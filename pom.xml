@@ -32,7 +32,6 @@
     <module>bundles/base/text</module>
     <module>bundles/base/transport</module>
     <module>bundles/base/csi</module>
-    <module>bundles/base/convergence</module>
     <module>bundles/base/restic</module>
     <module>bundles/base/loops</module>
     <module>bundles/base/http</module>

@@ -59,7 +59,6 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-convergence</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-csi</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-loops</artifactId></dependency>

@@ -43,7 +43,6 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-http</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-convergence</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-csi</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-loops</artifactId><scope>test</scope></dependency>

@@ -17,7 +17,6 @@
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-convergence</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>

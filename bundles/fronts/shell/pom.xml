@@ -15,7 +15,6 @@
   <description>The commands and their display: the osmia command line, which the console also embeds.</description>
 
   <dependencies>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-convergence</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId></dependency>

@@ -35,7 +35,6 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-localdata</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-convergence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-csi</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-dashboard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId><version>${project.version}</version></dependency>

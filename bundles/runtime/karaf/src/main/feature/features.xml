@@ -47,7 +47,6 @@
     <bundle start-level="78">mvn:io.osmia/osmia-localdata/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-containment/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-control/${project.version}</bundle>
-    <bundle start-level="78">mvn:io.osmia/osmia-convergence/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-csi/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-dashboard/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-dispatcher/${project.version}</bundle>

@@ -1,8 +1,8 @@
 package io.osmia.client;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.convergence.UpdateVerdict;
 import io.osmia.settings.UpdateTimes;
+import io.osmia.settings.convergence.UpdateVerdict;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
-import io.osmia.convergence.ConvergenceRules;
+import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.WatchConvergenceRequest;

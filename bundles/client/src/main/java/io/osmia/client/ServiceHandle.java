@@ -2,7 +2,7 @@ package io.osmia.client;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.convergence.ConvergenceRules;
+import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;

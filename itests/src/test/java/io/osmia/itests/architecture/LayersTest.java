@@ -55,7 +55,6 @@ class LayersTest {
             uses("checks", "api"),
             uses("settings", "api", "model", "templates", "text"),
             uses("templates", "model"),
-            uses("convergence", "model", "settings"),
             uses("loops", "roles"),
             uses("transport", "api", "loops", "roles"),
             uses("ca", "api"),
@@ -230,7 +229,7 @@ class LayersTest {
                         "io.grpc..", "io.netty..", "com.google.protobuf..", "com.google.gson..",
                         "com.google.common.util.concurrent",
                         "io.osmia.api..", "io.osmia.client..", "io.osmia.model..", "io.osmia.settings..",
-                        "io.osmia.convergence..", "io.osmia.text..",
+                        "io.osmia.text..",
                         "io.osmia.transport..",
                         "io.osmia.wire..")
                 .check(OsmiaClasses.ALL);

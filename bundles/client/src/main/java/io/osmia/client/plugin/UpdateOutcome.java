@@ -2,7 +2,7 @@ package io.osmia.client.plugin;
 
 import io.osmia.client.ConvergenceWatch;
 import io.osmia.client.OsmiaClient;
-import io.osmia.convergence.UpdateVerdict;
+import io.osmia.settings.convergence.UpdateVerdict;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.WaitingTask;

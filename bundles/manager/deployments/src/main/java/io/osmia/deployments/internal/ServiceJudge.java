@@ -1,14 +1,14 @@
 package io.osmia.deployments.internal;
 
 import com.google.protobuf.Timestamp;
-import io.osmia.convergence.UpdateVerdict;
-import io.osmia.convergence.WaitingTasks;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.queries.ServiceView;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.UpdateTimes;
+import io.osmia.settings.convergence.UpdateVerdict;
+import io.osmia.settings.convergence.WaitingTasks;
 import io.osmia.wire.Times;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.Deployment;

@@ -1,6 +1,5 @@
 package io.osmia.orchestrator.queries;
 
-import io.osmia.convergence.ConvergenceRules;
 import io.osmia.data.DataScheduling;
 import io.osmia.data.PinnedTasks;
 import io.osmia.model.TaskFacts;
@@ -12,6 +11,7 @@ import io.osmia.orchestrator.internal.update.UpdateReport;
 import io.osmia.orchestrator.internal.update.UpdateRules;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.OneShots;
+import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;

@@ -1,7 +1,6 @@
 package io.osmia.overview.internal;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.osmia.convergence.ConvergenceRules;
 import io.osmia.model.Restarts;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
@@ -9,6 +8,7 @@ import io.osmia.roles.Membership;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;

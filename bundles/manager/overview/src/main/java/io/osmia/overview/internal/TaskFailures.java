@@ -1,10 +1,10 @@
 package io.osmia.overview.internal;
 
-import io.osmia.convergence.ConvergenceRules;
 import io.osmia.model.Restarts;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.StackHistory;
+import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;

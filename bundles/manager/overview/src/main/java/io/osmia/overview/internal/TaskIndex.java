@@ -1,9 +1,9 @@
 package io.osmia.overview.internal;
 
-import io.osmia.convergence.ConvergenceRules;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.service.progress;
 
-import io.osmia.convergence.WaitingTasks;
+import io.osmia.settings.convergence.WaitingTasks;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.WaitingTask;

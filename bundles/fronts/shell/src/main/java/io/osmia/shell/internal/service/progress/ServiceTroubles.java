@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service.progress;
 
-import io.osmia.convergence.ConvergenceRules;
-import io.osmia.convergence.WaitingTasks;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.convergence.ConvergenceRules;
+import io.osmia.settings.convergence.WaitingTasks;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

@@ -1,4 +1,4 @@
-package io.osmia.convergence;
+package io.osmia.settings.convergence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.settings.ServiceSettings;

@@ -1,4 +1,4 @@
-package io.osmia.convergence;
+package io.osmia.settings.convergence;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.model.TaskFacts;

@@ -1,4 +1,4 @@
-package io.osmia.convergence;
+package io.osmia.settings.convergence;
 
 import io.osmia.model.TaskFacts;
 import io.osmia.wire.osmia.WaitingTask;
