@@ -38,7 +38,8 @@ class ReferenceTablesIT {
 
     @Test
     void exitCodes() throws IOException {
-        String source = Files.readString(BUNDLES.resolve("fronts/shell/src/main/java/io/osmia/shell/process/ExitCode.java"));
+        String source =
+                Files.readString(BUNDLES.resolve("fronts/shell/src/main/java/io/osmia/shell/process/ExitCode.java"));
 
         assertTable("commands.md", "codes", List.of("code", "meaning"),
                 Pattern.compile("(?:/\\*\\* (.*) \\*/\\s+)?public static final int \\w+ = (\\d+);").matcher(source)
