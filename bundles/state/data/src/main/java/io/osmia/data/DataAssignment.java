@@ -219,9 +219,12 @@ public final class DataAssignment {
         if (!other.getServiceId().equals(task.getServiceId()) || other.getSlot() != task.getSlot()) {
             return false;
         }
+        // Canaries and blue-green ask for two versions side by side, not for one version twice.
+        boolean twoVersions = !other.getSpec().equals(task.getSpec());
         boolean asked =
                 Stream.of(use.service(), use.service().toBuilder().setAnnotations(task.getServiceAnnotations()).build())
-                        .anyMatch(spec -> StagingLabels.isStaged(spec) || VolumeWriters.areSeveral(spec));
+                        .anyMatch(spec -> (twoVersions && StagingLabels.isStaged(spec))
+                                || VolumeWriters.areSeveral(spec));
         StagedUpdate staged = RecordKind.STAGED_UPDATE.get(tx, task.getServiceId());
         return !asked && TaskRole.of(staged, other) == TaskRole.of(staged, task);
     }
