@@ -117,9 +117,7 @@ final class RollingUpdate {
     void inherit(View view, RollingUpdate former) {
         former.busy.forEach((key, work) -> {
             // A slot that is being moved is not among the waiting ones even if it is outdated.
-            boolean moved =
-                    SlotTasks.wanted(view, key).stream().anyMatch(task -> holds.drains().leaves(view, service, task));
-            if (work.since() == null && !waiting.contains(key) && !moved) {
+            if (work.since() == null && !waiting.contains(key) && !holds.isMoving(view, service, key)) {
                 busy.put(key, work);
                 failures.watch(work.task());
             }
@@ -263,6 +261,11 @@ final class RollingUpdate {
         while (veto.isEmpty() && mayTakeSlot(view)) {
             veto = take(view, waiting.next(view, limited), now, edits);
         }
+        // A slot whose new task has ended is taken again after each write of the status, so it must not change the status.
+        if (!busy.isEmpty() && busy.values().stream()
+                .allMatch(work -> view.get(Table.TASKS, work.task()) instanceof Task task && TaskStates.dead(task))) {
+            return;
+        }
         String reason = veto.filter(_ -> busy.isEmpty()).map("waiting for replicas: "::concat).orElse("");
         UpdateReport.waiting(view, service, UpdateCode.AWAITING_REPLICAS, reason).ifPresent(edits::add);
     }
@@ -331,7 +334,7 @@ final class RollingUpdate {
         if (task != null && TaskStates.isStarting(task)) {
             if (TaskStates.isBesidePredecessor(view, task)) {
                 takeOver(view, new Slot(key, SlotTasks.wanted(view, key)), task, now, edits);
-            } else if (canNoLongerStartFirst(view, service, task)) {
+            } else if (canNoLongerStartFirst(view, service, task) && !holds.isMoving(view, service, key)) {
                 // In a rebalance the running task is up to date, and is the one that stays.
                 Task kept = check.clean(view, service, new Slot(key, SlotTasks.wanted(view, key))).orElse(task);
                 retireOthers(view, key, kept, edits);

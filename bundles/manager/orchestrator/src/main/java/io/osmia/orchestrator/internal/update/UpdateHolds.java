@@ -5,6 +5,7 @@ import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.LostNodes;
 import io.osmia.orchestrator.internal.start.StartOrder;
 import io.osmia.orchestrator.internal.task.Slot;
+import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
@@ -20,6 +21,11 @@ public record UpdateHolds(StartOrder order, LostNodes lost, Drains drains, Plann
                 || slot.tasks().stream()
                         .anyMatch(task -> (TaskStates.runnable(task) && lost.keeps(view, task, now))
                                 || drains.leaves(view, service, task));
+    }
+
+    /** Whether a drain moves the slot, and so decides when its old task stops. */
+    boolean isMoving(View view, Service service, SlotKey key) {
+        return SlotTasks.wanted(view, key).stream().anyMatch(task -> drains.leaves(view, service, task));
     }
 
     /** The dependency for which the update may not begin with another slot (rule 3.12.3). */
