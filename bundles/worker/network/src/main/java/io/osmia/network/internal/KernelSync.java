@@ -6,8 +6,10 @@ import io.osmia.network.internal.facts.PortPublication;
 import io.osmia.network.internal.facts.ResolverRoute;
 import io.osmia.network.internal.kernel.Conntrack;
 import io.osmia.network.internal.kernel.InstalledTable;
+import io.osmia.network.internal.kernel.Interfaces;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.Machine;
+import io.osmia.network.internal.kernel.NetlinkInterfaces;
 import io.osmia.network.internal.overlay.Gateway;
 import io.osmia.network.internal.overlay.OverlaySwitches;
 import io.osmia.network.internal.overlay.Tunnel;
@@ -41,6 +43,7 @@ final class KernelSync {
     private static final String FIREWALL = "the FORWARD chain of this machine";
 
     private final Machine machine;
+    private final Interfaces interfaces = new NetlinkInterfaces();
     private final NetworkState state;
     private final Tunnel tunnel;
     private final HostPortTable hostPorts;
@@ -81,13 +84,18 @@ final class KernelSync {
         this.hostPorts = hostPorts;
         this.problems = problems;
         this.gateway = new Gateway(machine);
-        this.overlay = new OverlaySwitches(machine);
+        this.overlay = new OverlaySwitches(machine, interfaces);
         this.publisher = new PortPublisher(machine, flows, folder);
         this.ipv6 = new Ipv6Publisher(machine, folder);
         this.spares = new InstalledTable(machine.in(Gateway.NAMESPACE));
         this.rules = new TaskRulesInstaller(machine, flows, KernelNames::exists);
         this.ended = new EndedTaskFlows(state, flows);
         this.roles = new RoleFlows(flows::reset, KernelNames::exists);
+    }
+
+    /** Thread-safe. */
+    TaskNamespace namespace(String task) {
+        return new TaskNamespace(machine, interfaces, task);
     }
 
     void changed(Set<String> networks) {
@@ -299,7 +307,7 @@ final class KernelSync {
         for (String task : unknown) {
             if (strays.contains(task)) {
                 hostPorts.close(task);
-                new TaskNamespace(machine, task).remove();
+                namespace(task).remove();
             }
         }
         strays = unknown;

@@ -55,7 +55,6 @@ final class TaskConnector implements AutoCloseable {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_.:-]+");
 
     private final Path folder;
-    private final Machine machine;
     private final NetworkState state;
     private final HostPortTable hostPorts;
     private final KernelSync kernel;
@@ -65,7 +64,6 @@ final class TaskConnector implements AutoCloseable {
     TaskConnector(String nodeId, Path folder, Machine machine, Tunnel tunnel, PathReports paths) {
         NetworkFailures problems = new NetworkFailures();
         this.folder = folder;
-        this.machine = machine;
         this.state = new NetworkState(nodeId);
         this.hostPorts = new HostPortTable(folder, ListeningPort::isFree);
         this.kernel = new KernelSync(machine, state, tunnel, hostPorts, problems, folder);
@@ -119,7 +117,7 @@ final class TaskConnector implements AutoCloseable {
             if (links.size() < PredefinedNetworks.overlays(task).size()) {
                 return false;
             }
-            TaskNamespace namespace = new TaskNamespace(machine, task.getId());
+            TaskNamespace namespace = kernel.namespace(task.getId());
             boolean empty = namespace.enter(holder);
             if (empty) {
                 kernel.forget(task.getId());
@@ -206,7 +204,7 @@ final class TaskConnector implements AutoCloseable {
             LOG.warn("networks: task {}: {}", taskId, e.toString());
         }
         if (KernelNames.exists(KernelNames.task(taskId))) {
-            new TaskNamespace(machine, taskId).remove();
+            kernel.namespace(taskId).remove();
         }
     }
 

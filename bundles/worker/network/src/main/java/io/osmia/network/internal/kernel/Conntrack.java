@@ -1,8 +1,9 @@
 package io.osmia.network.internal.kernel;
 
-import static io.osmia.network.internal.kernel.NetfilterSocket.ERROR;
 import static io.osmia.network.internal.kernel.NetfilterSocket.HEADER;
-import static io.osmia.network.internal.kernel.NetfilterSocket.aligned;
+import static io.osmia.network.internal.kernel.NetlinkSocket.ACKNOWLEDGED_REQUEST;
+import static io.osmia.network.internal.kernel.NetlinkSocket.ERROR;
+import static io.osmia.network.internal.kernel.NetlinkSocket.aligned;
 import io.osmia.model.Subnet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +23,6 @@ public final class Conntrack implements Flows {
     private static final short GET = 0x101;
     private static final short DELETE = 0x102;
     private static final short DUMP = 0x301;
-    private static final short ACKNOWLEDGE = 0x5;
     private static final int TYPE_BITS = 0x3fff;
     private static final int ORIGINAL = 1;
     private static final int REPLY = 2;
@@ -69,9 +69,10 @@ public final class Conntrack implements Flows {
     private static List<byte[]> delete(String namespace, Predicate<Flow> stale)
             throws IOException, InterruptedException {
         try (NetfilterSocket socket = new NetfilterSocket(namespace)) {
-            List<byte[]> found = find(socket, stale);
+            // For a list, the kernel walks the table of all namespaces.
+            List<byte[]> found = socket.mayHaveFlows() ? find(socket, stale) : List.of();
             for (byte[] flow : found) {
-                socket.send(DELETE, ACKNOWLEDGE, flow);
+                socket.send(DELETE, ACKNOWLEDGED_REQUEST, flow);
                 socket.receive(); // an error means that the flow has ended meanwhile
             }
             return found;

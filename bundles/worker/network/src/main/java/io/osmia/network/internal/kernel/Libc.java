@@ -18,6 +18,7 @@ enum Libc {
     OPEN("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT)),
     CLOSE("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT)),
     SETNS("setns", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT)),
+    MOUNT("mount", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS)),
     SOCKET("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT)),
     SEND("send", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT)),
     SENDTO("sendto", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT)),

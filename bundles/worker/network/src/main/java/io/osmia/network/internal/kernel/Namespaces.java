@@ -79,7 +79,7 @@ public final class Namespaces {
         }
     }
 
-    private static int openFile(String path) throws IOException {
+    static int openFile(String path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             return Libc.OPEN.call(arena.allocateFrom(path), Libc.CLOSE_ON_EXEC);
         }

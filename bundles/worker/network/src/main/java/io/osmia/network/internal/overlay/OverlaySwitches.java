@@ -2,8 +2,10 @@ package io.osmia.network.internal.overlay;
 
 import io.osmia.model.Subnet;
 import io.osmia.network.internal.facts.KnownNetwork;
+import io.osmia.network.internal.kernel.Interfaces;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.Machine;
+import io.osmia.network.internal.kernel.SwitchPort;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.OverlayNetwork;
 import java.io.IOException;
@@ -35,6 +37,7 @@ public final class OverlaySwitches {
             "02:42:([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}) dst ([0-9a-f.:]+) .*self");
 
     private final Machine machine;
+    private final Interfaces interfaces;
 
     /** By VXLAN id: the destination of each remote address, as the kernel has it. */
     private final Map<Integer, Map<String, String>> known = new HashMap<>();
@@ -44,8 +47,9 @@ public final class OverlaySwitches {
 
     private record Settings(OverlayNetwork info, NetworkPeer own, OptionalInt linkMtu) {}
 
-    public OverlaySwitches(Machine machine) {
+    public OverlaySwitches(Machine machine, Interfaces interfaces) {
         this.machine = machine;
+        this.interfaces = interfaces;
     }
 
     /** The interface that leads to the other nodes. */
@@ -139,32 +143,15 @@ public final class OverlaySwitches {
     }
 
     /**
-     * Connects the gateway to the switch. Deleting the former port also removes the interface and route that earlier
+     * Connects the gateway to the switch. Replacing the former port also removes the interface and route that earlier
      * versions gave the machine.
      */
     private void keepGatewayPort(int vni, String address, int bits, int mtu) throws IOException, InterruptedException {
-        Machine gateway = machine.in(Gateway.NAMESPACE);
-        Machine inside = inSwitch(vni);
         String name = KernelNames.gatewayInterface(vni);
-        if (gateway.shows("ip", "addr", "show", "dev", name, "up").contains(" " + address + "/")) {
-            return;
+        if (!machine.in(Gateway.NAMESPACE).shows("ip", "addr", "show", "dev", name, "up")
+                .contains(" " + address + "/")) {
+            interfaces.add(new SwitchPort(vni, "hp0", Gateway.NAMESPACE, name, address, bits, mtu));
         }
-        String mac = KernelNames.mac(address);
-        inside.succeeds("ip", "link", "del", "hp0");
-        inside.batch("ip", """
-                link add hp0 mtu %1$d type veth peer name %2$s address %3$s mtu %1$d netns %4$s
-                link set hp0 master br0 up
-                """.formatted(mtu, name, mac, Gateway.NAMESPACE));
-        inside.batch("bridge", staticPort("hp0", mac));
-        gateway.batch("ip", "addr replace %s/%d dev %s%nlink set %s up%n".formatted(address, bits, name, name));
-    }
-
-    /** Commands of {@code bridge} for a port that gets the frames for one hardware address and no others. */
-    public static String staticPort(String port, String mac) {
-        return """
-                link set dev %1$s learning off flood off mcast_flood off
-                fdb replace %2$s dev %1$s master static
-                """.formatted(port, mac);
     }
 
     /** Reads the VXLAN destination of each remote address from the kernel. */

@@ -1,9 +1,10 @@
 package io.osmia.network.internal.task;
 
 import io.osmia.model.Subnet;
+import io.osmia.network.internal.kernel.Interfaces;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.Machine;
-import io.osmia.network.internal.overlay.OverlaySwitches;
+import io.osmia.network.internal.kernel.SwitchPort;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.OverlayNetwork;
 import java.io.IOException;
@@ -32,11 +33,13 @@ public final class TaskNamespace {
     private static final int METRIC = 1000;
 
     private final Machine machine;
+    private final Interfaces interfaces;
     private final String namespace;
     private final Machine inside;
 
-    public TaskNamespace(Machine machine, String taskId) {
+    public TaskNamespace(Machine machine, Interfaces interfaces, String taskId) {
         this.machine = machine;
+        this.interfaces = interfaces;
         this.namespace = KernelNames.task(taskId);
         this.inside = machine.in(namespace);
     }
@@ -68,7 +71,7 @@ public final class TaskNamespace {
         if (holder.isEmpty()) {
             machine.run("ip", "netns", "add", namespace);
         } else {
-            machine.run("ip", "netns", "attach", namespace, pid);
+            interfaces.attach(namespace, holder.getAsLong());
         }
         return true;
     }
@@ -116,22 +119,17 @@ public final class TaskNamespace {
      * @param empty whether the namespace is new
      */
     public void connect(List<Link> links, boolean empty) throws IOException, InterruptedException {
-        StringBuilder settings = new StringBuilder("link set lo up\n");
         for (int i = 0; i < links.size(); i++) {
             if (empty || isMissing("eth" + i)) {
                 add("eth" + i, links.get(i));
-                settings.append(settings("eth" + i, links.get(i)));
             }
         }
-        defaultLink(links)
-                .ifPresent(out -> settings.append("route replace default via " + out.own().getAddress() + "\n"));
-        inside.batch("ip", settings);
+        interfaces.route(namespace, defaultLink(links).map(out -> out.own().getAddress()));
     }
 
     private void addMissing(String name, Link link) throws IOException, InterruptedException {
         if (isMissing(name)) {
             add(name, link);
-            inside.batch("ip", settings(name, link));
         }
     }
 
@@ -140,26 +138,10 @@ public final class TaskNamespace {
         return inside.shows("ip", "link", "show", "dev", name, "up").isBlank();
     }
 
-    private static String settings(String name, Link link) {
-        int bits = Subnet.parse(link.network().getSubnet()).orElseThrow().bits();
-        return "addr replace %s/%d dev %s%nlink set %s up%n".formatted(link.address(), bits, name, name);
-    }
-
     private void add(String name, Link link) throws IOException, InterruptedException {
-        Machine inSwitch = machine.in(KernelNames.network(link.network().getVni()));
-        String port = KernelNames.port(link.address());
-        String mac = KernelNames.mac(link.address());
-        String pair = """
-                link add %1$s mtu %2$d type veth peer name %3$s address %4$s mtu %2$d netns %5$s
-                link set %1$s master br0 up
-                """.formatted(port, link.mtu(), name, mac, namespace);
-        try {
-            inSwitch.batch("ip", pair);
-        } catch (IOException e) {
-            inSwitch.succeeds("ip", "link", "del", port); // may be left from an interrupted attempt
-            inSwitch.batch("ip", pair);
-        }
-        inSwitch.batch("bridge", OverlaySwitches.staticPort(port, mac));
+        int bits = Subnet.parse(link.network().getSubnet()).orElseThrow().bits();
+        interfaces.add(new SwitchPort(link.network().getVni(), KernelNames.port(link.address()), namespace, name,
+                link.address(), bits, link.mtu()));
     }
 
     /**
@@ -167,8 +149,8 @@ public final class TaskNamespace {
      * running loses the rules too.
      */
     public void remove() throws InterruptedException {
-        String interfaces = inside.shows("ip", "-o", "link", "show", "type", "veth");
-        for (MatchResult one : INTERFACE.matcher(interfaces).results().toList()) {
+        String present = inside.shows("ip", "-o", "link", "show", "type", "veth");
+        for (MatchResult one : INTERFACE.matcher(present).results().toList()) {
             inside.succeeds("ip", "link", "del", one.group(1));
             if (one.group(1).startsWith(KernelNames.INTERFACE)) {
                 TaskRulesInstaller.remove(inside);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.network.internal.facts.Facts;
 import io.osmia.network.internal.facts.NetworkState;
 import io.osmia.network.internal.kernel.Machine;
+import io.osmia.network.internal.kernel.RecordedInterfaces;
 import io.osmia.wire.osmia.NetworkNews;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ class OverlaySwitchesTest {
 
     @Test
     void aSwitchIsMadeOnceAndThenChanged() throws Exception {
-        OverlaySwitches overlay = new OverlaySwitches(machine);
+        OverlaySwitches overlay = new OverlaySwitches(machine, new RecordedInterfaces(commands));
         keep(overlay);
         assertThat(commands).contains("ip netns add osm-n-4096").last().isEqualTo("""
                 osm-n-4096 ip -batch -
@@ -67,7 +68,7 @@ class OverlaySwitchesTest {
     void aNewProcessTakesOverWhatItFinds() throws Exception {
         aSwitchExists();
         shown.put("osm-gw ip addr show dev osm4096 up", "inet 10.0.0.2/24");
-        keep(new OverlaySwitches(machine));
+        keep(new OverlaySwitches(machine, new RecordedInterfaces(commands)));
         assertThat(commands).hasSize(2)
                 .allMatch(command -> command.contains("02:42:0a:00:00:09") || command.contains("10.0.0.9"));
     }
@@ -75,9 +76,8 @@ class OverlaySwitchesTest {
     @Test
     void theSwitchOfAnEarlierVersionKeepsItsTasksAndGetsAPortInTheGateway() throws Exception {
         aSwitchExists();
-        keep(new OverlaySwitches(machine));
-        assertThat(commands).contains("osm-n-4096 ip link del hp0")
-                .anyMatch(command -> command.contains("netns osm-gw"))
+        keep(new OverlaySwitches(machine, new RecordedInterfaces(commands)));
+        assertThat(commands).contains("port hp0 to osm-gw osm4096 10.0.0.2/24")
                 .noneMatch(command -> command.contains("netns del") || command.contains("del vx0"));
     }
 
@@ -92,7 +92,7 @@ class OverlaySwitchesTest {
         aSwitchExists();
         shown.put("osm-gw ip addr show dev osm4096 up", "inet 10.0.0.2/24");
         shown.put("osm-n-4096 ip -o link show type veth", "5: t0a000007@if2: <UP> mtu 1450 link-netns osm-t-a1");
-        OverlaySwitches overlay = new OverlaySwitches(machine);
+        OverlaySwitches overlay = new OverlaySwitches(machine, new RecordedInterfaces(commands));
         reports("me", "10.0.0.2", 1500);
         reports("other", "10.0.0.3", 0);
         reports("small", "10.0.0.4", 1400);
@@ -109,7 +109,8 @@ class OverlaySwitchesTest {
     @Test
     void aStoredNetworkWithAReservedSubnetIsNotMade() {
         state.learn(Facts.news(Facts.network("back", 4096, "127.0.0.0/24")));
-        assertThatThrownBy(() -> keep(new OverlaySwitches(machine))).hasMessageContaining("reserved range 127.0.0.0/8");
+        assertThatThrownBy(() -> keep(new OverlaySwitches(machine, new RecordedInterfaces(commands))))
+                .hasMessageContaining("reserved range 127.0.0.0/8");
         assertThat(commands).isEmpty();
     }
 }

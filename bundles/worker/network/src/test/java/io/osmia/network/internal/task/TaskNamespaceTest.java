@@ -2,6 +2,7 @@ package io.osmia.network.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.network.internal.facts.Facts;
+import io.osmia.network.internal.kernel.RecordedInterfaces;
 import io.osmia.network.internal.task.TaskNamespace.Link;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ class TaskNamespaceTest {
         }
         commands.add((words + "\n" + input).strip());
         return "";
-    }, "a1");
+    }, new RecordedInterfaces(commands), "a1");
 
     @Test
     void itKeepsItsInterfaceAndItsWayOut() throws Exception {
@@ -32,20 +33,18 @@ class TaskNamespaceTest {
         connection.join(new Link(
                 Facts.BACK.getNetwork(), Facts.peer("back", "me", "10.0.0.2", "127.0.0.1").getPeer(), "10.0.0.9",
                 1450));
-        assertThat(commands).contains("ip netns attach osm-t-a1 7")
-                .anyMatch(command -> command.contains("addr replace 10.0.0.9/24 dev osm0"))
-                .noneMatch(command -> command.contains("eth0") || command.contains("route"));
+        assertThat(commands).containsExactly("attach osm-t-a1 7", "port t0a000009 to osm-t-a1 osm0 10.0.0.9/24");
     }
 
     @Test
-    void aNewTaskNeedsFourPrograms() throws Exception {
+    void aNewTaskNeedsNoProgram() throws Exception {
         Link link = new Link(Facts.BACK.getNetwork(), Facts.peer("back", "me", "10.0.0.2", "127.0.0.1").getPeer(),
                 "10.0.0.9", 1450);
 
         connection.connect(List.of(link), connection.enter(OptionalLong.of(7)));
 
-        assertThat(commands).hasSize(4).last().asString()
-                .endsWith("10.0.0.9/24 dev eth0\nlink set eth0 up\nroute replace default via 10.0.0.2");
+        assertThat(commands).containsExactly("attach osm-t-a1 7", "port t0a000009 to osm-t-a1 eth0 10.0.0.9/24",
+                "route osm-t-a1 10.0.0.2");
     }
 
     @Test
