@@ -1,6 +1,7 @@
 package io.osmia.executor.docker.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.osmia.api.executor.Health;
 import io.osmia.api.executor.Port;
 import io.osmia.api.executor.Recovery;
@@ -88,6 +89,15 @@ record Container(
                 inspected.path("HostConfig").path("Memory").asLong(),
                 labels(inspected.path("Config").path("Labels")),
                 ports(inspected.path("NetworkSettings").path("Ports")));
+    }
+
+    /** The state right after the engine has accepted this request to create the container. */
+    static Container created(String id, String name, JsonNode request) {
+        ObjectNode inspected = Engine.JSON.createObjectNode().put("Id", id).put("Name", name);
+        inspected.putObject("State").put("Status", "created");
+        inspected.set("Config", request);
+        inspected.set("HostConfig", request.path("HostConfig"));
+        return of(inspected);
     }
 
     static Map<String, String> labels(JsonNode node) {

@@ -3,7 +3,9 @@ package io.osmia.executor.docker.internal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Coordinates the calls for one container that must not overlap: a container is started at most once, and never by a
@@ -14,20 +16,28 @@ final class ContainerTracker {
 
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
+    /** Orders requests and events. */
+    private final AtomicLong sequence = new AtomicLong();
+
     Entry of(String container) {
-        return entries.computeIfAbsent(container, name -> new Entry());
+        return entries.computeIfAbsent(container, name -> new Entry(now()));
     }
 
     /** The last known state; creates no entry for an unknown container. */
     Optional<Container> known(String container) {
         Entry entry = entries.get(container);
-        return entry == null ? Optional.empty() : entry.known;
+        return entry == null ? Optional.empty() : entry.known();
     }
 
-    /** Whether the cached state is still current. */
-    boolean fresh(String container) {
+    /** The last known state, unless an event has arrived since the request for it was sent. */
+    Optional<Container> current(String container) {
         Entry entry = entries.get(container);
-        return entry != null && entry.known.isPresent() && !entry.stale;
+        return entry == null ? Optional.empty() : entry.current();
+    }
+
+    /** Call it before a request to the engine, and pass the result to {@link Entry#know}. */
+    long now() {
+        return sequence.incrementAndGet();
     }
 
     /** Removes the entry of a deleted container. */
@@ -39,8 +49,13 @@ final class ContainerTracker {
     void changed(String container) {
         Entry entry = entries.get(container);
         if (entry != null) {
-            entry.stale = true;
+            entry.changed(now());
         }
+    }
+
+    /** Marks all cached states as outdated, after events may have been lost. */
+    void changedAll() {
+        entries.keySet().forEach(this::changed);
     }
 
     /** The entry of one container. */
@@ -54,8 +69,15 @@ final class ContainerTracker {
         /** A start request was sent, but not answered: the engine may still execute it. */
         volatile boolean startInDoubt;
 
-        private volatile Optional<Container> known = Optional.empty();
-        private volatile boolean stale;
+        // guarded by this
+        private @Nullable Container known;
+        private long askedAt;
+        private long changedAt;
+
+        /** Events from before the entry were not recorded, so its creation counts as one. */
+        private Entry(long now) {
+            changedAt = now;
+        }
 
         int stops() {
             return stops;
@@ -65,9 +87,24 @@ final class ContainerTracker {
             stops++;
         }
 
-        void know(Container container) {
-            stale = false;
-            known = Optional.of(container);
+        /** Keeps the answer to the latest request, whichever arrives last. */
+        synchronized void know(Container container, long asked) {
+            if (asked > askedAt) {
+                known = container;
+                askedAt = asked;
+            }
+        }
+
+        private synchronized void changed(long now) {
+            changedAt = Math.max(changedAt, now);
+        }
+
+        private synchronized Optional<Container> known() {
+            return Optional.ofNullable(known);
+        }
+
+        private synchronized Optional<Container> current() {
+            return askedAt > changedAt ? known() : Optional.empty();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.osmia.executor.docker.internal;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
@@ -89,11 +90,15 @@ final class DockerController implements TaskController, NamespaceAtStart {
         long end = System.nanoTime() + host.engine().settings().work().toNanos();
         while (true) {
             try {
-                Optional<String> discarded = DiscardedLimits.limit(host.containers().create(name, body), task);
+                Entry entry = host.tracker().of(name);
+                long asked = host.tracker().now();
+                JsonNode answer = host.containers().create(name, body);
+                Optional<String> discarded = DiscardedLimits.limit(answer, task);
                 if (discarded.isPresent()) {
                     host.containers().remove(name);
                     throw ContainerRequest.refused(task, "this node cannot enforce its limits: " + discarded.get());
                 }
+                entry.know(Container.created(answer.path("Id").asText(), name, body), asked);
                 return;
             } catch (EngineException e) {
                 if (e.notFound() && notPulled.isPresent()) {
@@ -144,10 +149,7 @@ final class DockerController implements TaskController, NamespaceAtStart {
     @Override
     public boolean connectsAtStart() throws ExecutorException, InterruptedException {
         try {
-            // This never changes for a container, and the report of STARTING has just inspected it.
-            Optional<Container> known = host.tracker().known(name)
-                    .filter(container -> container.isOf(id) && host.tracker().fresh(name));
-            return (known.isPresent() ? known.get() : look()).hooked();
+            return present(host.current(name)).hooked();
         } catch (EngineException e) {
             throw e.ofTask(id, "inspect container " + name);
         }
@@ -290,8 +292,10 @@ final class DockerController implements TaskController, NamespaceAtStart {
             for (boolean waited = false;; waited = true) {
                 boolean told = false;
                 try {
+                    // After a wait without an event, that event may have been lost.
+                    Container container = waited ? look() : present(host.current(name));
                     // An end before this call is reported as recovery reports it.
-                    Optional<TaskExit> exit = exit(look(), away || (waited && !host.watch().state().available()));
+                    Optional<TaskExit> exit = exit(container, away || (waited && !host.watch().state().available()));
                     if (exit.isPresent()) {
                         return exit.get();
                     }
@@ -374,14 +378,12 @@ final class DockerController implements TaskController, NamespaceAtStart {
     }
 
     private boolean runs() throws EngineException, InterruptedException {
-        Optional<Container> container = own();
-        container.ifPresent(known -> host.tracker().of(name).know(known));
-        return container.isPresent() && container.get().running();
+        return own().filter(Container::running).isPresent();
     }
 
     /** The task's container; a different container with the same name is ignored. */
     private Optional<Container> own() throws EngineException, InterruptedException {
-        return host.containers().inspect(name).filter(container -> container.isOf(id));
+        return host.inspect(name).filter(container -> container.isOf(id));
     }
 
     @Override
@@ -427,14 +429,17 @@ final class DockerController implements TaskController, NamespaceAtStart {
     }
 
     private Container look() throws ExecutorException, InterruptedException {
-        Container container = own().orElseThrow(() -> ExecutorException.permanent(DESTROYED + " " + name));
-        host.tracker().of(name).know(container);
-        return container;
+        return present(host.inspect(name));
+    }
+
+    private Container present(Optional<Container> found) throws ExecutorException {
+        return found.filter(container -> container.isOf(id))
+                .orElseThrow(() -> ExecutorException.permanent(DESTROYED + " " + name));
     }
 
     @Override
     public Status status() {
-        if (!host.tracker().fresh(name) && host.watch().state().available()) {
+        if (host.tracker().current(name).isEmpty() && host.watch().state().available()) {
             host.glance(name);
         }
         return host.tracker()

@@ -115,7 +115,7 @@ public final class DockerExecutor
         Engine engine = new Engine(settings);
         ContainerEvents containerEvents = new ContainerEvents();
         ContainerTracker tracker = new ContainerTracker();
-        DockerWatch watch = new DockerWatch(engine, containerEvents, tracker::changed, Duration.ofSeconds(1),
+        DockerWatch watch = new DockerWatch(engine, containerEvents, tracker, Duration.ofSeconds(1),
                 Duration.ofSeconds(5));
         this.host = new DockerParts(engine, new Containers(engine), new Images(engine), watch, containerEvents,
                 tracker, files);
@@ -178,9 +178,7 @@ public final class DockerExecutor
         try {
             String name = HANDLES.container(handle);
             host.watch().awaitFirst(FIRST);
-            Optional<Container> container = host.containers().inspect(name);
-            container.ifPresent(seen -> host.tracker().of(name).know(seen));
-            Optional<Container> own = container.filter(found -> found.isOf(handle.taskId()));
+            Optional<Container> own = host.inspect(name).filter(found -> found.isOf(handle.taskId()));
             return own.filter(Container::ended).isPresent()
                     ? new Recovery.Exited(host.containers().exit(own.get(), false))
                     : own.map(Container::recovery).orElseGet(Recovery.Gone::new);

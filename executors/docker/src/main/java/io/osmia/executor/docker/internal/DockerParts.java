@@ -8,6 +8,7 @@ import io.osmia.executor.shared.engine.ContainerEvents;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The objects that all controllers of one executor share.
@@ -45,6 +46,20 @@ record DockerParts(
         watch.facts().files().adapt(request.body(), sources);
     }
 
+    /** Asks the engine, and caches its answer. */
+    Optional<Container> inspect(String container) throws EngineException, InterruptedException {
+        long asked = tracker.now();
+        Optional<Container> found = containers.inspect(container);
+        found.ifPresent(seen -> tracker.of(container).know(seen, asked));
+        return found;
+    }
+
+    /** Asks the engine only if the container has had an event since its last answer, or if events do not arrive. */
+    Optional<Container> current(String container) throws EngineException, InterruptedException {
+        Optional<Container> cached = tracker.current(container);
+        return cached.isPresent() && watch.state().available() ? cached : inspect(container);
+    }
+
     /**
      * Refreshes the cached state of a container, for callers that must not block for long. If the engine answers too
      * late, the old state remains.
@@ -52,7 +67,7 @@ record DockerParts(
     void glance(String container) {
         Thread look = Thread.ofVirtual().name("docker-glance").start(() -> {
             try {
-                containers.inspect(container).ifPresent(seen -> tracker.of(container).know(seen));
+                inspect(container);
             } catch (EngineException e) {
                 // The old state remains.
             } catch (InterruptedException e) {

@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +25,12 @@ final class DockerWatch extends EngineWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DockerWatch.class);
     private static final List<String> EVENTS = List.of("start", "die", "destroy", "health_status");
 
-    /** Only one of this many checks lists all containers, since that costs an idle node time for each task. */
+    /** Only one of this many checks lists all containers and plugins, which costs an idle node more time. */
     private static final int CHECKS_PER_LIST = 6;
 
     private final Engine engine;
     private final ContainerEvents containerEvents;
-    private final Consumer<String> changed;
+    private final ContainerTracker tracker;
     private final Duration look;
 
     private volatile EngineFacts facts = EngineFacts.NONE;
@@ -45,16 +44,15 @@ final class DockerWatch extends EngineWatch {
     private boolean spoken;
 
     /**
-     * @param changed receives the name of each container with an event
      * @param away interval between attempts to reach an unavailable engine
      * @param look interval between checks of an available one
      */
-    DockerWatch(Engine engine, ContainerEvents containerEvents, Consumer<String> changed, Duration away,
+    DockerWatch(Engine engine, ContainerEvents containerEvents, ContainerTracker tracker, Duration away,
             Duration look) {
         super(DockerExecutor.KIND, "the engine has not been reached yet", containerEvents, away, away);
         this.engine = engine;
         this.containerEvents = containerEvents;
-        this.changed = changed;
+        this.tracker = tracker;
         this.look = look;
         this.hook = new NetworkHook(engine, MissingNode.getInstance());
         start();
@@ -81,6 +79,7 @@ final class DockerWatch extends EngineWatch {
     protected void connect() throws ExecutorException, InterruptedException {
         renew();
         try (Response events = openEvents()) {
+            tracker.changedAll();
             JsonNode info = engine.get("/info", "tell about itself");
             facts = EngineFacts.of(info);
             logBound = new LogBound(info.path("LoggingDriver").asText());
@@ -152,6 +151,7 @@ final class DockerWatch extends EngineWatch {
             try {
                 if (count == 0) {
                     wakeMissed();
+                    askForPlugins();
                 } else {
                     engine.get("/containers/json?limit=1", "list its containers");
                 }
@@ -162,7 +162,6 @@ final class DockerWatch extends EngineWatch {
                 LOG.debug("the engine did not answer; asking again: {}", e.getMessage());
                 wakeMissed();
             }
-            askForPlugins();
         }
     }
 
@@ -178,7 +177,7 @@ final class DockerWatch extends EngineWatch {
     }
 
     private void wake(String name) {
-        changed.accept(name);
+        tracker.changed(name);
         containerEvents.wake(name);
     }
 

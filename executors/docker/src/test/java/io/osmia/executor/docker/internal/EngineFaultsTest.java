@@ -380,8 +380,9 @@ class EngineFaultsTest {
             }
             return Transport.connect(settings);
         });
-                DockerWatch watch = new DockerWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50),
-                        Duration.ofSeconds(5))) {
+                DockerWatch watch =
+                        new DockerWatch(checked, new ContainerEvents(), new ContainerTracker(), Duration.ofMillis(50),
+                                Duration.ofSeconds(5))) {
             Awaitility.await().until(() -> watch.state().available());
             halfWritten.set(true);
             engine.endEvents();

@@ -4,6 +4,7 @@ import static io.osmia.executor.docker.internal.EngineFaultsTest.LOOK;
 import static io.osmia.executor.docker.internal.EngineFaultsTest.in;
 import static io.osmia.executor.docker.internal.EngineFaultsTest.task;
 import static org.assertj.core.api.Assertions.assertThat;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.osmia.api.executor.ExecutorDescription.EnginePlugin;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +65,9 @@ class LateNewsTest {
         engine.stickOnce(LISTED);
         Settings settings = TestSettings.of(engine.host(), Duration.ofSeconds(1), Duration.ofSeconds(20));
         try (Engine checked = new Engine(settings);
-                DockerWatch watch = new DockerWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50),
-                        Duration.ofMillis(50))) {
+                DockerWatch watch =
+                        new DockerWatch(checked, new ContainerEvents(), new ContainerTracker(), Duration.ofMillis(50),
+                                Duration.ofMillis(50))) {
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(
                     () -> engine.requests.stream().filter(request -> request.startsWith(LISTED)).count() >= 3);
             assertThat(watch.state().available()).isTrue();
@@ -78,12 +79,16 @@ class LateNewsTest {
     void anEndWithoutItsEventIsFoundByALaterList() throws Exception {
         engine.answer(LISTED, "[]");
         ContainerEvents events = new ContainerEvents();
-        CountDownLatch found = new CountDownLatch(2);
+        ContainerTracker tracker = new ContainerTracker();
         try (Engine checked = new Engine(TestSettings.of(engine.host()));
                 var _ = events.listen("ended");
-                var _ = new DockerWatch(checked, events, _ -> found.countDown(), Duration.ofMillis(50),
+                DockerWatch watch = new DockerWatch(checked, events, tracker, Duration.ofMillis(50),
                         Duration.ofMillis(5))) {
-            assertThat(found.await(20, TimeUnit.SECONDS)).isTrue();
+            Awaitility.await().until(() -> watch.state().available());
+            for (int list = 0; list < 2; list++) {
+                tracker.of("ended").know(Container.of(MissingNode.getInstance()), tracker.now());
+                Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> tracker.current("ended").isEmpty());
+            }
         }
     }
 
@@ -94,7 +99,7 @@ class LateNewsTest {
         engine.answer(LISTED, "[]").answer("GET /v1.41/plugins", "[]");
         try (Engine checked = new Engine(TestSettings.of(engine.host()));
                 DockerWatch watch =
-                        new DockerWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50),
+                        new DockerWatch(checked, new ContainerEvents(), new ContainerTracker(), Duration.ofMillis(50),
                                 Duration.ofMillis(50))) {
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> watch.state().available());
             engine.answer("GET /v1.41/plugins", List.of(
