@@ -1,7 +1,11 @@
 package io.osmia.agent.internal.session;
 
+import com.google.common.collect.Comparators;
 import io.osmia.agent.internal.task.Reports;
+import io.osmia.agent.internal.task.TaskMachine;
+import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +21,9 @@ import java.util.Set;
 final class Reporter implements Reports {
 
     private static final int LARGEST_BATCH = 1024;
+    private static final Duration PAUSE_PER_START = Duration.ofMillis(10);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
+    private static final Set<TaskState> UNDER_WAY = Set.of(TaskState.ACCEPTED, TaskState.PREPARING, TaskState.STARTING);
 
     private final Runnable waiting;
     // guarded by this
@@ -25,6 +32,10 @@ final class Reporter implements Reports {
     private final Set<String> taken = new HashSet<>();
     // guarded by this
     private final Set<String> volumes = new LinkedHashSet<>();
+    // guarded by this; tasks whose last state is one of UNDER_WAY
+    private final Set<String> starting = new HashSet<>();
+    // guarded by this; whether the queue may have more than the progress of starts
+    private boolean urgent;
 
     /**
      * @param waiting called whenever there is something to send; must not block
@@ -41,19 +52,33 @@ final class Reporter implements Reports {
                 return;
             }
             queue.put(taskId, status);
+            boolean underWay = UNDER_WAY.contains(status.getState());
+            boolean progress = starting.remove(taskId) || underWay;
+            if (underWay) {
+                starting.add(taskId);
+            }
+            urgent |= !progress || !status.getErr().isEmpty() || TaskMachine.ended(status.getState());
         }
         waiting.run();
+    }
+
+    /** The least time between two batches. Each one costs the cluster a write, so tasks that start together share them. */
+    synchronized Duration pause() {
+        return urgent || starting.size() < 2 ? Duration.ZERO
+                : Comparators.min(PAUSE_PER_START.multipliedBy(starting.size()), LONGEST_PAUSE);
     }
 
     /** Queues the statuses again for a new session. An already queued status is newer, and stays. */
     synchronized void repeat(Map<String, TaskStatus> statuses) {
         statuses.forEach(queue::putIfAbsent);
+        urgent = true;
     }
 
     @Override
     public synchronized void forget(String taskId) {
         queue.remove(taskId);
         taken.remove(taskId);
+        starting.remove(taskId);
     }
 
     /** Queues the report that a volume was unpublished from this node. */
@@ -89,6 +114,7 @@ final class Reporter implements Reports {
             batch.put(entry.getKey(), entry.getValue());
         }
         queue.keySet().removeAll(batch.keySet());
+        urgent = !queue.isEmpty();
         taken.clear();
         taken.addAll(batch.keySet());
         return batch;
@@ -99,6 +125,7 @@ final class Reporter implements Reports {
      * task is gone.
      */
     synchronized void giveBack(Map<String, TaskStatus> batch) {
+        urgent = true;
         List<String> ids = new ArrayList<>(batch.keySet());
         for (String id : ids.reversed()) {
             if (taken.contains(id) && !queue.containsKey(id)) {

@@ -63,6 +63,9 @@ final class Session {
     private boolean open;
     private boolean taken;
     private boolean reporting;
+
+    /** Whether a report waits for the end of {@link Reporter#pause}. */
+    private boolean pausing;
     private int singly;
     private String results = "";
     /** In running time. Heartbeats are due in real time, since the manager counts that. */
@@ -70,7 +73,7 @@ final class Session {
     private long beatAt = Long.MAX_VALUE;
     /* The running times at which the last heartbeat and the last report were begun. */
     private long beatBegun;
-    private long reportBegun;
+    private long reportBegun = RunningTime.nanos();
     private long describeAt;
     private Duration describePause = DESCRIBE_EVERY;
     /* Whether the manager has sent anything since the last heartbeat, and since the last report, was begun. */
@@ -148,7 +151,12 @@ final class Session {
         if (!open) {
             return initiateBy - RunningTime.nanos();
         }
-        return Math.min(beatAt == Long.MAX_VALUE ? Long.MAX_VALUE : beatAt - now, describeAt - now);
+        long next = Math.min(beatAt == Long.MAX_VALUE ? Long.MAX_VALUE : beatAt - now, describeAt - now);
+        return pausing ? Math.min(next, untilReport()) : next;
+    }
+
+    private long untilReport() {
+        return reportBegun + reporter.pause().toNanos() - RunningTime.nanos();
     }
 
     private void onTime(long now) throws SessionEndedException {
@@ -160,6 +168,9 @@ final class Session {
         }
         if (beatAt != Long.MAX_VALUE && now - beatAt >= 0) {
             beat();
+        }
+        if (pausing) {
+            report();
         }
         if (now - describeAt >= 0) {
             // A description that the manager has not acknowledged within this period may be lost, so it is sent again.
@@ -364,7 +375,8 @@ final class Session {
             return;
         }
         reportVolumes();
-        if (reporting) {
+        pausing = !reporting && untilReport() > 0;
+        if (reporting || pausing) {
             return;
         }
         Map<String, TaskStatus> batch = singly > 0 ? reporter.take(1) : reporter.take();

@@ -5,8 +5,11 @@ import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("reporter")
 class ReporterTest {
@@ -78,5 +81,35 @@ class ReporterTest {
         reporter.report("a", status(TaskState.RUNNING));
         reporter.forget("a");
         assertThat(reporter.take()).isEmpty();
+    }
+
+    @Test
+    void tasksThatStartTogetherShareReportsAndTheLastOneDoesNotWait() {
+        startTasks(100);
+        assertThat(reporter.pause()).hasMillis(250);
+
+        IntStream.range(3, 100).forEach(task -> reporter.report("t" + task, status(TaskState.RUNNING)));
+        assertThat(reporter.pause()).hasMillis(30);
+
+        reporter.forget("t2");
+        reporter.report("t1", status(TaskState.RUNNING));
+        assertThat(reporter.pause()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"t0, FAILED, ''", "t0, STARTING, no space", "withdrawn, RUNNING, ''"})
+    void aFaultIsReportedAtOnceWhileOtherTasksStart(String task, TaskState state, String error) {
+        startTasks(30);
+
+        reporter.report(task, status(state).toBuilder().setErr(error).build());
+        reporter.report("t1", status(TaskState.RUNNING));
+
+        assertThat(reporter.pause()).isZero();
+        reporter.take();
+        assertThat(reporter.pause()).isPositive();
+    }
+
+    private void startTasks(int count) {
+        IntStream.range(0, count).forEach(task -> reporter.report("t" + task, status(TaskState.STARTING)));
     }
 }
