@@ -19,10 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the running tasks for the charts of the dashboard. Without a recent request it reads at most one task a second on
- * average, in the whole cluster. Thread-safe.
+ * Measures the running tasks for the charts of the dashboard, from the first request on. Without a recent request it reads at most
+ * one task a second on average, in the whole cluster. Thread-safe.
  */
 final class UsageRecorder {
 
@@ -40,7 +41,8 @@ final class UsageRecorder {
     private final UsageHistory history = new UsageHistory();
     /** What others have measured since the last round. */
     private final Map<String, TaskUsage> offered = new ConcurrentHashMap<>();
-    private volatile Instant idleFrom = Instant.MIN;
+    /** Null before the first request. */
+    private volatile @Nullable Instant idleFrom;
     /** Only the caller of {@link #recordIfDue} uses it. */
     private Instant lastRound;
 
@@ -69,9 +71,14 @@ final class UsageRecorder {
     }
 
     void recordIfDue() {
+        Instant idleAfter = idleFrom;
+        if (idleAfter == null) {
+            offered.clear();
+            return;
+        }
         // The size of this list comes from an index, without reading a task.
         List<Task> running = store.view().find(Table.TASKS, By.observed(TaskState.RUNNING));
-        boolean idle = clock.now().isAfter(idleFrom);
+        boolean idle = clock.now().isAfter(idleAfter);
         if (running.isEmpty() || running.size() > (idle ? MOST_IDLE_TASKS : MOST_TASKS)) {
             offered.clear();
         } else if (!idle

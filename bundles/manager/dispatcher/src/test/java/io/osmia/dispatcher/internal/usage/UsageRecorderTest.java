@@ -39,10 +39,10 @@ class UsageRecorderTest {
 
     @ParameterizedTest
     @CsvSource({"3, 10", "120, 5", "300, 2", "301, 0"})
-    void theFirstRequestFindsSamplesThatCostAtMostOneReadingASecond(int tasks, int samples) {
-        run(tasks);
+    void aLaterVisitFindsSamplesThatCostAtMostOneReadingASecond(int tasks, int samples) {
+        visitAndLeave(tasks);
 
-        pass(Duration.ofMinutes(10));
+        pass(Duration.ofMinutes(10).plus(UsageRecorder.PERIOD));
 
         assertThat(history()).hasSize(samples);
         assertThat(readings).isEqualTo(tasks * samples).isLessThanOrEqualTo(600);
@@ -62,13 +62,29 @@ class UsageRecorderTest {
 
     @Test
     void theMeasurementOfAnotherCallerServesOneRound() {
-        run(2);
+        visitAndLeave(2);
         recorder.offer(Map.of("t0", memory(10)));
 
         pass(Duration.ofMinutes(2));
 
-        assertThat(history()).extracting(UsageSample::getMemoryBytes).containsExactly(11L, 2L);
+        assertThat(history()).extracting(UsageSample::getMemoryBytes).endsWith(2L, 11L, 2L);
         assertThat(readings).isEqualTo(3);
+    }
+
+    @Test
+    void nothingIsMeasuredBeforeTheFirstRequest() {
+        run(3);
+
+        pass(Duration.ofHours(1));
+
+        assertThat(readings).isZero();
+    }
+
+    private void visitAndLeave(int tasks) {
+        run(tasks);
+        history();
+        pass(Duration.ofHours(1));
+        readings = 0;
     }
 
     private static TaskUsage memory(long bytes) {
