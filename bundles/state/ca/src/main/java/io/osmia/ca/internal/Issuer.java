@@ -9,6 +9,7 @@ import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECKey;
 import java.security.spec.X509EncodedKeySpec;
@@ -20,6 +21,7 @@ import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
@@ -36,6 +38,7 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -301,8 +304,15 @@ public final class Issuer {
         }
     }
 
+    /** Bouncy Castle's verifier checks an ECDSA signature twice, so the usual kind goes to the JDK directly. */
     private static boolean isSignedBy(JcaPKCS10CertificationRequest request, PublicKey key)
-            throws OperatorCreationException, PKCSException {
+            throws OperatorCreationException, PKCSException, GeneralSecurityException, IOException {
+        if (request.getSignatureAlgorithm().getAlgorithm().equals(X9ObjectIdentifiers.ecdsa_with_SHA256)) {
+            Signature signature = Signature.getInstance("SHA256withECDSA");
+            signature.initVerify(key);
+            signature.update(request.toASN1Structure().getCertificationRequestInfo().getEncoded(ASN1Encoding.DER));
+            return signature.verify(request.getSignature());
+        }
         return request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key));
     }
 
