@@ -11,7 +11,7 @@ final class HeapTrimmer {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** Growth of the heap after which it is collected. */
+    /** Growth of the heap after which it is collected. Half of the live objects are added, so longer pauses are rarer. */
     private static final long GROWTH = 24L << 20;
 
     /** With more live objects, the pause comes near a second; such a heap is left to Java. */
@@ -50,7 +50,7 @@ final class HeapTrimmer {
         }
         size = Math.min(size, runtime.totalMemory());
         live = Math.min(live, used());
-        boolean grown = runtime.totalMemory() >= size + GROWTH;
+        boolean grown = runtime.totalMemory() >= size + GROWTH + live / 2;
         checksSinceGrowth = grown ? 0 : checksSinceGrowth + 1;
         if (live <= MOST_LIVE && (grown || checksSinceGrowth == SETTLING)) {
             System.gc();
