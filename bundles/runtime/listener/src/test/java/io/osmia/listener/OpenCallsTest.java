@@ -8,6 +8,8 @@ import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.WatchMessage;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,27 @@ class OpenCallsTest extends TwoManagers {
         watches.next();
         leader.now = leader.now.plus(Duration.ofDays(2));
         assertEnded(watch, "has expired");
+    }
+
+    @Test
+    void moreSilentCallsThanOneSecondChecksEndToo() throws Exception {
+        Channel manager = leader.withCertificate("m2", Credentials.MANAGER_NAME, ListenerFixture.CLUSTER);
+        Channel operator = operator();
+        List<ReceivedCall<?, ?>> revoked = new ArrayList<>();
+        for (int i = 0; i < 4_000; i++) {
+            if (i % 100 == 0) {
+                revoked.add(HeldWatches.open(operator).read());
+            } else {
+                HeldWatches.open(manager).read();
+            }
+            watches.next();
+        }
+
+        leader.services.addStore(new BlacklistingStore("olaf"));
+
+        for (ReceivedCall<?, ?> call : revoked) {
+            assertEnded(call, "olaf was removed");
+        }
     }
 
     @Test

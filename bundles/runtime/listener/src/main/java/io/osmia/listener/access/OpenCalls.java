@@ -9,6 +9,8 @@ import io.grpc.Status;
 import io.osmia.listener.calls.EndableCall;
 import io.osmia.loops.Ticker;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,14 +18,21 @@ import java.util.function.Supplier;
 
 /**
  * Ends calls whose caller has lost the right to make them (rule 7.9.6). The right is checked again with each message,
- * so that nothing passes after a revocation; a thread checks idle streams once a second.
+ * so that nothing passes after a revocation; a thread checks idle streams in turn.
  */
 public final class OpenCalls implements AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    /** With thousands of workers, a check of all their streams in each second would take a tenth of a core. */
+    private static final int CHECKS_PER_INTERVAL = 2_000;
+
     private final Set<Checked<?, ?>> calls = ConcurrentHashMap.newKeySet();
-    private final Ticker checker = new Ticker("osmia-grpc-rights", INTERVAL, () -> calls.forEach(Checked::check));
+
+    /** Only the checker's thread uses it. */
+    private Iterator<Checked<?, ?>> unchecked = Collections.emptyIterator();
+
+    private final Ticker checker = new Ticker("osmia-grpc-rights", INTERVAL, this::checkNext);
 
     /** @param refusal why the caller may not make the call at this moment */
     public <Q, A> ServerCall.Listener<Q> start(
@@ -37,6 +46,15 @@ public final class OpenCalls implements AutoCloseable {
             calls.add(checked);
         }
         return checked.start(next, headers);
+    }
+
+    private void checkNext() {
+        if (!unchecked.hasNext()) {
+            unchecked = calls.iterator();
+        }
+        for (int i = 0; i < CHECKS_PER_INTERVAL && unchecked.hasNext(); i++) {
+            unchecked.next().check();
+        }
     }
 
     @Override
