@@ -133,18 +133,18 @@
     <osgi.function.version>1.2.0</osgi.function.version>
 
     <!-- Wire. Guava, Gson, perfmark and the common protos have the versions that this gRPC declares. -->
-    <!-- gRPC 1.86 has run only in embedded nodes. A new minor version needs the benchmarks and the tests of calls' memory. -->
-    <grpc.version>1.85.1</grpc.version>
+    <!-- A new minor version of gRPC needs the benchmarks and the tests of calls' memory. -->
+    <grpc.version>1.86.0</grpc.version>
     <netty.version>4.2.22.Final</netty.version>
     <netty.package.version>4.2.22</netty.package.version>
     <!-- Generated code refuses an older runtime, and programs that embed 1.0.0 may bring this one. -->
     <protobuf.version>4.36.2</protobuf.version>
     <common-protos.version>2.64.1</common-protos.version>
-    <guava.version>33.6.0</guava.version>
+    <guava.version>33.7.2</guava.version>
     <failureaccess.version>1.0.3</failureaccess.version>
     <!-- The newest needs Commons IO, which the alerts plugin would have to embed too. -->
     <commons-net.version>3.11.1</commons-net.version>
-    <gson.version>2.14.0</gson.version>
+    <gson.version>2.15.0</gson.version>
     <perfmark.version>0.27.0</perfmark.version>
 
     <!-- Other libraries. The three Bouncy Castle jars always move together. -->
@@ -190,6 +190,8 @@
     <jqwik.version>1.9.3</jqwik.version>
     <!-- osmia-junit and osmia-tck are released for JUnit 5, and jqwik needs its platform. -->
     <junit.version>5.14.4</junit.version>
+    <!-- The version that netty declares. -->
+    <tcnative.version>2.0.86.Final</tcnative.version>
     <pax.exam.version>4.14.0</pax.exam.version>
 
     <!-- Build -->

@@ -21,7 +21,7 @@
     <maven.source.skip>true</maven.source.skip>
     <!-- If true, tests fail instead of being skipped when the machine lacks a command. -->
     <osmia.requireEngines>false</osmia.requireEngines>
-    <host.grpc>1.86.0</host.grpc>
+    <host.grpc>1.83.1</host.grpc>
     <host.netty>4.2.17.Final</host.netty>
     <host.protobuf>4.37.1</host.protobuf>
   </properties>
@@ -238,6 +238,13 @@
       <id>fuzz</id>
       <dependencies>
         <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>${jazzer.version}</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+    <!-- Only for the script bench: nodes in the JVM of a test would find this library too. -->
+    <profile>
+      <id>bench</id>
+      <dependencies>
+        <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><version>${tcnative.version}</version><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -206,6 +206,7 @@ public final class ContainerBench {
             printGrowth("idle threads of nodes", threads, daemons.threadSeconds(), 100.0 / IDLE.toSeconds(),
                     "% of a core");
             Figures.print("idle daemons, resident", daemons.residentMegabytes(), "MiB");
+            Figures.print("idle daemons, private", daemons.privateMegabytes(), "MiB");
         }
     }
 

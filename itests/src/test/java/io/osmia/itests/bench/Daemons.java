@@ -33,6 +33,15 @@ final class Daemons {
         return sum;
     }
 
+    /** Without the pages of files, which the kernel can drop. */
+    double privateMegabytes() throws IOException {
+        double sum = 0;
+        for (ProcessHandle process : processes) {
+            sum += Figures.privateMegabytes(process);
+        }
+        return sum;
+    }
+
     /** Processor time by program, including the programs that it has run. */
     Map<String, Double> seconds() throws IOException {
         Map<String, Double> seconds = new TreeMap<>();
@@ -60,7 +69,8 @@ final class Daemons {
     private static void add(Path thread, Map<String, Double> seconds) {
         try {
             long nanos = Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
-            seconds.merge("thread " + name(thread).replaceAll("-[-\\d]*$", ""), nanos / 1e9, Double::sum);
+            seconds.merge("thread " + name(thread).replaceAll("(?<=^executor)-.*|-[-\\d]*$", ""), nanos / 1e9,
+                    Double::sum);
         } catch (IOException e) {
             // The thread has ended.
         }

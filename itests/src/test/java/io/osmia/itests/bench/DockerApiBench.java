@@ -91,9 +91,10 @@ public final class DockerApiBench {
             osmia.sh("docker " + deploy + " && docker stack rm shop");
         }
         compare("docker stack deploy, warm", host -> host.sh("docker " + deploy), remove);
-        Figures.print("private memory after these deployments", Figures.privateMegabytes(node.process()), "MB");
+        Figures.print("private memory after these deployments", Figures.privateMegabytes(node.process().toHandle()),
+                "MB");
         Thread.sleep(Duration.ofSeconds(Integer.getInteger("osmia.bench.settle", 150)));
-        Figures.print("private memory after a pause", Figures.privateMegabytes(node.process()), "MB");
+        Figures.print("private memory after a pause", Figures.privateMegabytes(node.process().toHandle()), "MB");
         Figures.print("live heap", Jcmd.liveBytes(node.process()) / 1048576.0, "MB");
         List<Double> millis = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {

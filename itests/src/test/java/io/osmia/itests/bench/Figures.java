@@ -68,8 +68,8 @@ final class Figures {
     }
 
     /** Resident memory without mapped files, such as the class cache. */
-    static double privateMegabytes(Process process) throws IOException {
-        return megabytes(process.toHandle(), "RssAnon:");
+    static double privateMegabytes(ProcessHandle process) throws IOException {
+        return megabytes(process, "RssAnon:");
     }
 
     private static double megabytes(ProcessHandle process, String field) throws IOException {

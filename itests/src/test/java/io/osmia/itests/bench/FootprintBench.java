@@ -49,7 +49,7 @@ public final class FootprintBench {
         Figures.print(node.stateDir().getFileName() + ": idle",
                 100 * (Figures.processorSeconds(node) - before) / IDLE.toSeconds(), "%");
         Figures.print("  resident memory, peak", Figures.peakMegabytes(node.process()), "MiB");
-        Figures.print("  private memory", Figures.privateMegabytes(node.process()), "MiB");
+        Figures.print("  private memory", Figures.privateMegabytes(node.process().toHandle()), "MiB");
         Figures.print("  state directory", diskMegabytes(node.stateDir()), "MiB");
     }
 

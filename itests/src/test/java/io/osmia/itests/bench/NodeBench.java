@@ -59,7 +59,7 @@ public final class NodeBench {
             Awaitility.await().atMost(Node.START_BOUND).pollInterval(Duration.ofMillis(20))
                     .until(() -> node.logText().indexOf("node: ready", logged) >= 0);
             seconds.add(Figures.processorSeconds(node));
-            megabytes.add(Figures.privateMegabytes(node.process()));
+            megabytes.add(Figures.privateMegabytes(node.process().toHandle()));
         }
         Figures.print(role + "'s restart until ready, processor", seconds, "s");
         Figures.print("  private memory", megabytes, "MB");

@@ -1,5 +1,6 @@
 package io.osmia.itests.bench;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -176,7 +177,7 @@ final class SimulatedAgent implements AutoCloseable {
 
         Session(Spare connection) {
             this.connection = connection;
-            dispatcher = DispatcherGrpc.newStub(connection.channel());
+            dispatcher = DispatcherGrpc.newStub(connection.channel()).withExecutor(MoreExecutors.directExecutor());
         }
 
         /** The calls that the answers begin inherit the context. */

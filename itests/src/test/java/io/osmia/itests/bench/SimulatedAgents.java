@@ -7,7 +7,6 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.ca.internal.Certificates;
 import io.osmia.ca.internal.Identity;
 import io.osmia.ca.internal.OwnKeyManager;
-import io.osmia.ca.internal.OwnTrustManager;
 import io.osmia.ca.internal.client.TlsChannels;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Pki;
@@ -73,12 +72,11 @@ final class SimulatedAgents implements AutoCloseable {
     /** Joins this number of agents and waits until each has a session. */
     void join(int count) throws InterruptedException, ExecutionException {
         byte[] root = root();
-        OwnTrustManager trust = new OwnTrustManager(Certificates.parse(root));
-        Channels anonymous = TlsChannels.anonymous(trust);
+        Channels anonymous = NativeChannels.anonymous();
         List<Future<?>> joins = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
             for (int i = 0; i < count; i++) {
-                joins.add(threads.submit(() -> joinOne(root, trust, anonymous)));
+                joins.add(threads.submit(() -> joinOne(root, anonymous)));
             }
         }
         for (Future<?> join : joins) {
@@ -99,13 +97,12 @@ final class SimulatedAgents implements AutoCloseable {
         }
     }
 
-    /** Joins one agent, with the same TLS as a real node. */
-    private void joinOne(byte[] root, OwnTrustManager trust, Channels anonymous) {
+    private void joinOne(byte[] root, Channels anonymous) {
         KeyPair keys = Pki.p256();
         byte[] chain = certificate(keys, anonymous);
         Identity identity = new Identity(root, Certificates.parse(root), Certificates.parse(chain), keys.getPrivate());
         SimulatedAgent agent = new SimulatedAgent(
-                TlsChannels.mutual(new OwnKeyManager(identity), trust), manager, description(), failures::add,
+                NativeChannels.presenting(new OwnKeyManager(identity)), manager, description(), failures::add,
                 task -> reported.test(task));
         agents.add(agent);
         agent.start().orTimeout(CALL_SECONDS, TimeUnit.SECONDS).join();

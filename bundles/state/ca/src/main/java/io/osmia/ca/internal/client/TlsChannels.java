@@ -48,7 +48,7 @@ public final class TlsChannels implements Channels {
 
     private final SslContext context;
 
-    private TlsChannels(SslContext context) {
+    public TlsChannels(SslContext context) {
         this.context = context;
     }
 
