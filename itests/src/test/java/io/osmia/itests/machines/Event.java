@@ -13,19 +13,24 @@ enum Event {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             Machine leader = cluster.leader();
+            cluster.onAll("echo 'enabled = true' >/etc/osmia/io.osmia.executor.process.cfg");
+            leader.sh("osmia service create --name sleeper --mode global --wait osmia/host sleep 987654");
+            String listProcesses = "pgrep -fx '(.*/)?sleep 987654'";
+            List<String> processes = cluster.onAll(listProcesses);
+            List<String> containers = cluster.onAll("docker ps -q");
             leader.sh(cluster.commands("Upgrade", 0) + "rm before-upgrade.backup");
             for (Machine follower : cluster.beside(leader)) {
                 upgrade(cluster, follower);
             }
             upgrade(cluster, leader);
+            assertThat(cluster.onAll(listProcesses)).hasSize(3).isEqualTo(processes);
+            assertThat(cluster.onAll("docker ps -q")).isEqualTo(containers);
         }
 
         private static void upgrade(GuideCluster cluster, Machine machine) throws Exception {
-            String containers = machine.sh("docker ps -q");
             machine.sh("ln -sf /media/osmia.deb .\n" + cluster.commands("Upgrade", 1));
             machine.awaitTraining();
             cluster.awaitWhole();
-            assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
             cluster.clients.assertNoRequestFailed(cluster.machines);
         }
     },

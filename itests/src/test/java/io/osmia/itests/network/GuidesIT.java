@@ -27,39 +27,16 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith({NodeLogs.class, SharedCluster.class})
 class GuidesIT {
 
-    private static final String NGINX = """
-            mkdir -p etc/nginx/conf.d run var/lib/nginx var/log/nginx bin
-            ln -s /usr/sbin/nginx bin/
-            printf 'root:x:0:\\nnogroup:x:9:\\n' >etc/group
-            echo 'daemon off; user root; events {} http { include conf.d/*; }' >etc/nginx/nginx.conf
-            echo 'server { return 200; }' >etc/nginx/conf.d/default.conf
-            """;
-
     @TempDir(factory = OnDisk.class)
     static Path dir;
     private static HostCluster cluster;
     private static PrivateDocker docker;
 
-    /** Programs of this machine stand in for the public images. */
     @BeforeAll
     static void start() throws Exception {
-        Wanted.command("nginx", "nginx-light");
-        Wanted.command("redis-server", "redis-server");
         cluster = new HostCluster(dir, 1);
         docker = cluster.own(PrivateDocker.start());
-        Images images = new Images(docker, dir);
-        Path nginx = images.with("nginx", "nginx");
-        cluster.hosts().sh(1, "cd " + nginx + "\n" + NGINX);
-        images.build("nginx", nginx, "nginx");
-        Path redis = images.with("redis", "redis-server", "redis-cli");
-        Files.createDirectory(redis.resolve("data"));
-        images.build("redis", redis, "redis-server", "--protected-mode",
-                "no", "--dir", "/data");
-        for (String tag : List.of("alpine", "1.27-alpine", "1.28-alpine", "1.30-alpine")) {
-            docker.post("/images/nginx/tag?repo=nginx&tag=" + tag, "");
-        }
-        docker.post("/images/redis/tag?repo=redis&tag=7-alpine", "");
-        docker.post("/images/" + docker.image() + "/tag?repo=busybox&tag=latest", "");
+        new Images(docker, dir).buildThoseOfTheManual();
         cluster.with("io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n").withoutPodman(1)
                 .with("io.osmia.executor.process.cfg", "enabled = true\n")
                 .with("io.osmia.registries.cfg", "resolve = false\n")

@@ -5,6 +5,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Wanted;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,14 @@ public final class Images {
     /** A script that copies programs and the libraries that they need into an image's root, at their original paths. */
     private static final String COPY = "to=$0; for name; do program=$(command -v $name) &&"
             + " cp -L --parents $program $(ldd $program | grep -o '/[^ ]*') $to || exit 1; done";
+
+    private static final String NGINX = """
+            mkdir -p etc/nginx/conf.d run var/lib/nginx var/log/nginx bin
+            ln -s /usr/sbin/nginx bin/
+            printf 'root:x:0:\\nnogroup:x:9:\\n' >etc/group
+            echo 'daemon off; user root; events {} http { include conf.d/*; }' >etc/nginx/nginx.conf
+            echo 'server { return 200; }' >etc/nginx/conf.d/default.conf
+            """;
 
     private final PrivateEngine engine;
     private final Path dir;
@@ -52,5 +61,23 @@ public final class Images {
         engine.post("/commit?container=" + id + "&repo=" + image + "&tag=latest&changes="
                 + URLEncoder.encode("CMD " + new Gson().toJson(command), StandardCharsets.UTF_8), "{}");
         engine.delete("/containers/" + id);
+    }
+
+    /** Builds stand-ins for the public images that the examples name. */
+    public void buildThoseOfTheManual() throws IOException, InterruptedException {
+        Wanted.command("nginx", "nginx-light");
+        Wanted.command("redis-server", "redis-server");
+        Path nginx = with("nginx", "nginx");
+        assertThat(Distribution.run(Map.of(), List.of("sh", "-ec", "cd $0\n" + NGINX, nginx.toString())).code())
+                .isZero();
+        build("nginx", nginx, "nginx");
+        Path redis = with("redis", "redis-server", "redis-cli");
+        Files.createDirectory(redis.resolve("data"));
+        build("redis", redis, "redis-server", "--protected-mode", "no", "--dir", "/data");
+        for (String tag : List.of("alpine", "1.27-alpine", "1.28-alpine", "1.30-alpine")) {
+            engine.post("/images/nginx/tag?repo=nginx&tag=" + tag, "");
+        }
+        engine.post("/images/redis/tag?repo=redis&tag=7-alpine", "");
+        engine.post("/images/" + engine.image() + "/tag?repo=busybox&tag=latest", "");
     }
 }

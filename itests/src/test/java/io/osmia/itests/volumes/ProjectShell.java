@@ -21,8 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A shell in the folder of a Compose project, on one of the machines, with its engine and the manager's socket. */
-record ProjectShell(VolumeHosts hosts, int host, Path folder) {
+/**
+ * A shell in the folder of a Compose project, on one of the machines, with its engine and the manager's socket.
+ *
+ * @param home the installation that has the command {@code osmia}
+ */
+record ProjectShell(VolumeHosts hosts, int host, Path folder, Path home) {
+
+    ProjectShell(VolumeHosts hosts, int host, Path folder) {
+        this(hosts, host, folder, Distribution.HOME);
+    }
 
     ProcessBuilder command(String script) {
         List<String> words = new ArrayList<>(hosts.cluster().hosts().node(host));
@@ -35,7 +43,7 @@ record ProjectShell(VolumeHosts hosts, int host, Path folder) {
     private Map<String, String> environment() {
         return Map.of(
                 "PATH",
-                Distribution.HOME + "/bin:" + System.getenv("PATH") + ":" + Prepared.compose().getParent(),
+                home + "/bin:" + System.getenv("PATH") + ":" + Prepared.compose().getParent(),
                 "DOCKER_HOST", "unix://" + hosts.engine(host).socket(),
                 "DOCKER_CONFIG", folder.resolveSibling("docker").toString(),
                 "DOCKER_BUILDKIT", "0",

@@ -35,6 +35,7 @@ public final class VolumeHosts implements AutoCloseable {
     private final List<PrivateEngine> engines = new ArrayList<>();
 
     private String allowed = "";
+    private String pull = "never";
 
     public VolumeHosts(Path dir, int machines) throws IOException, InterruptedException {
         this(dir, machines, 3);
@@ -50,6 +51,11 @@ public final class VolumeHosts implements AutoCloseable {
     /** Sets {@code allow} of all executors. */
     VolumeHosts allowing(String permissions) {
         allowed = "allow = " + permissions + "\n";
+        return this;
+    }
+
+    VolumeHosts pullingMissingImages() {
+        pull = "missing";
         return this;
     }
 
@@ -90,7 +96,7 @@ public final class VolumeHosts implements AutoCloseable {
             engines.add(cluster.own(host == podman ? PrivatePodman.startOn(machine) : PrivateDocker.startOn(machine)));
             if (engine(host) instanceof PrivateDocker docker) {
                 cluster.with(host, "io.osmia.executor.docker.cfg",
-                        "host = " + docker.host() + "\npull = never\n" + allowed)
+                        "host = " + docker.host() + "\npull = " + pull + "\n" + allowed)
                         .withoutPodman(host);
             } else {
                 cluster.with(host, "io.osmia.executor.podman.cfg", "socket = " + engine(host).socket() + "\n" + allowed)

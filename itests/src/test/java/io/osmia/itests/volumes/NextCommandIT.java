@@ -1,0 +1,287 @@
+package io.osmia.itests.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.engines.BusyboxRoot;
+import io.osmia.engines.PrivateRegistry;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.Closing;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.NodeLogs;
+import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Release;
+import io.osmia.itests.network.HostCluster;
+import io.osmia.itests.network.Images;
+import io.osmia.itests.problems.Operator;
+import io.osmia.itests.updates.GitServer;
+import io.osmia.model.TaskFacts;
+import io.osmia.wire.swarmkit.Task;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A release runs the examples of its own manual, and its user gives a day's commands. After the upgrade, the same commands have the same
+ * exit codes, replace the tasks of the same services, and keep the same data.
+ */
+@LongTest
+@ExtendWith(NodeLogs.class)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class NextCommandIT {
+
+    private static final int FAILED_UPDATE = 5;
+    private static final String UP = "osmia stack up --wait";
+    private static final String DEPLOY = "osmia stack deploy -c stack.yml --wait site";
+    private static final String REDIS = "osmia task exec shop_db.1 redis-cli ";
+
+    /** No manual has an example of two projects. */
+    private static final String SHARING = """
+            networks: {default: {name: media, external: true}}
+            services:
+              %s:
+                image: busybox
+                command: httpd -f -h /media
+                stop_signal: KILL
+                volumes: [../media:/media]
+            """;
+
+    @TempDir(factory = OnDisk.class)
+    private Path dir;
+
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private VolumeHosts hosts;
+    private PrivateRegistry registry;
+    private GitServer git;
+    private Operator osmia;
+    private byte[] layer;
+    private Path home;
+
+    @AfterEach
+    void stop() {
+        Closing.all(open);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.0.0", "1.1.0"})
+    void theCommandsOfADayEndAlikeBeforeAndAfterTheUpgrade(Release release) throws Throwable {
+        boolean hasGit = Files.exists(release.home().resolve("doc/git.md"));
+        start(release);
+        deployByHand(release);
+        if (hasGit) {
+            followGitAndTags(release);
+        }
+        // Under 1.1.0 the second writer of a folder waits; upgrades.md says that it starts at the upgrade.
+        day("before", hasGit, !release.name().equals("1.1.0"));
+
+        Map<String, Set<String>> tasks = tasks();
+        home = Distribution.HOME;
+        hosts.cluster().whileStopped(1, () -> hosts.cluster().on(1).of(Path.of(Distribution.launcher())));
+        hosts.task("loader_loader");
+        assertThat(tasks()).isEqualTo(tasks);
+
+        day("after", hasGit, true);
+    }
+
+    private void start(Release release) throws Exception {
+        home = release.home();
+        hosts = new VolumeHosts(dir, 1).pullingMissingImages();
+        open.addFirst(hosts);
+        hosts.cluster().of(release.launcher());
+        osmia = new Operator(hosts.start().manager());
+        new Images(hosts.engine(1), dir).buildThoseOfTheManual();
+        hosts.useRepository(dir);
+    }
+
+    /** The manual of 1.0.0 has no Compose file, so that of 1.1.0 serves for both. */
+    private void deployByHand(Release release) throws Exception {
+        write("shop/compose.yaml", example(Release.named("1.1.0"), "compose.md"));
+        run("shop", page("first") + UP, 0, "shop_db", "shop_web");
+        write("site/stack.yml",
+                withHealthCheck("wget -qO- 127.0.0.1", example(release, "stacks.md")).replace("8080", "8081"));
+        run("site", page("first") + DEPLOY, 0, "site_web");
+        write("media/song", "first");
+        for (String project : List.of("player", "loader")) {
+            write(project + "/compose.yaml", SHARING.formatted(project));
+        }
+        run("player", "osmia network create media; " + UP, 0, "player_player");
+        shell("loader").sh("osmia stack up");
+        HostCluster.await("the loader has a task", () -> tasks().containsKey("loader_loader"));
+    }
+
+    private void followGitAndTags(Release release) throws Exception {
+        registry = PrivateRegistry.withPassword(dir.resolve("registry"));
+        open.addFirst(registry);
+        registry.serve(hosts.engine(1));
+        hosts.cluster().logIn(registry);
+        layer = Files.readAllBytes(BusyboxRoot.archive(dir.resolve("root")));
+        registry.images().push("fixed", layer, "first");
+        registry.images().push("moving", layer, "first");
+        git = new GitServer(dir.resolve("git"));
+        open.addFirst(git);
+        git.serve(hosts.cluster().hosts().node(1));
+
+        String commit = git.commit("blog", "compose.yaml", withImage("fixed", example(release, "git.md")));
+        shell("git").sh("osmia plugin set git seconds=2 polls=60; osmia secret create token token; osmia git add blog "
+                + git.source("blog"));
+        osmia.awaits("git ls", commit + " +deployed");
+        write("auto/stack.yml",
+                withImage("moving", example(release, "automatic-updates.md")).replace("0 4 * * sun", "@every 1s"));
+        run("auto", "osmia plugin set images seconds=2; osmia stack deploy -c stack.yml --wait auto", 0, "auto_web");
+    }
+
+    /** Replaces the example's image by one of the test's registry, whose program fails in a version called bad. */
+    private String withImage(String name, String example) {
+        return withHealthCheck("test -e /tmp/up", example).replaceFirst("image: .*", Matcher.quoteReplacement("""
+                image: %s/%s:latest
+                    command: sh -c 'case $$VERSION in bad*) exit 1;; esac; touch /tmp/up; exec sleep 9999'
+                    stop_signal: KILL""".formatted(registry.address(), name)));
+    }
+
+    /** Without a check, it depends on timing whether a task that crashes replaces a good one first. */
+    private static String withHealthCheck(String test, String example) {
+        return example.replaceFirst("image: .*",
+                "$0\n    healthcheck: {test: '" + test + "', interval: 1s, retries: 30}");
+    }
+
+    /** @param day a word that goes into all files and data of this day */
+    private void day(String day, boolean hasGit, boolean bothWritersRun) throws Exception {
+        composeProject(day);
+        backupAndRestore(day);
+        stackFile(day);
+        run("player", UP, 0);
+        run("loader", "osmia stack up", 0);
+        if (bothWritersRun) {
+            sharingProjects(day);
+        }
+        if (hasGit) {
+            commits(day);
+            movedTags(day);
+        }
+    }
+
+    private void composeProject(String day) throws Exception {
+        run("shop", UP, 0);
+        run("shop", page(day) + UP, 0, "shop_web");
+        awaitPage(8080, day);
+        run("shop", "echo bad >site.conf; osmia stack up --atomic", FAILED_UPDATE, "shop_web");
+        awaitPage(8080, day);
+        run("shop", page(day) + REDIS + "set tea " + day + "; " + REDIS + "save", 0);
+        run("shop", "osmia stack down --wait shop; " + UP, 0, "shop_db", "shop_web");
+        awaitTea(day);
+    }
+
+    private void backupAndRestore(String day) throws Exception {
+        Task saved = hosts.task("shop_db");
+        shell("shop").sh("osmia volume backup shop_db.1");
+        hosts.task("shop_db", saved);
+        awaitTea(day);
+        run("shop", REDIS + "flushall; osmia volume restore --overwrite shop_db.1", 0, "shop_db");
+        awaitTea(day);
+    }
+
+    private void stackFile(String day) throws Exception {
+        run("site", DEPLOY, 0);
+        run("site", "echo bad >site.conf; " + DEPLOY, FAILED_UPDATE);
+        osmia.awaits("service inspect site_web", "rollback completed");
+        run("site", page(day) + DEPLOY, 0, "site_web");
+        awaitPage(8081, day);
+        run("site", page("first") + "osmia stack rollback --wait site", 0, "site_web");
+        awaitPage(8081, "first");
+    }
+
+    private void sharingProjects(String day) throws Exception {
+        run("player", "osmia stack down --wait player; " + UP, 0, "player_player");
+        shell("loader").sh("osmia task exec loader_loader.1 sh -c 'echo " + day + " >/media/song'");
+        awaitOutput("osmia task exec loader_loader.1 wget -qO- player/song", day);
+    }
+
+    private void commits(String day) throws Exception {
+        run("git", "osmia git sync blog", 0);
+        String override = "services: {web: {environment: {VERSION: %s}}}";
+        Map<String, Set<String>> tasks = tasks();
+        osmia.awaits("git ls", git.commit("blog", "compose.override.yaml", override.formatted("bad")) + " +failed");
+        osmia.awaits("service inspect blog_web", "rollback completed");
+        assertThat(tasks()).isEqualTo(tasks);
+        osmia.awaits("git ls", git.commit("blog", "compose.override.yaml", override.formatted(day)) + " +deployed");
+        awaitOutput("osmia task exec blog_web.2 printenv VERSION", day);
+    }
+
+    private void movedTags(String day) throws Exception {
+        Map<String, Set<String>> tasks = tasks();
+        registry.images().push("moving", layer, "bad-" + day);
+        osmia.awaits("problem ls", "image-update-failed");
+        osmia.awaits("service inspect auto_web", "rollback completed");
+        assertThat(tasks()).isEqualTo(tasks);
+        registry.images().push("moving", layer, day);
+        awaitOutput("osmia task exec auto_web.1 printenv VERSION", day);
+        osmia.awaits("service inspect auto_web", "update completed");
+        osmia.awaits("problem ls", "(?s)\\A(?!.*image-update-failed)");
+    }
+
+    /** Runs the commands in a project's folder, and waits until exactly these services have other tasks. */
+    private void run(String project, String commands, int exitCode, String... replaced) throws Exception {
+        Map<String, Set<String>> before = tasks();
+        shell(project).sh(exitCode, commands);
+        Awaitility.await(commands).atMost(Node.SOON).untilAsserted(() -> {
+            Map<String, Set<String>> after = tasks();
+            assertThat(after.keySet()).containsAll(before.keySet())
+                    .filteredOn(service -> !after.get(service).equals(before.get(service)))
+                    .containsExactlyInAnyOrder(replaced);
+        });
+    }
+
+    private Map<String, Set<String>> tasks() {
+        return hosts.cluster().manager().tasks().stream().filter(TaskFacts::isAlive).collect(Collectors.groupingBy(
+                task -> task.getServiceAnnotations().getName(), Collectors.mapping(Task::getId, Collectors.toSet())));
+    }
+
+    private void awaitPage(int port, String text) {
+        awaitOutput("curl -s -m 5 --noproxy '*' http://127.0.0.1:" + port, text);
+    }
+
+    private void awaitTea(String value) {
+        awaitOutput(REDIS + "get tea", value);
+    }
+
+    /** Without a health check, a task counts as running before its server listens. */
+    private void awaitOutput(String command, String output) {
+        Awaitility.await(command).atMost(Node.SOON).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(shell("shop").sh(command)).isEqualTo(output));
+    }
+
+    private ProjectShell shell(String project) {
+        return new ProjectShell(hosts, 1, dir.resolve(project), home);
+    }
+
+    private static String page(String text) {
+        return "echo 'server { return 200 " + text + "; }' >site.conf; ";
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(dir.resolve(file).getParent());
+        Files.writeString(dir.resolve(file), text);
+    }
+
+    /** The first YAML block of a page. */
+    private static String example(Release release, String page) throws IOException {
+        return Pattern.compile("(?s)```yaml[^\n]*\n(.*?)```")
+                .matcher(Files.readString(release.home().resolve("doc/" + page)))
+                .results().findFirst().orElseThrow().group(1);
+    }
+}
