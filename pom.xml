@@ -132,7 +132,7 @@
     <osgi.promise.version>1.3.0</osgi.promise.version>
     <osgi.function.version>1.2.0</osgi.function.version>
 
-    <!-- Wire. Guava, Gson, perfmark and the common protos have the versions that this gRPC declares. -->
+    <!-- Wire. Guava, perfmark and the common protos have the versions that this gRPC declares. -->
     <!-- A new minor version of gRPC needs the benchmarks and the tests of calls' memory. -->
     <grpc.version>1.86.0</grpc.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -144,7 +144,8 @@
     <failureaccess.version>1.0.3</failureaccess.version>
     <!-- The newest needs Commons IO, which the alerts plugin would have to embed too. -->
     <commons-net.version>3.11.1</commons-net.version>
-    <gson.version>2.15.0</gson.version>
+    <!-- 2.15 refuses a whole request for half of a surrogate pair, also in a field that the Docker API ignores. -->
+    <gson.version>2.14.0</gson.version>
     <perfmark.version>0.27.0</perfmark.version>
 
     <!-- Other libraries. The three Bouncy Castle jars always move together. -->
