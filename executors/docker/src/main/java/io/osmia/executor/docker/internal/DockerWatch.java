@@ -25,7 +25,7 @@ final class DockerWatch extends EngineWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DockerWatch.class);
     private static final List<String> EVENTS = List.of("start", "die", "destroy", "health_status");
 
-    /** Only one of this many checks lists all containers and plugins, which costs an idle node more time. */
+    /** Only one of this many checks lists all containers, since that costs an idle node time for each task. */
     private static final int CHECKS_PER_LIST = 6;
 
     private final Engine engine;
@@ -151,7 +151,6 @@ final class DockerWatch extends EngineWatch {
             try {
                 if (count == 0) {
                     wakeMissed();
-                    askForPlugins();
                 } else {
                     engine.get("/containers/json?limit=1", "list its containers");
                 }
@@ -162,6 +161,7 @@ final class DockerWatch extends EngineWatch {
                 LOG.debug("the engine did not answer; asking again: {}", e.getMessage());
                 wakeMissed();
             }
+            askForPlugins();
         }
     }
 

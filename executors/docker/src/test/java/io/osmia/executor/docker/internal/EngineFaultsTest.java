@@ -104,6 +104,25 @@ class EngineFaultsTest {
         assertThat(executor.running("none")).isEmpty();
     }
 
+    @Test
+    void aStartInspectsItsContainerOnlyBeforeTheCreationAndAroundTheStart() throws Exception {
+        String inspection = "GET /v1.41/containers/web.1.t1/json";
+        engine.answer("POST /v1.41/containers/create", "{\"Id\":\"c1\"}")
+                .answer("POST /v1.41/containers/web.1.t1/start", "");
+        hurry(AMPLE, AMPLE);
+        DockerController controller = (DockerController) executor.controller(task(), handle());
+
+        controller.prepare();
+        assertThat(controller.status().containerId()).isEqualTo("c1");
+        assertThat(controller.connectsAtStart()).isFalse();
+        engine.answerFirst(inspection, ScriptedEngine.RUNNING.replace("running", "created"))
+                .answer(inspection, ScriptedEngine.RUNNING);
+        controller.start();
+
+        assertThat(controller.status().pid()).hasValue(5);
+        assertThat(engine.requests).filteredOn(inspection::equals).hasSize(3);
+    }
+
     private interface Verb {
         void run(TaskController controller) throws ExecutorException, InterruptedException;
     }
