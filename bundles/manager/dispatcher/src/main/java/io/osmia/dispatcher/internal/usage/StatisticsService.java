@@ -40,9 +40,13 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.metatype.annotations.AttributeDefinition;
+import org.osgi.service.metatype.annotations.Designate;
+import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /** Serves {@code osmia.v1.Statistics} on the leader. */
-@Component(service = {BindableService.class, ClusterUsage.class})
+@Component(service = {BindableService.class, ClusterUsage.class}, configurationPid = "io.osmia.usage")
+@Designate(ocd = StatisticsService.Config.class)
 public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase implements ClusterUsage {
 
     /** A node needs up to four seconds for each of two readings, and one second between them. */
@@ -51,6 +55,14 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     /** Placements wait for the load of the machines, so a silent node gets little time. */
     private static final Duration LOAD_TIME_LIMIT = Duration.ofSeconds(3);
 
+    /** Settings, file {@code conf/io.osmia.usage.cfg}. */
+    @ObjectClassDefinition(name = "Usage", description = "How the leader measures tasks")
+    @interface Config {
+
+        @AttributeDefinition(description = "Whether tasks are sampled for charts only in the hour after a visit")
+        boolean on_demand() default false;
+    }
+
     private final Store store;
     private final Clock clock;
     private final UsageRecorder recorder;
@@ -58,10 +70,11 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     private final NodeCallRegistry<QueriedNode<UsageReport, UsageQuery>> nodes = new NodeCallRegistry<>();
 
     @Activate
-    public StatisticsService(@Reference Leadership leadership, @Reference Store store, @Reference Clock clock) {
+    public StatisticsService(Config config, @Reference Leadership leadership, @Reference Store store,
+            @Reference Clock clock) {
         this.store = store;
         this.clock = clock;
-        this.recorder = new UsageRecorder(store, this::askNodes, clock);
+        this.recorder = new UsageRecorder(store, this::askNodes, clock, config.on_demand());
         this.recording = new Ticker("usage-history", UsageRecorder.PERIOD, recorder::recordIfDue);
     }
 

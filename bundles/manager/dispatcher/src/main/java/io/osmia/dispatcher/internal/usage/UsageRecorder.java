@@ -19,11 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the running tasks for the charts of the dashboard, from the first request on. Without a recent request it reads at most
- * one task a second on average, in the whole cluster. Thread-safe.
+ * Measures the running tasks for the charts of the dashboard. Without a recent request it reads at most one task a second on
+ * average, in the whole cluster. Thread-safe.
  */
 final class UsageRecorder {
 
@@ -38,18 +37,20 @@ final class UsageRecorder {
     private final Store store;
     private final ClusterUsage usage;
     private final Clock clock;
+    private final boolean onDemand;
     private final UsageHistory history = new UsageHistory();
     /** What others have measured since the last round. */
     private final Map<String, TaskUsage> offered = new ConcurrentHashMap<>();
-    /** Null before the first request. */
-    private volatile @Nullable Instant idleFrom;
+    private volatile Instant idleFrom = Instant.MIN;
     /** Only the caller of {@link #recordIfDue} uses it. */
     private Instant lastRound;
 
-    UsageRecorder(Store store, ClusterUsage usage, Clock clock) {
+    /** @param onDemand whether it reads nothing without a recent request */
+    UsageRecorder(Store store, ClusterUsage usage, Clock clock, boolean onDemand) {
         this.store = store;
         this.usage = usage;
         this.clock = clock.steady();
+        this.onDemand = onDemand;
         this.lastRound = this.clock.now();
     }
 
@@ -71,15 +72,10 @@ final class UsageRecorder {
     }
 
     void recordIfDue() {
-        Instant idleAfter = idleFrom;
-        if (idleAfter == null) {
-            offered.clear();
-            return;
-        }
         // The size of this list comes from an index, without reading a task.
         List<Task> running = store.view().find(Table.TASKS, By.observed(TaskState.RUNNING));
-        boolean idle = clock.now().isAfter(idleAfter);
-        if (running.isEmpty() || running.size() > (idle ? MOST_IDLE_TASKS : MOST_TASKS)) {
+        boolean idle = clock.now().isAfter(idleFrom);
+        if ((idle && onDemand) || running.isEmpty() || running.size() > (idle ? MOST_IDLE_TASKS : MOST_TASKS)) {
             offered.clear();
         } else if (!idle
                 || lastRound.until(clock.now()).toSeconds() >= Math.max(IDLE_PERIOD.toSeconds(), running.size())) {

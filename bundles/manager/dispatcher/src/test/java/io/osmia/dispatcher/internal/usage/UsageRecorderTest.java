@@ -27,10 +27,7 @@ class UsageRecorderTest {
     private Instant now = Instant.EPOCH;
     private int readings;
     private final LocalStore store = new LocalStore(() -> Instant.EPOCH);
-    private final UsageRecorder recorder = new UsageRecorder(store, (tasks, _) -> {
-        readings += tasks.size();
-        return tasks.stream().collect(Collectors.toMap(Task::getId, _ -> memory(1)));
-    }, () -> now);
+    private UsageRecorder recorder = recorder(false);
 
     @AfterEach
     void close() {
@@ -39,10 +36,10 @@ class UsageRecorderTest {
 
     @ParameterizedTest
     @CsvSource({"3, 10", "120, 5", "300, 2", "301, 0"})
-    void aLaterVisitFindsSamplesThatCostAtMostOneReadingASecond(int tasks, int samples) {
-        visitAndLeave(tasks);
+    void theFirstRequestFindsSamplesThatCostAtMostOneReadingASecond(int tasks, int samples) {
+        run(tasks);
 
-        pass(Duration.ofMinutes(10).plus(UsageRecorder.PERIOD));
+        pass(Duration.ofMinutes(10));
 
         assertThat(history()).hasSize(samples);
         assertThat(readings).isEqualTo(tasks * samples).isLessThanOrEqualTo(600);
@@ -62,29 +59,32 @@ class UsageRecorderTest {
 
     @Test
     void theMeasurementOfAnotherCallerServesOneRound() {
-        visitAndLeave(2);
+        run(2);
         recorder.offer(Map.of("t0", memory(10)));
 
         pass(Duration.ofMinutes(2));
 
-        assertThat(history()).extracting(UsageSample::getMemoryBytes).endsWith(2L, 11L, 2L);
+        assertThat(history()).extracting(UsageSample::getMemoryBytes).containsExactly(11L, 2L);
         assertThat(readings).isEqualTo(3);
     }
 
     @Test
-    void nothingIsMeasuredBeforeTheFirstRequest() {
-        run(3);
+    void onDemandTasksAreMeasuredOnlyInTheHourAfterARequest() {
+        recorder = recorder(true);
+        run(1);
 
         pass(Duration.ofHours(1));
+        assertThat(history()).isEmpty();
+        pass(Duration.ofHours(2));
 
-        assertThat(readings).isZero();
+        assertThat(readings).isEqualTo(Duration.ofHours(1).dividedBy(UsageRecorder.PERIOD));
     }
 
-    private void visitAndLeave(int tasks) {
-        run(tasks);
-        history();
-        pass(Duration.ofHours(1));
-        readings = 0;
+    private UsageRecorder recorder(boolean onDemand) {
+        return new UsageRecorder(store, (tasks, _) -> {
+            readings += tasks.size();
+            return tasks.stream().collect(Collectors.toMap(Task::getId, _ -> memory(1)));
+        }, () -> now, onDemand);
     }
 
     private static TaskUsage memory(long bytes) {
