@@ -5,8 +5,6 @@ import io.grpc.Status;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.loops.RunningTime;
 import io.osmia.transport.Backoff;
-import io.osmia.wire.RefusalCode;
-import io.osmia.wire.RefusalReason;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
 import io.osmia.wire.swarmkit.AssignmentsRequest;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
@@ -15,15 +13,7 @@ import io.osmia.wire.swarmkit.HeartbeatResponse;
 import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.SessionMessage;
 import io.osmia.wire.swarmkit.SessionRequest;
-import io.osmia.wire.swarmkit.TaskStatus;
-import io.osmia.wire.swarmkit.UpdateTaskStatusRequest;
-import io.osmia.wire.swarmkit.UpdateTaskStatusRequest.TaskStatusUpdate;
-import io.osmia.wire.swarmkit.UpdateTaskStatusResponse;
-import io.osmia.wire.swarmkit.UpdateVolumeStatusRequest;
-import io.osmia.wire.swarmkit.UpdateVolumeStatusResponse;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +40,8 @@ final class Session {
     private final Consumer<SessionMessage> messages;
     private final Runnable registered;
     private final CallTimeout timeout;
+    private final CallWatch heartbeat;
+    private final ReportSender reports;
     private final BlockingQueue<SessionEvent> inbox = new LinkedBlockingQueue<>();
 
     // Only accessed by the session's thread.
@@ -62,23 +54,12 @@ final class Session {
     private int currentAssignments;
     private boolean open;
     private boolean taken;
-    private boolean reporting;
-
-    /** Whether a report waits for the end of {@link Reporter#pause}. */
-    private boolean pausing;
-    private int singly;
     private String results = "";
     /** In running time. Heartbeats are due in real time, since the manager counts that. */
     private long initiateBy;
     private long beatAt = Long.MAX_VALUE;
-    /* The running times at which the last heartbeat and the last report were begun. */
-    private long beatBegun;
-    private long reportBegun = RunningTime.nanos();
     private long describeAt;
     private Duration describePause = DESCRIBE_EVERY;
-    /* Whether the manager has sent anything since the last heartbeat, and since the last report, was begun. */
-    private boolean heardSinceBeat;
-    private boolean heardSinceReport;
 
     /**
      * @param formerId id of the previous session, or empty (rule 6.11.4)
@@ -99,6 +80,8 @@ final class Session {
                 .withMaxInboundMessageSize(Integer.MAX_VALUE);
         this.sessionId = formerId;
         this.timeout = timeout;
+        this.heartbeat = new CallWatch("heartbeat", timeout);
+        this.reports = new ReportSender(dispatcher, reporter, timeout, inbox::add);
         this.worker = worker;
         this.reporter = reporter;
         this.describer = describer;
@@ -152,11 +135,7 @@ final class Session {
             return initiateBy - RunningTime.nanos();
         }
         long next = Math.min(beatAt == Long.MAX_VALUE ? Long.MAX_VALUE : beatAt - now, describeAt - now);
-        return pausing ? Math.min(next, untilReport()) : next;
-    }
-
-    private long untilReport() {
-        return reportBegun + reporter.pause().toNanos() - RunningTime.nanos();
+        return Math.min(next, reports.untilDue());
     }
 
     private void onTime(long now) throws SessionEndedException {
@@ -169,7 +148,7 @@ final class Session {
         if (beatAt != Long.MAX_VALUE && now - beatAt >= 0) {
             beat();
         }
-        if (pausing) {
+        if (reports.untilDue() <= 0) {
             report();
         }
         if (now - describeAt >= 0) {
@@ -181,8 +160,8 @@ final class Session {
     private void handle(SessionEvent event) throws SessionEndedException {
         if (event instanceof SessionEvent.Assigned || event instanceof SessionEvent.HeartbeatAnswered
                 || event instanceof SessionEvent.Reported) {
-            heardSinceBeat = true;
-            heardSinceReport = true;
+            heartbeat.heardManager();
+            reports.heardManager();
         }
         switch (event) {
             case SessionEvent.Told(int stream, SessionMessage message) when stream == currentSession -> told(message);
@@ -190,12 +169,18 @@ final class Session {
                 assigned(message);
             case SessionEvent.HeartbeatAnswered(HeartbeatResponse response) ->
                 heartbeatAnswered(nanos(response.getPeriod()));
-            case SessionEvent.HeartbeatFailed(Status status) -> heartbeatFailed(status);
+            case SessionEvent.HeartbeatFailed(Status status) -> {
+                heartbeat.endSessionUnlessSlow(status, timeout.ofHeartbeat());
+                beat();
+            }
             case SessionEvent.Reported() -> {
-                reporting = false;
+                reports.arrived();
                 report();
             }
-            case SessionEvent.NotReported(var batch, Status status) -> notReported(batch, status);
+            case SessionEvent.NotReported(var batch, Status status) -> {
+                reports.failed(batch, status);
+                report();
+            }
             case SessionEvent.ReportsWait() -> report();
             case SessionEvent.DescriptionMayDiffer() -> describeAgain(false);
             case SessionEvent.Leave(String why) -> throw new SessionEndedException(why);
@@ -318,14 +303,13 @@ final class Session {
 
     private void heartbeatAnswered(long period) {
         beatAt = System.nanoTime() + period;
-        timeout.answered(since(beatBegun), Duration.ofNanos(period));
+        timeout.answered(heartbeat.elapsed(), Duration.ofNanos(period));
     }
 
     private void beat() {
         // No heartbeat is due until the response gives the next period.
         beatAt = Long.MAX_VALUE;
-        heardSinceBeat = false;
-        beatBegun = RunningTime.nanos();
+        heartbeat.begin();
         dispatcher
                 .withDeadlineAfter(RunningTime.stretch(timeout.ofHeartbeat()))
                 .heartbeat(
@@ -339,115 +323,9 @@ final class Session {
                                 }));
     }
 
-    private void heartbeatFailed(Status status) throws SessionEndedException {
-        endUnlessSlow("heartbeat", status, heardSinceBeat || wasHeldUp(beatBegun, timeout.ofHeartbeat()));
-        beat();
-    }
-
-    /** @param excused whether the manager has sent other messages meanwhile, or this node could not read them */
-    private void endUnlessSlow(String call, Status status, boolean excused) throws SessionEndedException {
-        boolean late = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
-        if (late) {
-            timeout.expired();
-        }
-        if (!late || !excused) {
-            throw new SessionEndedException(call, status);
-        }
-    }
-
-    /** Whether a call has timed out in real time, but had less than half of its limit in running time. */
-    private static boolean wasHeldUp(long begun, Duration limit) {
-        return RunningTime.isStarved() && since(begun).compareTo(limit.dividedBy(2)) < 0;
-    }
-
-    private static Duration since(long begun) {
-        return Duration.ofNanos(RunningTime.nanos() - begun);
-    }
-
-    private void failUnlessOk(String what, Status status) {
-        if (!status.isOk()) {
-            post(new SessionEvent.Failed(0, what, status));
-        }
-    }
-
     private void report() {
-        if (!open) {
-            return;
+        if (open) {
+            reports.send(sessionId);
         }
-        reportVolumes();
-        pausing = !reporting && untilReport() > 0;
-        if (reporting || pausing) {
-            return;
-        }
-        Map<String, TaskStatus> batch = singly > 0 ? reporter.take(1) : reporter.take();
-        if (batch.isEmpty()) {
-            singly = 0;
-            return;
-        }
-        singly = Math.max(0, singly - 1);
-        reporting = true;
-        heardSinceReport = false;
-        reportBegun = RunningTime.nanos();
-        UpdateTaskStatusRequest.Builder request =
-                UpdateTaskStatusRequest.newBuilder().setSessionId(sessionId);
-        batch.forEach((id, status) -> request.addUpdates(
-                TaskStatusUpdate.newBuilder().setTaskId(id).setStatus(status)));
-        dispatcher
-                .withDeadlineAfter(RunningTime.stretch(timeout.ofOtherCalls()))
-                .updateTaskStatus(
-                        request.build(),
-                        new ResponseObserver<UpdateTaskStatusRequest, UpdateTaskStatusResponse>(
-                                response -> {},
-                                status -> post(
-                                        status.isOk()
-                                                ? new SessionEvent.Reported()
-                                                : new SessionEvent.NotReported(batch, status))));
-    }
-
-    private void reportVolumes() {
-        Set<String> volumes = reporter.takeVolumes();
-        if (volumes.isEmpty()) {
-            return;
-        }
-        UpdateVolumeStatusRequest.Builder request =
-                UpdateVolumeStatusRequest.newBuilder().setSessionId(sessionId);
-        volumes.forEach(id -> request.addUpdatesBuilder().setId(id).setUnpublished(true));
-        dispatcher
-                .withDeadlineAfter(RunningTime.stretch(timeout.ofOtherCalls()))
-                .updateVolumeStatus(
-                        request.build(),
-                        new ResponseObserver<UpdateVolumeStatusRequest, UpdateVolumeStatusResponse>(
-                                response -> {}, status -> failUnlessOk("volume report", status)));
-    }
-
-    private void notReported(Map<String, TaskStatus> batch, Status status) throws SessionEndedException {
-        reporting = false;
-        if (status.getCode() == Status.Code.NOT_FOUND && RefusalReason.of(status).code() != RefusalCode.NO_SESSION) {
-            LOG.warn("the manager does not know tasks {} any more", batch.keySet());
-            report();
-            return;
-        }
-        if (status.getCode() == Status.Code.PERMISSION_DENIED
-                && RefusalReason.of(status).code() == RefusalCode.FOREIGN_TASK) {
-            refused(batch);
-            return;
-        }
-        reporter.giveBack(batch);
-        endUnlessSlow("status report", status, heardSinceReport || wasHeldUp(reportBegun, timeout.ofOtherCalls()));
-        report();
-    }
-
-    /**
-     * The manager refuses a batch when one of its tasks belongs to another node (rule 6.7.1). Sends each status alone,
-     * and drops the one that is refused.
-     */
-    private void refused(Map<String, TaskStatus> batch) {
-        if (batch.size() == 1) {
-            LOG.warn("the manager has tasks {} on another node, their status is not reported", batch.keySet());
-        } else {
-            reporter.giveBack(batch);
-            singly = batch.size();
-        }
-        report();
     }
 }
