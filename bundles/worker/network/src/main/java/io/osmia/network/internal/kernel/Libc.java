@@ -48,7 +48,7 @@ enum Libc {
             MemorySegment errno = arena.allocate(Linker.Option.captureStateLayout());
             int result = invoke(errno, arguments);
             if (result < 0) {
-                throw new IOException(function + " failed with errno " + errno.get(JAVA_INT, 0));
+                throw new IOException(function + " failed: " + describe(errno.get(JAVA_INT, 0)));
             }
             return result;
         }
@@ -58,6 +58,20 @@ enum Libc {
     int attempt(Object... arguments) {
         try (Arena arena = Arena.ofConfined()) {
             return invoke(arena.allocate(Linker.Option.captureStateLayout()), arguments);
+        }
+    }
+
+    /** The C library's words for an error number, and the number. */
+    @SuppressWarnings("restricted")
+    static String describe(int errno) {
+        Linker linker = Linker.nativeLinker();
+        MethodHandle strerror = linker.downcallHandle(linker.defaultLookup().findOrThrow("strerror"),
+                FunctionDescriptor.of(ADDRESS, JAVA_INT));
+        try {
+            MemorySegment words = (MemorySegment) strerror.invokeExact(errno);
+            return words.reinterpret(Integer.MAX_VALUE).getString(0) + " (errno " + errno + ")";
+        } catch (Throwable e) { // declared by every method handle
+            throw new IllegalStateException("wrong arguments for strerror", e);
         }
     }
 

@@ -125,7 +125,7 @@ final class RouteSocket extends NetlinkSocket {
         ByteBuffer answer = receive();
         int errno = isError(answer) ? -answer.getInt(NETLINK_HEADER) : 0;
         if (errno != 0) {
-            throw new IOException("cannot " + what + " in namespace " + namespace + ": errno " + errno);
+            throw new IOException("cannot " + what + " in namespace " + namespace + ": " + Libc.describe(errno));
         }
         return answer;
     }
