@@ -1,6 +1,7 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.client.OsmiaClient;
 import io.osmia.engines.BusyboxRoot;
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.itests.LongTest;
@@ -15,6 +16,7 @@ import io.osmia.itests.network.Images;
 import io.osmia.itests.problems.Operator;
 import io.osmia.itests.updates.GitServer;
 import io.osmia.model.TaskFacts;
+import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -222,7 +224,19 @@ class NextCommandIT {
         awaitOutput("osmia task exec blog_web.2 printenv VERSION", day);
     }
 
+    /** The upgraded leader observes an update whose end the former has not noted, and the next one waits for that; see upgrades.md. */
+    private void awaitObservation() {
+        try (OsmiaClient client = OsmiaClient.connect(hosts.cluster().manager().socket())) {
+            Awaitility.await("the end of the observation").atMost(Duration.ofMinutes(6))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(() -> assertThat(client.deployments().list("auto")).allMatch(Deployment::hasEnded));
+        }
+    }
+
     private void movedTags(String day) throws Exception {
+        if (home.equals(Distribution.HOME)) {
+            awaitObservation();
+        }
         Map<String, Set<String>> tasks = tasks();
         registry.images().push("moving", layer, "bad-" + day);
         osmia.awaits("problem ls", "image-update-failed");
