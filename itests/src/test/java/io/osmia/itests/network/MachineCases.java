@@ -53,6 +53,8 @@ abstract class MachineCases {
 
     @Test
     void theMachineDoesNotBecomeARouter() throws Exception {
+        // Podman turns forwarding on for all interfaces when another case has used its bridge, and leaves it on.
+        hosts.sh(3, "echo 0 >/proc/sys/net/ipv4/ip_forward");
         hosts.sh(3, """
                 ip netns add beyond
                 ip link add eth1 type veth peer name eth0 netns beyond
