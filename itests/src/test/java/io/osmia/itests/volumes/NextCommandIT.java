@@ -226,11 +226,9 @@ class NextCommandIT {
 
     /** The upgraded leader observes an update whose end the former has not noted, and the next one waits for that; see upgrades.md. */
     private void awaitObservation() {
-        try (OsmiaClient client = OsmiaClient.connect(hosts.cluster().manager().socket())) {
-            Awaitility.await("the end of the observation").atMost(Duration.ofMinutes(6))
-                    .pollInterval(Duration.ofSeconds(2))
-                    .untilAsserted(() -> assertThat(client.deployments().list("auto")).allMatch(Deployment::hasEnded));
-        }
+        OsmiaClient client = OsmiaClient.over(hosts.cluster().manager().channel());
+        Awaitility.await("the end of the observation").atMost(Duration.ofMinutes(6)).pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(client.deployments().list("auto")).allMatch(Deployment::hasEnded));
     }
 
     private void movedTags(String day) throws Exception {
