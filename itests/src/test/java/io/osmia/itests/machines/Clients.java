@@ -16,6 +16,8 @@ final class Clients {
     private static final String PSQL = psql("203.0.113.1,203.0.113.2,203.0.113.3");
     private static final String ROWS = "rows.log";
     private static final String FAILED_ROWS = "failed-rows.log";
+    /** curl writes a line in pieces, which would mix with those of another client in the same log. */
+    private static final String WHOLE_LINES = " | grep --line-buffered ''";
 
     private final Site site;
     private final List<Machine> machines;
@@ -31,13 +33,17 @@ final class Clients {
         Site.await("the database", () -> site.sh(PSQL + "'create table if not exists numbers (n int)'"));
         site.start(ROWS, "n=0; while sleep 1; do n=$((n + 1)); " + PSQL
                 + "\"insert into numbers values ($n)\" 2>/dev/null && echo $n || date +%T >>" + FAILED_ROWS + "; done");
+        machines.forEach(machine -> marks.put(log(machine), 0));
+        keepVisiting("shop.example.org", "media/acme.crt");
+    }
+
+    /** Starts the requests for a name. Those of all names count together. */
+    void keepVisiting(String name, String rootCertificate) throws IOException {
         for (Machine machine : machines) {
-            marks.put(log(machine), 0);
             site.start(log(machine),
-                    "curl -s -m 10 --noproxy '*' --rate 2/s --http1.1 -H 'Connection: close' --cacert media/acme.crt"
+                    "curl -s -m 10 --noproxy '*' --rate 2/s --http1.1 -H 'Connection: close' --cacert " + rootCertificate
                             + " -w '%{stderr}%{http_code} %header{date} %{errormsg}\\n' --connect-to ::"
-                            + machine.publicAddress
-                            + ": 'https://shop.example.org/[1-1000000]' >/dev/null");
+                            + machine.publicAddress + ": 'https://" + name + "/[1-1000000]' 2>&1 >/dev/null" + WHOLE_LINES);
         }
     }
 
@@ -83,9 +89,13 @@ final class Clients {
 
     /** Ten requests in a row reach all tasks. */
     void assertSiteAnswers(List<Machine> machines) throws IOException, InterruptedException {
+        assertAnswers("shop.example.org", "media/acme.crt", machines);
+    }
+
+    void assertAnswers(String name, String rootCertificate, List<Machine> machines) throws IOException, InterruptedException {
         for (Machine machine : machines) {
-            site.sh("curl -fsS --fail-early -m 5 --noproxy '*' -H 'Connection: close' --http1.1 --cacert media/acme.crt --connect-to ::"
-                    + machine.publicAddress + ": 'https://shop.example.org/[1-10]'");
+            site.sh("curl -fsS --fail-early -m 5 --noproxy '*' -H 'Connection: close' --http1.1 --cacert " + rootCertificate
+                    + " --connect-to ::" + machine.publicAddress + ": 'https://" + name + "/[1-10]'");
         }
     }
 

@@ -12,6 +12,7 @@ enum Event {
     UPGRADE(Target.ALL) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
+            cluster.deployReadmeExample();
             Machine leader = cluster.leader();
             cluster.onAll("echo 'enabled = true' >/etc/osmia/io.osmia.executor.process.cfg");
             leader.sh("osmia service create --name sleeper --mode global --wait osmia/host sleep 987654");

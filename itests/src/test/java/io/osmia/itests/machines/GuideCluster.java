@@ -1,10 +1,13 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.manual.Transcript;
 import io.osmia.itests.volumes.PostgresImage;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ final class GuideCluster {
             docker tag nginx:alpine docker.io/library/nginx:1.30-alpine
             docker tag traefik:v3.7 docker.io/library/traefik:v3.8
             docker import -c 'CMD ["sh", "-e", "/start"]' -c 'STOPSIGNAL INT' /media/postgres.tar docker.io/library/postgres
+            docker tag postgres docker.io/library/postgres:17
             """;
 
     /** Prints the id of the database's container, on the machine that runs it. */
@@ -70,6 +74,18 @@ final class GuideCluster {
                 .as("bytes of the backup").asInt().isPositive();
         first.sh("osmia stack deploy -c /media/data.yml --wait data");
         clients = new Clients(site, machines);
+    }
+
+    /** Adds the README's example, and clients of its site. */
+    void deployReadmeExample() throws IOException, InterruptedException {
+        Machine first = machines.getFirst();
+        Files.writeString(site.dir.resolve("media/readme.yml"), new Guide(Path.of("../README.md")).yaml("An example"));
+        first.sh("openssl rand -hex 16 | osmia secret create db-password -; osmia stack deploy -c /media/readme.yml --wait readme");
+        Site.await("the README's site", () -> {
+            Files.writeString(site.dir.resolve("root.crt"), first.sh("osmia route ca"));
+            clients.assertAnswers("shop.localhost", "root.crt", machines);
+        });
+        clients.keepVisiting("shop.localhost", "root.crt");
     }
 
     void follow(String section) throws IOException, InterruptedException {
