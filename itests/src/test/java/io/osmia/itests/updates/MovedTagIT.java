@@ -43,7 +43,7 @@ class MovedTagIT {
             byte[] busybox = Files.readAllBytes(BusyboxRoot.archive(dir.resolve("root")));
             String up = "stack up --compose -p shop -f " + Files.writeString(dir.resolve("compose.yaml"), """
                     services:
-                      web: {image: "%s/app:latest", command: sleep 9999, stop_signal: KILL, network_mode: none}
+                      web: {image: "%s/app:latest", command: sleep 9999, stop_signal: KILL, network_mode: host}
                     """.formatted(registry.address()));
             String first = registry.images().push("app", busybox, "1");
             osmia.runs(up);
