@@ -41,9 +41,11 @@ final class Clients {
     void keepVisiting(String name, String rootCertificate) throws IOException {
         for (Machine machine : machines) {
             site.start(log(machine),
-                    "curl -s -m 10 --noproxy '*' --rate 2/s --http1.1 -H 'Connection: close' --cacert " + rootCertificate
+                    "curl -s -m 10 --noproxy '*' --rate 2/s --http1.1 -H 'Connection: close' --cacert "
+                            + rootCertificate
                             + " -w '%{stderr}%{http_code} %header{date} %{errormsg}\\n' --connect-to ::"
-                            + machine.publicAddress + ": 'https://" + name + "/[1-1000000]' 2>&1 >/dev/null" + WHOLE_LINES);
+                            + machine.publicAddress + ": 'https://" + name + "/[1-1000000]' 2>&1 >/dev/null"
+                            + WHOLE_LINES);
         }
     }
 
@@ -92,9 +94,11 @@ final class Clients {
         assertAnswers("shop.example.org", "media/acme.crt", machines);
     }
 
-    void assertAnswers(String name, String rootCertificate, List<Machine> machines) throws IOException, InterruptedException {
+    void assertAnswers(String name, String rootCertificate, List<Machine> machines)
+            throws IOException, InterruptedException {
         for (Machine machine : machines) {
-            site.sh("curl -fsS --fail-early -m 5 --noproxy '*' -H 'Connection: close' --http1.1 --cacert " + rootCertificate
+            site.sh("curl -fsS --fail-early -m 5 --noproxy '*' -H 'Connection: close' --http1.1 --cacert "
+                    + rootCertificate
                     + " --connect-to ::" + machine.publicAddress + ": 'https://" + name + "/[1-10]'");
         }
     }

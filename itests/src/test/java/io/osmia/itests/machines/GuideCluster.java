@@ -1,7 +1,6 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.harness.Prepared;
 import io.osmia.itests.manual.Transcript;
 import io.osmia.itests.volumes.PostgresImage;
@@ -80,7 +79,8 @@ final class GuideCluster {
     void deployReadmeExample() throws IOException, InterruptedException {
         Machine first = machines.getFirst();
         Files.writeString(site.dir.resolve("media/readme.yml"), new Guide(Path.of("../README.md")).yaml("An example"));
-        first.sh("openssl rand -hex 16 | osmia secret create db-password -; osmia stack deploy -c /media/readme.yml --wait readme");
+        first.sh(
+                "openssl rand -hex 16 | osmia secret create db-password -; osmia stack deploy -c /media/readme.yml --wait readme");
         Site.await("the README's site", () -> {
             Files.writeString(site.dir.resolve("root.crt"), first.sh("osmia route ca"));
             clients.assertAnswers("shop.localhost", "root.crt", machines);
