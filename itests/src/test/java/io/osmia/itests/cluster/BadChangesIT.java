@@ -153,13 +153,23 @@ class BadChangesIT {
     @ParameterizedTest
     @CsvSource({"docker, DockerController", "podman, PodmanController"})
     void aJarWithoutItsControllerIsRefusedAndNoRollbackLeadsToIt(String kind, String controller) throws IOException {
-        Path jar = copy(PluginJars.shipped("osmia-executor-" + kind + ".jar"));
-        try (FileSystem files = FileSystems.newFileSystem(jar)) {
-            Files.delete(files.getPath("io/osmia/executor", kind, "internal", controller + ".class"));
-        }
+        Path jar = without(PluginJars.shipped("osmia-executor-" + kind + ".jar"),
+                "io/osmia/executor/" + kind + "/internal/" + controller + ".class");
 
         assertThat(refused("plugin", "update", "--all", jar.toString())).contains("lacks the class", controller);
         assertThat(manager.cli("plugin", "rollback", "--dry-run", kind).out()).doesNotContain("9.0." + copies + " ");
+        assertUntouched();
+    }
+
+    @Test
+    void anEvaluatorThatCannotBeCreatedIsRefusedForThatAndNotForTheTasksThatNeedIt() throws IOException {
+        Path jar = without(PluginJars.shipped("osmia-constraint-node.jar"),
+                "io/osmia/constraint/node/NodeConstraints.class");
+
+        for (String flag : List.of("--all", "--dry-run", "--force")) {
+            assertThat(refused("plugin", "update", flag, jar.toString())).as(flag).contains("does not start")
+                    .doesNotContain("--force");
+        }
         assertUntouched();
     }
 
@@ -232,9 +242,8 @@ class BadChangesIT {
             out("plugin", "update", copy(Path.of(plugin.getFile())).toString());
             assertWorksOrIsAProblem(plugin);
             out("plugin", "remove", plugin.getName());
-            for (int round = Integer.getInteger("osmia.missing.classes", 3); round > 0; round--) {
-                Path jar = copy(Path.of(plugin.getFile()));
-                String missing = deleteAnyClass(jar, random);
+            for (String missing : someClasses(Path.of(plugin.getFile()), random)) {
+                Path jar = without(Path.of(plugin.getFile()), missing);
                 Result result = manager.cli("plugin", "update", "--all", jar.toString());
                 System.out.println("BadChangesIT: without " + missing + ", exit code " + result.code());
                 if (result.code() == 0) {
@@ -253,13 +262,20 @@ class BadChangesIT {
         return Files.write(dir.resolve("changed.jar"), PluginJars.withVersion(jar, "9.0." + ++copies));
     }
 
-    private static String deleteAnyClass(Path jar, Random random) throws IOException {
+    private static Path without(Path jar, String file) throws IOException {
+        Path copy = copy(jar);
+        try (FileSystem files = FileSystems.newFileSystem(copy)) {
+            Files.delete(files.getPath(file));
+        }
+        return copy;
+    }
+
+    private static List<String> someClasses(Path jar, Random random) throws IOException {
         try (FileSystem files = FileSystems.newFileSystem(jar); Stream<Path> all = Files.walk(files.getPath("/"))) {
             List<String> classes = all.map(Path::toString)
                     .filter(name -> name.endsWith(".class") && !name.endsWith("-info.class")).sorted().toList();
-            String chosen = classes.get(random.nextInt(classes.size()));
-            Files.delete(files.getPath(chosen));
-            return chosen;
+            int count = Math.min(classes.size(), Integer.getInteger("osmia.missing.classes", 3));
+            return random.ints(0, classes.size()).distinct().limit(count).mapToObj(classes::get).toList();
         }
     }
 

@@ -176,8 +176,7 @@ public final class BundleInstaller {
                         ? MissingClasses.objection(jar.file(), candidate).flatMap(BundleInstaller::definite)
                         : Optional.empty())
                 .or(() -> isNew && jar.hasChecks() ? check(candidate, objection) : Optional.empty())
-                .or(() -> trial.needsStart() ? unseen(candidate, _ -> trial.afterStart(candidate.getBundleId()))
-                        : Optional.empty())
+                .or(() -> trial.needsStart() ? tryBeside(jar, former, candidate, trial) : Optional.empty())
                 .or(() -> exchange(jar, former, candidate, trial));
         if (refusal.isPresent()) {
             uninstall(candidate);
@@ -278,6 +277,21 @@ public final class BundleInstaller {
                 .or(() -> objection.get().flatMap(BundleInstaller::definite)));
     }
 
+    /** A plugin that cannot be created fails the trial too, but the trial would blame the services that need it. */
+    private Optional<Failure> tryBeside(PluginJar jar, List<Bundle> former, Bundle candidate, ChangeTrial trial) {
+        return unseen(candidate, _ -> (hasToServe(jar, former) ? created(candidate) : Optional.<Failure>empty())
+                .or(() -> trial.afterStart(candidate.getBundleId())));
+    }
+
+    /**
+     * Whether the jar replaces a plugin that serves. Any other may lack a setting that can only be given after its installation, or a
+     * secret that workers never get.
+     */
+    private boolean hasToServe(PluginJar jar, List<Bundle> former) {
+        return !jar.shipped()
+                && former.stream().anyMatch(bundle -> bundle.getState() == Bundle.ACTIVE && created(bundle).isEmpty());
+    }
+
     /** Runs a test between a start and a stop of the bundle, whose plugins other bundles do not see meanwhile. */
     private Optional<Failure> unseen(Bundle candidate, Function<InstallChecks, Optional<Failure>> test) {
         try (InstallChecks checks = new InstallChecks(context, candidate)) {
@@ -297,8 +311,7 @@ public final class BundleInstaller {
             return named("it does not start: ", startOnce(candidate)); // the next start of the node is without it
         }
         List<Bundle> running = former.stream().filter(b -> b.getState() == Bundle.ACTIVE).toList();
-        // A plugin may lack a setting that can only be given after its installation, or a secret that workers never get.
-        boolean served = !jar.shipped() && running.stream().anyMatch(bundle -> created(bundle).isEmpty());
+        boolean served = hasToServe(jar, running);
         Supplier<Optional<Failure>> start =
                 () -> starting(candidate).or(() -> served ? created(candidate) : Optional.empty());
         return handsOver ? stopFirst(jar, running, candidate, start, () -> {}, trial)
