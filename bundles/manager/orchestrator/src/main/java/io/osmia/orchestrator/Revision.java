@@ -82,7 +82,6 @@ public final class Revision {
                 || (Rebalance.isUnderWay(service) && hasRunItsImage(view, service))) {
             return false;
         }
-        boolean unfinished = state == UpdateState.UPDATING || state == UpdateState.PAUSED;
         Map<Boolean, List<Task>> byDirty = view.find(Table.TASKS, By.service(service.getId())).stream()
                 .collect(Collectors.partitioningBy(
                         task -> check.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()))));
@@ -91,10 +90,14 @@ public final class Revision {
                 .anyMatch(task -> STARTED.contains(task.getStatus().getState()) && !TaskStates.isStarting(task))) {
             return false;
         }
+        List<Task> outdated = byDirty.getOrDefault(true, List.of());
+        // An update has no status until the leader begins it.
+        boolean due = !service.hasUpdateStatus() && outdated.stream().anyMatch(TaskFacts::isAlive);
+        boolean unfinished = due || state == UpdateState.UPDATING || state == UpdateState.PAUSED;
         // After a completed update, ended tasks are mere history if the new ones may have run and been stopped too.
         boolean unstarted = state != UpdateState.ROLLBACK_COMPLETED && !own.isEmpty()
                 && own.stream().noneMatch(Revision::mayHaveRun);
-        return own.stream().anyMatch(Dependencies::isHeld) || byDirty.getOrDefault(true, List.of()).stream()
+        return own.stream().anyMatch(Dependencies::isHeld) || outdated.stream()
                 .anyMatch(task -> TaskFacts.isRunning(task) || (unfinished && Rejections.byNode(task))
                         || ((unfinished || unstarted) && mayHaveRun(task)));
     }
