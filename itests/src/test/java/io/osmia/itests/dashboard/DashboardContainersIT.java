@@ -32,8 +32,9 @@ class DashboardContainersIT {
                     engine.image(), "sh", "-c", "echo row >/data/table; exec sleep 1000");
             DockerHost.of(node).sh("docker run -d --name cache -m 64m " + engine.image() + " sleep 1000");
 
-            assertThat(browser.open(Links.of(node)).click("Containers").await("cache", "64 MiB").picture("containers")
-                    .text())
+            // The entries of the menu depend on the role, so they move when the session is known.
+            browser.open(Links.of(node)).await("administrator · operator");
+            assertThat(browser.click("Containers").await("cache", "64 MiB").picture("containers").text())
                     .doesNotContain("db.1");
             browser.click("m1").await("Memory reserved\n64 MiB", "cache").click("Remove").confirm("Remove")
                     .await("Memory reserved\n0 B").awaitGone("cache");
