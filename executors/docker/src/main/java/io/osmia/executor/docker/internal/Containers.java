@@ -102,15 +102,19 @@ final class Containers {
      */
     TaskExit exit(Container ended, boolean away) throws EngineException, InterruptedException {
         TaskExit exit = settled(ended).exit();
-        boolean withEngine =
-                exit.message().isEmpty() && (ended.exitCode() == 0 ? hasRestartedSince(ended, away) : away);
+        boolean withEngine = exit.message().isEmpty() && (ended.exitCode() == 0 ? hasRestartedSince(ended, away)
+                : away && !hasLiveRestore(engine.get("/info", "tell its settings")));
         return withEngine ? new TaskExit(exit.code(), TaskExit.ENGINE_STOPPED, exit.at(), true) : exit;
     }
 
     private boolean hasRestartedSince(Container ended, boolean away) throws EngineException, InterruptedException {
         JsonNode info = engine.getOnNewConnection("/info", "tell its time");
-        return !info.path("LiveRestoreEnabled").asBoolean(true) && !sawEnd(ended, info)
+        return !hasLiveRestore(info) && !sawEnd(ended, info)
                 && (away || engine.count(pastEvents(info), "tell its events") < KEPT_EVENTS);
+    }
+
+    private static boolean hasLiveRestore(JsonNode info) {
+        return info.path("LiveRestoreEnabled").asBoolean(true);
     }
 
     /**

@@ -394,6 +394,26 @@ class DockerExecutorIT {
     }
 
     @Test
+    void withLiveRestoreAFailureDuringARestartOfTheEngineIsTheTasksOwn() throws Exception {
+        ExecutorTask task = Tasks.shell("trap 'exit 9' TERM; echo ready; sleep 100 & wait");
+        TaskController controller = started(task);
+        ProcessHandle process = ProcessHandle.of(controller.status().pid().orElseThrow()).orElseThrow();
+        CompletableFuture<TaskExit> awaited = InParallel.call(controller::await);
+        Awaitility.await().atMost(Duration.ofSeconds(60))
+                .until(() -> output(task, OutputRequest.ALL).contains("1:ready"));
+
+        engine.stop();
+        Awaitility.await().until(() -> !executor.describe().available());
+        process.destroy();
+        Awaitility.await().until(() -> !process.isAlive());
+        engine.run();
+
+        TaskExit exit = awaited.get(60, TimeUnit.SECONDS);
+        assertThat(exit).isEqualTo(new TaskExit(OptionalInt.of(9), "", exit.at(), false));
+        controller.remove();
+    }
+
+    @Test
     void anEndThatNobodySawHasNoCode() throws Exception {
         ExecutorTask seen = Tasks.shell("exit 255");
         assertThat(started(seen).await().code()).hasValue(255);
