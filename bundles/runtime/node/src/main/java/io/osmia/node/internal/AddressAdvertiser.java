@@ -52,6 +52,9 @@ final class AddressAdvertiser implements RaftGroupJoin.Applicant, AutoCloseable 
 
     /** The listeners accept connections. */
     synchronized void bound(Endpoints endpoints) {
+        if (closed) {
+            return;
+        }
         stop();
         address = HostPort.parse(endpoints.remoteAddress());
         address = address.withHost(host());

@@ -82,8 +82,11 @@ final class ManagerRuntime implements AutoCloseable {
     }
 
     private void listen(Consumer<NodeEvent> events) {
-        roles.follow(
-                Endpoints.class, endpoints -> events.accept(new NodeEvent.Bound(number, endpoints)));
+        // The listeners already answer, so the address cannot wait for the node's thread, which may be starting the leader's services.
+        roles.follow(Endpoints.class, endpoints -> {
+            address.bound(endpoints);
+            events.accept(new NodeEvent.Bound(number));
+        });
         raft.onFatal(why -> events.accept(new NodeEvent.Failed(why)));
         raft.onRemoved(() -> events.accept(new NodeEvent.Removed(number)));
         raft.onLeadership(term -> events.accept(new NodeEvent.Led(number, term)));
@@ -102,11 +105,6 @@ final class ManagerRuntime implements AutoCloseable {
 
     boolean is(int life) {
         return number == life;
-    }
-
-    /** The listeners are bound: tells the other managers this address. */
-    void bound(Endpoints endpoints) {
-        address.bound(endpoints);
     }
 
     /**

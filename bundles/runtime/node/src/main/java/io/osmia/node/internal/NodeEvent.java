@@ -1,6 +1,5 @@
 package io.osmia.node.internal;
 
-import io.osmia.transport.Endpoints;
 import io.osmia.wire.swarmkit.SessionMessage;
 import java.util.OptionalLong;
 
@@ -14,7 +13,7 @@ sealed interface NodeEvent {
     record Led(int life, OptionalLong term) implements NodeEvent {}
 
     /** The listeners are bound. */
-    record Bound(int life, Endpoints endpoints) implements NodeEvent {}
+    record Bound(int life) implements NodeEvent {}
 
     /** This manager was removed from the raft group. */
     record Removed(int life) implements NodeEvent {}

@@ -165,10 +165,7 @@ final class NodeLoop implements AutoCloseable {
                     return;
                 }
                 case NodeEvent.Led(var life, var term) when isCurrent(life) -> current().led(term, this::found);
-                case NodeEvent.Bound(var life, var endpoints) when isCurrent(life) -> {
-                    current().bound(endpoints);
-                    notice.serves();
-                }
+                case NodeEvent.Bound(var life) when isCurrent(life) -> notice.serves();
                 case NodeEvent.Removed(var life) when isCurrent(life) -> removed();
                 case NodeEvent.Certified() -> certified();
                 case NodeEvent.Told(var message) -> {
