@@ -51,7 +51,8 @@ export function Frame({ section, summary, children }) {
   }, []);
   const current = section === 'deploy' ? 'stacks' : section === 'tasks' ? 'services' : section;
   const closed = [...(user?.teams ? CLOSED_TO_TEAMS : []), ...(user?.role === 'operator' ? [] : FOR_OPERATORS)];
-  const titles = SECTIONS.flat().filter((title) => !closed.includes(title));
+  // The entries depend on the user. Shown any earlier, they would move under the pointer.
+  const titles = user ? SECTIONS.flat().filter((title) => !closed.includes(title)) : [];
   const lost = state === 'lost';
   return html`
     <div class="frame ${lost ? 'stale' : ''}">

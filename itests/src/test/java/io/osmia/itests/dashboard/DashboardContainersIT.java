@@ -32,9 +32,8 @@ class DashboardContainersIT {
                     engine.image(), "sh", "-c", "echo row >/data/table; exec sleep 1000");
             DockerHost.of(node).sh("docker run -d --name cache -m 64m " + engine.image() + " sleep 1000");
 
-            // The entries of the menu depend on the role, so they move when the session is known.
-            browser.open(Links.of(node)).await("administrator · operator");
-            assertThat(browser.click("Containers").await("cache", "64 MiB").picture("containers").text())
+            assertThat(browser.open(Links.of(node)).click("Containers").await("cache", "64 MiB").picture("containers")
+                    .text())
                     .doesNotContain("db.1");
             browser.click("m1").await("Memory reserved\n64 MiB", "cache").click("Remove").confirm("Remove")
                     .await("Memory reserved\n0 B").awaitGone("cache");
