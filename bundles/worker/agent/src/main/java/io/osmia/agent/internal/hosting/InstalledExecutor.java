@@ -93,8 +93,17 @@ public final class InstalledExecutor {
 
     /** The description of the executor, at most {@link #FRESH} old; empty when the executor cannot describe itself. */
     public Optional<ExecutorDescription> describe() {
+        return describe(FRESH);
+    }
+
+    /** Like {@link #describe()}, but asks the executor however recent its last answer is. */
+    public Optional<ExecutorDescription> describeNow() {
+        return describe(0);
+    }
+
+    private Optional<ExecutorDescription> describe(long maxAgeNanos) {
         synchronized (this) {
-            boolean fresh = described != null && RunningTime.nanos() - describedAt < FRESH;
+            boolean fresh = described != null && RunningTime.nanos() - describedAt < maxAgeNanos;
             if (fresh || describing || !lost.isEmpty()) {
                 return Optional.ofNullable(described);
             }

@@ -95,7 +95,8 @@ final class ExecutorTrial implements PluginTrials.Trial {
     /** The reasons, by the first task of each refused group. */
     private Map<Task, String> refusals(InstalledExecutor executor, Collection<List<Task>> groups)
             throws InterruptedException {
-        ExecutorDescription description = executor.describe().orElse(null);
+        // With a cached description of the former executor, the candidate would be blamed for an engine that has just stopped.
+        ExecutorDescription description = executor.describeNow().orElse(null);
         if (description == null || !description.available()) {
             return all(groups, description == null ? "its executor cannot describe itself" : description.message());
         }

@@ -1,7 +1,9 @@
 package io.osmia.agent.internal.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +30,17 @@ class InstalledExecutorTest {
             assertThat(installed.trouble()).isEmpty();
         }
         assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void describeNowSeesAnEngineThatHasJustStopped() {
+        AtomicBoolean available = new AtomicBoolean(true);
+        Executor executor = (Executor) Proxy.newProxyInstance(Executor.class.getClassLoader(),
+                new Class<?>[] {Executor.class}, (_, _, _) -> DescribedExecutor.description("docker", available.get()));
+        InstalledExecutor changing = new InstalledExecutor(executor, 1);
+        assertThat(changing.describe().orElseThrow().available()).isTrue();
+        available.set(false);
+        assertThat(changing.describeNow().orElseThrow().available()).isFalse();
     }
 
     @Test
