@@ -409,7 +409,10 @@ class DockerExecutorIT {
         engine.run();
 
         TaskExit exit = awaited.get(60, TimeUnit.SECONDS);
-        assertThat(exit).isEqualTo(new TaskExit(OptionalInt.of(9), "", exit.at(), false));
+        // Docker 20.10 keeps the code of a container that ended while it was down; Docker 28 loses it.
+        boolean codeKept = engine.get("/containers/" + task.name() + "/json").contains("\"ExitCode\":9,");
+        assertThat(exit).isEqualTo(codeKept ? new TaskExit(OptionalInt.of(9), "", exit.at(), false)
+                : new TaskExit(OptionalInt.empty(), "exit status unknown", exit.at(), false));
         controller.remove();
     }
 
