@@ -54,7 +54,7 @@ class GitUpgradeIT {
     void commitsAreDeployedOnceAndVariablesKeepTheirValues() throws Exception {
         git = new GitServer(dir.resolve("git"));
         cluster = Cluster.inJvm(dir);
-        Node old = cluster.add("old").inJvm(false).of(Release.last().launcher()).start();
+        Node old = cluster.add("old").inJvm(false).of(Release.named("1.1.0").launcher()).start();
         Node upgraded = cluster.joinManager("new");
         osmia = new Operator(upgraded);
         client = OsmiaClient.over(upgraded.channel()).linearizable().retryingFor(Node.SOON);
@@ -82,7 +82,7 @@ class GitUpgradeIT {
         cluster = Cluster.inJvm(dir);
         osmia = new Operator(cluster.found("m1"));
         client = OsmiaClient.over(osmia.manager().channel());
-        Path released = Release.last().home().resolve("plugins/osmia-addon-git.jar");
+        Path released = Release.named("1.1.0").home().resolve("plugins/osmia-addon-git.jar");
         cluster.awaitAllReady();
         osmia.runs("plugin update --all "
                 + Files.write(dir.resolve("git.jar"), PluginJars.withVersion(released, "9.0.0")));

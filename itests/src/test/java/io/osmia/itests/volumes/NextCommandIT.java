@@ -80,7 +80,7 @@ class NextCommandIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.0.0", "1.1.0"})
+    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0"})
     void theCommandsOfADayEndAlikeBeforeAndAfterTheUpgrade(Release release) throws Throwable {
         boolean hasGit = Files.exists(release.home().resolve("doc/git.md"));
         start(release);
@@ -110,7 +110,7 @@ class NextCommandIT {
         hosts.useRepository(dir);
     }
 
-    /** The manual of 1.0.0 has no Compose file, so that of 1.1.0 serves for both. */
+    /** The manual of 1.0.0 has no Compose file, so that of 1.1.0 serves for all. */
     private void deployByHand(Release release) throws Exception {
         write("shop/compose.yaml", example(Release.named("1.1.0"), "compose.md"));
         run("shop", page("first") + UP, 0, "shop_db", "shop_web");
