@@ -15,4 +15,9 @@ public interface Channels {
      * @param serverName {@link Credentials#MANAGER_NAME} or {@link Credentials#CA_NAME}
      */
     ManagedChannel open(String address, String serverName);
+
+    /** Like {@link #open}, for calls without heartbeats of their own: the connection is pinged, and replaced if it is dead (rule 8.11.1). */
+    default ManagedChannel openWatched(String address, String serverName) {
+        return open(address, serverName);
+    }
 }

@@ -4,20 +4,21 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
-import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.osmia.client.connect.NotReachableException.Reason;
 import io.osmia.text.HostPort;
 import io.osmia.transport.OptionalAlpn;
+import io.osmia.transport.liveness.ConnectionUse;
+import io.osmia.transport.liveness.WatchedSockets;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -27,9 +28,6 @@ final class RemoteConnector {
 
     /** The name that every manager's certificate has. */
     private static final String MANAGER = "swarm-manager";
-
-    /** Pings find a manager whose machine has gone while a stream is silent. Managers refuse much shorter periods. */
-    private static final int KEEP_ALIVE_SECONDS = 15;
 
     private final Dialer dialer;
 
@@ -42,11 +40,10 @@ final class RemoteConnector {
             return connectToAny(several(place.address()), place.certificates(),
                     context(NodeIdentity.read(place.certificates())));
         }
-        NettyChannelBuilder builder = secured(
-                NettyChannelBuilder.forAddress(address(place.address())),
-                context(NodeIdentity.read(place.certificates())));
+        InetSocketAddress manager = address(place.address());
+        SslContext tls = context(NodeIdentity.read(place.certificates()));
         long start = System.nanoTime();
-        Optional<ManagedChannel> channel = dialer.dial(builder);
+        Optional<Channel> channel = connectToOne(manager, tls);
         if (channel.isEmpty() && System.nanoTime() - start >= Dialer.CONNECT_BOUND.toNanos()) {
             throw new NotReachableException("no answer from " + place.address() + " within "
                     + Dialer.CONNECT_BOUND.toSeconds()
@@ -65,7 +62,7 @@ final class RemoteConnector {
             }
         }
         SslContext tls = context(SslContextBuilder.forClient().trustManager(NodeIdentity.certificates(root)));
-        return dialer.dial(secured(NettyChannelBuilder.forAddress(address(address)), tls))
+        return connectToOne(address(address), tls)
                 .orElseThrow(() -> new NotReachableException(
                         "no manager at " + address + " has a certificate of the root in " + root
                                 + "; see whether it runs, and whether the root was rotated"));
@@ -87,11 +84,7 @@ final class RemoteConnector {
 
     private Channel connectToAny(List<HostPort> managers, Path certificates, SslContext tls) {
         // gRPC resolves the names at each connection, so an unknown name only makes its manager unavailable.
-        List<ManagedChannel> channels = managers.stream()
-                .map(manager -> dialer.open(secured(NettyChannelBuilder.forAddress(manager.host(), manager.port()), tls)
-                        .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                        .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)))
-                .toList();
+        List<ManagedChannel> channels = managers.stream().map(manager -> openOneOfSeveral(manager, tls)).toList();
         for (int i = 0; i < channels.size(); i++) {
             if (Dialer.becomesReady(channels.get(i))) {
                 return new FailoverChannel(channels, i);
@@ -100,8 +93,23 @@ final class RemoteConnector {
         throw noManager(managers.stream().map(HostPort::toString).collect(Collectors.joining(" or ")), certificates);
     }
 
-    private static NettyChannelBuilder secured(NettyChannelBuilder builder, SslContext tls) {
-        return builder.channelType(NioSocketChannel.class).overrideAuthority(MANAGER).sslContext(tls);
+    private ManagedChannel openOneOfSeveral(HostPort manager, SslContext tls) {
+        WatchedSockets sockets = new WatchedSockets(ConnectionUse.CLIENT_OF_SEVERAL);
+        return sockets.usedBy(
+                dialer.open(secured(NettyChannelBuilder.forAddress(manager.host(), manager.port()), sockets, tls)));
+    }
+
+    /** With a single manager too, the {@link FailoverChannel} connects again as soon as a call has failed. */
+    private Optional<Channel> connectToOne(InetSocketAddress manager, SslContext tls) {
+        WatchedSockets sockets = new WatchedSockets(ConnectionUse.CLIENT_OF_ONE);
+        return dialer.dial(secured(NettyChannelBuilder.forAddress(manager), sockets, tls))
+                .map(channel -> new FailoverChannel(List.of(sockets.usedBy(channel)), 0));
+    }
+
+    /** The limit for connecting keeps TCP's pauses between its attempts short. */
+    private static NettyChannelBuilder secured(NettyChannelBuilder builder, WatchedSockets sockets, SslContext tls) {
+        return builder.channelFactory(sockets).overrideAuthority(MANAGER).sslContext(tls)
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Dialer.CONNECT_BOUND.toMillis());
     }
 
     private static NotReachableException noManager(String address, Path certificates) {

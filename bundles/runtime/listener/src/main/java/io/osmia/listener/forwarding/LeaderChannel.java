@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderChannel implements AutoCloseable {
 
     private static final long LAST_WORDS_SECONDS = 1;
+    private static final long LONGEST_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private @Nullable ManagedChannel channel; // guarded by this
     private String address = ""; // guarded by this
@@ -24,6 +25,7 @@ final class LeaderChannel implements AutoCloseable {
     private final List<ManagedChannel> outdated = new ArrayList<>();
 
     private boolean closed; // guarded by this
+    private long backoffEndedAt = System.nanoTime(); // guarded by this
 
     /** Null after {@link #close}, for calls that were still waiting for a leader. */
     synchronized @Nullable ManagedChannel to(String leader, Channels channels) {
@@ -32,10 +34,19 @@ final class LeaderChannel implements AutoCloseable {
             return open;
         }
         retire();
-        open = channels.open(leader, Credentials.MANAGER_NAME);
+        open = channels.openWatched(leader, Credentials.MANAGER_NAME);
         channel = open;
         address = leader;
         return open;
+    }
+
+    /** After a long outage gRPC would wait up to two minutes before it connects again. */
+    synchronized void shortenBackoff() {
+        long now = System.nanoTime();
+        if (channel != null && now - backoffEndedAt >= LONGEST_BACKOFF_NANOS) {
+            backoffEndedAt = now;
+            channel.resetConnectBackoff();
+        }
     }
 
     /** Closes the connection unless it leads to this leader. */

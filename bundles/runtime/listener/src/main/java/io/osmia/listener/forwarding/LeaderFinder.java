@@ -185,7 +185,7 @@ public final class LeaderFinder implements AutoCloseable {
                 .filter(tried -> tried.leader().nodeId().equals(leader.get().nodeId()))
                 .filter(tried -> nanoTime.getAsLong() - tried.again() < 0)
                 .isPresent();
-        return tooEarly ? Optional.empty() : there(leader.get(), method, unreachable.isPresent());
+        return tooEarly ? Optional.empty() : there(leader.get(), method);
     }
 
     /**
@@ -204,7 +204,7 @@ public final class LeaderFinder implements AutoCloseable {
         return Optional.of(new Nobody(status));
     }
 
-    private Optional<Target> there(Member leader, MethodDescriptor<?, ?> method, boolean again) {
+    private Optional<Target> there(Member leader, MethodDescriptor<?, ?> method) {
         Optional<Channels> channels = services.channels();
         if (channels.isEmpty() || leader.address().isEmpty()) {
             return Optional.empty();
@@ -213,8 +213,8 @@ public final class LeaderFinder implements AutoCloseable {
         if (open == null) {
             return Optional.empty();
         }
-        if (again) {
-            open.resetConnectBackoff();
+        if (open.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+            channel.shortenBackoff();
         }
         // A refusal would cost the agent its connection, just before the next leader is elected.
         boolean waits = method.getFullMethodName().equals(DispatcherGrpc.getSessionMethod().getFullMethodName())

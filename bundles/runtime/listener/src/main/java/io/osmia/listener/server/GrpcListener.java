@@ -9,10 +9,13 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.osmia.listener.calls.RequestMemory;
 import io.osmia.transport.Handshakes;
+import io.osmia.transport.liveness.TcpKeepalive;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +83,10 @@ public final class GrpcListener {
                 .handshakeTimeout(Handshakes.SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
+        if (address instanceof InetSocketAddress) {
+            TcpKeepalive.ACCEPTED
+                    .forEachOption((option, value) -> builder.withChildOption(NioChannelOption.of(option), value));
+        }
         CallThreads threads = new CallThreads();
         return start(
                 builder.addTransportFilter(callers).directExecutor().callExecutor(threads),

@@ -1,13 +1,16 @@
 package io.osmia.ca.internal.client;
 
+import com.google.common.base.Suppliers;
 import com.google.common.net.HostAndPort;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.InternalNettyChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -19,13 +22,16 @@ import io.osmia.roles.Credentials;
 import io.osmia.transport.NodeArrival;
 import io.osmia.transport.OptionalAlpn;
 import io.osmia.transport.TlsRules;
+import io.osmia.transport.liveness.ConnectionUse;
+import io.osmia.transport.liveness.TcpKeepalive;
+import io.osmia.transport.liveness.WatchedSockets;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -41,14 +47,15 @@ public final class TlsChannels implements Channels {
      */
     private static final int WINDOW = 1 << 20;
 
-    /** A silent connection gets a ping after this time, because some firewalls drop it after four minutes. */
-    private static final int PING_MINUTES = 3;
-
     private static final int DIAL_MILLIS = (int) Duration.ofSeconds(5).toMillis();
 
-    private final SslContext context;
+    private final Supplier<SslContext> context;
 
     public TlsChannels(SslContext context) {
+        this(() -> context);
+    }
+
+    private TlsChannels(Supplier<SslContext> context) {
         this.context = context;
     }
 
@@ -66,9 +73,7 @@ public final class TlsChannels implements Channels {
 
     /** Like {@link #mutual}, but initialized when the first channel is opened, which makes the node start faster. */
     public static Channels lazy(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
-        AtomicReference<@Nullable TlsChannels> made = new AtomicReference<>();
-        return (address, serverName) -> made.updateAndGet(before -> before == null ? mutual(keys, trust) : before)
-                .open(address, serverName);
+        return new TlsChannels(Suppliers.memoize(() -> context(client -> client.keyManager(keys).trustManager(trust))));
     }
 
     /** Both ends present a certificate, and each must be of this cluster. */
@@ -104,29 +109,40 @@ public final class TlsChannels implements Channels {
                 .build();
     }
 
+    @Override
+    public ManagedChannel open(String address, String serverName) {
+        return builder(address, serverName).build();
+    }
+
+    @Override
+    public ManagedChannel openWatched(String address, String serverName) {
+        WatchedSockets sockets = new WatchedSockets(ConnectionUse.FORWARDING);
+        return sockets.usedBy(builder(address, serverName).channelFactory(sockets).build());
+    }
+
     /**
      * The overridden authority has no port, so the JDK cannot resume a TLS session. A resumed session would present the
      * former certificate.
      */
-    @Override
-    public ManagedChannel open(String address, String serverName) {
+    private NettyChannelBuilder builder(String address, String serverName) {
         InetSocketAddress target = socketAddress(address);
         Metadata headers = new Metadata();
         if (target.getAddress() instanceof Inet4Address host) {
             headers.put(NodeArrival.DIALED, host.getHostAddress() + ":" + target.getPort());
         }
-        return NettyChannelBuilder.forAddress(target)
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(target);
+        // In an embedding program that has Netty's native transport, gRPC would choose that one.
+        InternalNettyChannelBuilder.useNioTransport(builder);
+        TcpKeepalive.DIALED.forEachOption((option, value) -> builder.withOption(NioChannelOption.of(option), value));
+        return builder
                 .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .overrideAuthority(serverName)
-                .sslContext(context)
+                .sslContext(context.get())
                 .flowControlWindow(WINDOW)
-                .keepAliveTime(PING_MINUTES, TimeUnit.MINUTES)
-                .keepAliveWithoutCalls(true)
                 .idleTimeout(Long.MAX_VALUE, TimeUnit.DAYS)
                 .offloadExecutor(Runnable::run) // the steps of a handshake are shorter than a change of threads
                 .maxInboundMessageSize(Integer.MAX_VALUE)
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, DIAL_MILLIS)
-                .build();
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, DIAL_MILLIS);
     }
 
     /** Parses {@code host:port} or {@code [v6]:port}. A host name is resolved again for each channel. */

@@ -151,6 +151,7 @@ public final class SpareConnections implements AutoCloseable {
     private synchronized void probed(Spare spare, Status end) {
         idle.replace(spare, State.ANSWERED);
         if (end.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            recent.remove(spare.channel()); // a session may be using it, and would get it again
             closeIf(spare::equals);
         }
     }

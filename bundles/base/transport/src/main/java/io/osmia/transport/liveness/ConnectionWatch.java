@@ -1,0 +1,152 @@
+package io.osmia.transport.liveness;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pings a silent connection, and closes it if the server answers on a new one but not on this one (rule 8.11.1). A slow server answers on
+ * neither, so it gets no further TLS handshake. Call all methods on the connection's event loop.
+ */
+public final class ConnectionWatch {
+
+    /** A ping waits behind the data before it. With one after so many bytes, the answers keep coming during a slow upload. */
+    public static final int BYTES_PER_PING = 32 << 10;
+
+    private static final Duration QUIET = Duration.ofSeconds(2);
+    private static final Duration PING_TIMEOUT = Duration.ofMillis(1_500);
+    private static final Duration PROBE_PAUSE = Duration.ofMillis(500);
+    private static final int PROBE_MILLIS = 3_000;
+
+    /** The watched connection. Its methods are called on its event loop. */
+    public interface Connection {
+
+        /** Sends something that the server has to answer. */
+        void ping();
+
+        /** Gives later calls a new connection, if that is possible while this one is open. */
+        void bypass();
+
+        /** Closes the socket at once, and drops the data that it has not delivered. */
+        void abort();
+    }
+
+    private final Connection connection;
+    private final SocketAddress server;
+    private final ConnectionUse use;
+    private final ScheduledExecutorService loop;
+
+    private long lastRead = System.nanoTime();
+    private boolean awaitsAnswer;
+    private long bytesSincePing;
+    private boolean stopped;
+    private @Nullable Future<?> step;
+
+    public ConnectionWatch(Connection connection, SocketAddress server, ConnectionUse use,
+            ScheduledExecutorService loop) {
+        this.connection = connection;
+        this.server = server;
+        this.use = use;
+        this.loop = loop;
+        after(QUIET, this::pingIfQuiet);
+    }
+
+    /** Any data from the server count as an answer. */
+    public void received() {
+        lastRead = System.nanoTime();
+        if (awaitsAnswer) {
+            awaitsAnswer = false;
+            after(QUIET, this::pingIfQuiet);
+        }
+    }
+
+    public void written(int bytes) {
+        bytesSincePing += bytes;
+    }
+
+    /** Call it only between two frames, since it may send a ping. */
+    public void beforeFlush() {
+        if (bytesSincePing >= BYTES_PER_PING) {
+            bytesSincePing = 0;
+            connection.ping();
+        }
+    }
+
+    public void stop() {
+        stopped = true;
+        cancelStep();
+    }
+
+    private void pingIfQuiet() {
+        Duration left = QUIET.minus(silence());
+        if (left.isPositive()) {
+            after(left, this::pingIfQuiet);
+            return;
+        }
+        awaitsAnswer = true;
+        after(PING_TIMEOUT, this::probe);
+        connection.ping();
+    }
+
+    private void probe() {
+        long readBefore = lastRead;
+        // A virtual thread could wait behind those that hang on a disk.
+        Executor thread = Thread.ofPlatform().daemon().name("connection-probe")::start;
+        CompletableFuture.supplyAsync(this::answersOnNewConnection, thread).thenAcceptAsync(answers -> {
+            if (lastRead == readBefore && !stopped) {
+                probed(answers);
+            }
+        }, loop);
+    }
+
+    private void probed(boolean answers) {
+        if (answers) {
+            after(use.graceAfter(silence()), connection::abort);
+            connection.bypass();
+        } else if (silence().compareTo(use.longestOutage()) >= 0) {
+            connection.abort();
+        } else {
+            after(PROBE_PAUSE, this::probe);
+        }
+    }
+
+    /** The kernel accepts a connection for a frozen process too, but only the process closes one that its client has ended. */
+    private boolean answersOnNewConnection() {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(server, PROBE_MILLIS);
+            socket.setSoTimeout(PROBE_MILLIS);
+            socket.shutdownOutput();
+            socket.getInputStream().read();
+            return true;
+        } catch (ConnectException refused) {
+            return true; // the machine is there, and the process has gone
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
+    private Duration silence() {
+        return Duration.ofNanos(System.nanoTime() - lastRead);
+    }
+
+    /** Replaces the pending step. */
+    private void after(Duration delay, Runnable next) {
+        cancelStep();
+        step = loop.schedule(next, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void cancelStep() {
+        if (step != null) {
+            step.cancel(false);
+        }
+    }
+}
