@@ -1,6 +1,8 @@
 package io.osmia.roles;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** The managers of the cluster as raft sees them. */
@@ -20,6 +22,16 @@ public interface Membership {
         return List.of();
     }
 
+    /** Whether the leader has had entries for some time, and has committed none (rule 8.6.6). */
+    default boolean isLeaderStalled() {
+        return false;
+    }
+
+    /** On the leader, by node id: the managers that are receiving its snapshot, and those that receive its log in order to join. */
+    default Map<String, CatchUp> catchUps() {
+        return Map.of();
+    }
+
     /** The leader, as far as this manager knows. */
     default Optional<Member> leader() {
         return members().stream().filter(Member::leader).findFirst();
@@ -35,4 +47,28 @@ public interface Membership {
      */
     record Member(
             long raftId, String nodeId, String address, String raftAddress, boolean leader, boolean reachable) {}
+
+    /** The progress of a manager that lacks a part of the state. */
+    sealed interface CatchUp {
+
+        /** For messages, after "has received". */
+        String text();
+
+        record Snapshot(long receivedBytes, long bytes) implements CatchUp {
+            private static final double MIB = 1 << 20;
+
+            @Override
+            public String text() {
+                return String.format(Locale.ROOT, "%.1f of %.1f MiB of the leader's snapshot", receivedBytes / MIB,
+                        bytes / MIB);
+            }
+        }
+
+        record Log(long receivedIndex, long committedIndex) implements CatchUp {
+            @Override
+            public String text() {
+                return "the leader's log up to entry " + receivedIndex + " of " + committedIndex;
+            }
+        }
+    }
 }

@@ -2,6 +2,7 @@ package io.osmia.raft.node;
 
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.StateCopy;
+import io.osmia.raft.StateException;
 import io.osmia.raft.internal.lifecycle.ManagedLog;
 import io.osmia.raft.internal.lifecycle.Notifier;
 import io.osmia.raft.internal.lifecycle.RatisLifecycle;
@@ -28,6 +29,7 @@ import io.osmia.wire.osmia.StateCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -74,10 +76,10 @@ public final class RaftNode
         this.announcing = new AddressAnnouncer(this::hasAddressesToStore, () -> changes.add(self()), ANNOUNCE_EVERY);
     }
 
-    /** A manager can lead before its listener is bound, and then does not know its own address yet. */
+    /** A manager can lead before its listener is bound, and then does not know its own address yet. A slow join goes first. */
     private boolean hasAddressesToStore() {
         return log.leads() && !log.alone() && !HostPort.parse(address).isWildcard()
-                && (!members.announced() || members.hasWildcards());
+                && (!members.announced() || members.hasWildcards()) && catchUps().isEmpty();
     }
 
     /**
@@ -253,6 +255,16 @@ public final class RaftNode
     @Override
     public List<Member> unreached() {
         return members.unreached();
+    }
+
+    @Override
+    public boolean isLeaderStalled() {
+        return log.server() instanceof RatisServer server && server.isLeaderStalled();
+    }
+
+    @Override
+    public Map<String, CatchUp> catchUps() {
+        return log.server() instanceof RatisServer server ? server.catchUps() : Map.of();
     }
 
     private Member self() {

@@ -11,11 +11,13 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.util.JvmPauseMonitor;
 import org.apache.ratis.util.Timestamp;
 
 /**
- * The private fields of Ratis that this bundle reads by reflection, because Ratis has no interface for them. A test fails when
+ * The private fields of Ratis that this bundle uses by reflection, because Ratis has no interface for them. A test fails when
  * another version of Ratis renames one or changes its type.
  */
 public enum RatisField {
@@ -46,6 +48,10 @@ public enum RatisField {
     FOLLOWER_REQUESTS("server.impl.FollowerState", "outstandingOp", AtomicInteger.class),
     FOLLOWER_LAST_REQUEST("server.impl.FollowerState", "lastRpcTime", Timestamp.class),
 
+    // Needed to watch the connections that Ratis dials, and to use them: see RaftEventLoops and RatisChannels.
+    DIALING_THREADS("grpc.server.GrpcServicesImpl$Builder", "clientWorkers", EventLoopGroup.class),
+    CHANNEL("grpc.server.GrpcServerProtocolClient", "channel", ManagedChannel.class),
+
     // Needed to replace the connection to a member whose address has changed: see PeerAddresses.
     CONNECTIONS("util.PeerProxyMap", "peers", Map.class),
     CONNECTIONS_LOCK("util.PeerProxyMap", "resetLock", Object.class),
@@ -69,6 +75,12 @@ public enum RatisField {
         }
         field.setAccessible(true);
         return field.get(of);
+    }
+
+    public void write(Object of, Object value) throws ReflectiveOperationException {
+        Field field = field();
+        field.setAccessible(true);
+        field.set(of, value);
     }
 
     Field field() throws ReflectiveOperationException {

@@ -55,7 +55,7 @@ final class LogMonitor {
         space.keepReserve();
         reached.note(onDisk());
         RatisServer now = instances.current();
-        if (now != null) {
+        if (now != null && now.alive()) {
             now.probe();
         }
         if (ended.look(now != null && !now.alive())) {

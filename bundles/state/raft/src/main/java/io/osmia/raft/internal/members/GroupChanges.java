@@ -4,6 +4,7 @@ import io.osmia.raft.internal.disk.PeerName;
 import io.osmia.raft.internal.lifecycle.ManagedLog;
 import io.osmia.raft.internal.ratis.RatisServer;
 import io.osmia.roles.MemberChanges;
+import io.osmia.roles.Membership;
 import io.osmia.roles.Membership.Member;
 import io.osmia.roles.MembershipException;
 import io.osmia.roles.MembershipException.Reason;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -39,7 +41,7 @@ public final class GroupChanges implements MemberChanges {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupChanges.class);
 
-    /** A new member has to catch up in this time (8.1: request timeout). */
+    /** A request waits so long for its change. A new member goes on catching up after that. */
     private static final long CHANGE_SECONDS = 25;
 
     /**
@@ -73,6 +75,7 @@ public final class GroupChanges implements MemberChanges {
             if (newcomer.raftId() != self.get().raftId()) {
                 connect();
             }
+            refuseDuringJoin();
             change(newcomer.nodeId(), from -> new PeerListChange(from, self.get()).with(newcomer));
             return null;
         });
@@ -89,9 +92,20 @@ public final class GroupChanges implements MemberChanges {
                 throw notLeader();
             }
             refuseLoss(raftId);
+            refuseDuringJoin();
             change(leaving.nodeId(), from -> new PeerListChange(from, self.get()).without(raftId));
             return null;
         });
+    }
+
+    /** Ratis makes one change at a time, and a join over a slow link outlasts its request. */
+    private void refuseDuringJoin() {
+        Map<String, Membership.CatchUp> joining = new TreeMap<>(server().catchUps());
+        members.get().forEach(member -> joining.remove(member.nodeId()));
+        if (!joining.isEmpty()) {
+            throw new MembershipException(Reason.TIMEOUT, "raft: node " + String.join(", ", joining.keySet())
+                    + " is still receiving the state in order to join; 'osmia status' shows the progress");
+        }
     }
 
     private void refuseLoss(long raftId) {

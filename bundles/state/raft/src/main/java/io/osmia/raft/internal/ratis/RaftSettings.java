@@ -73,7 +73,7 @@ final class RaftSettings {
         // A follower that has to catch up must not hold up the heartbeats to it.
         GrpcConfigKeys.Server.setHeartbeatChannel(p, true);
         GrpcConfigKeys.Server.setStubPoolSize(p, 1);
-        // 0 means the event loops that gRPC shares. Ratis would close its own ones with Netty's quiet period, 2 s each time.
+        // With 0, TlsTransport can give Ratis its event loops. Ratis would close its own ones with Netty's quiet period, 2 s each time.
         GrpcConfigKeys.Server.setBossGroupSize(p, 0);
         GrpcConfigKeys.Server.setWorkerGroupSize(p, 0);
         GrpcConfigKeys.Client.setWorkerGroupSize(p, 0);
@@ -89,11 +89,8 @@ final class RaftSettings {
         // MemberRequests orders the requests instead; RatisFaultsTest tells when Ratis is mended.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, true);
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf(1L << 20));
-        // More than the number of chunks of a snapshot. At this limit Ratis waits for answers, and would wait for ever
-        // for a follower that disappears during the transfer.
-        GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(p, 1024);
-        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(p, millis(10_000));
+        // Chunks take the place of heartbeats, so they have to be frequent on a slow link too.
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf(64L << 10));
         RaftServerConfigKeys.Rpc.setRequestTimeout(p, millis(REQUEST_TIMEOUT));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(p, TimeDuration.valueOf(60, TimeUnit.SECONDS));
         // Time limit for a new member to answer. It has just started, often on a busy machine, where its first TLS

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.LeaderElectionManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -19,6 +21,7 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /** The group as one instance of Ratis sees it: the members, and requests to change them or the leader. */
@@ -113,6 +116,23 @@ public final class RatisGroup {
     public CompletableFuture<RaftClientReply> transfer(@Nullable RaftPeerId to, long timeoutMillis) throws IOException {
         return server.transferLeadershipAsync(new TransferLeadershipRequest(
                 asking, self, group, calls.incrementAndGet(), to, timeoutMillis));
+    }
+
+    /**
+     * Tells a follower to stand for election with any entry of this term. {@link #transfer} would first wait until it has all entries.
+     *
+     * @throws IOException unless this member leads
+     */
+    StartLeaderElectionRequestProto electionRequest(RaftPeerId candidate) throws IOException {
+        DivisionInfo info = division().getInfo();
+        long term = info.getCurrentTerm();
+        if (!info.isLeader() || info.getCurrentTerm() != term) {
+            throw new IOException("this manager no longer leads");
+        }
+        return StartLeaderElectionRequestProto.newBuilder()
+                .setServerRequest(ClientProtoUtils.toRaftRpcRequestProtoBuilder(division().getMemberId(), candidate))
+                .setLeaderLastEntry(TermIndex.valueOf(term, 0).toProto())
+                .build();
     }
 
     /** From now on this member does not stand for election. */

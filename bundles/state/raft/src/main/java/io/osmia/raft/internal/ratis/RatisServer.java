@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.ratis;
 
+import io.osmia.loops.RunningTime;
 import io.osmia.loops.Threads;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.internal.apply.ReplicatedMachine;
@@ -10,15 +11,18 @@ import io.osmia.raft.internal.disk.IdentityFile;
 import io.osmia.raft.internal.disk.PeerName;
 import io.osmia.raft.internal.disk.RaftFolder;
 import io.osmia.raft.internal.ratis.RaftPort.Transport;
+import io.osmia.raft.internal.transport.MemberNetwork;
 import io.osmia.raft.internal.transport.Peers;
 import io.osmia.raft.internal.transport.TlsTransport;
 import io.osmia.raft.internal.write.PendingEntry;
+import io.osmia.roles.Membership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -60,9 +64,10 @@ public final class RatisServer {
     private final ClientId writer = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     /** The connections to the other members; null for a sole member, which has no port. */
-    private final @Nullable Peers peers;
+    private final @Nullable MemberNetwork network;
     private final RatisGroup members;
     private final PeerAddresses addresses;
+    private final CommitWatch commits;
     private final MemberProbes probes = new MemberProbes(this::termOf);
     /** Null for a sole member, and before the start. */
     private volatile @Nullable FailureDetector detector;
@@ -74,16 +79,18 @@ public final class RatisServer {
             RatisThreads threads,
             RaftGroupId group,
             RaftPeerId self,
-            @Nullable Peers peers,
+            @Nullable MemberNetwork network,
+            CommitStall stall,
             BiConsumer<PendingEntry, Throwable> failed) {
         this.server = server;
         this.threads = threads;
         this.group = group;
         this.self = self;
-        this.peers = peers;
+        this.network = network;
         this.failed = failed;
         this.members = new RatisGroup(server, group, self);
         this.addresses = new PeerAddresses(server, self);
+        this.commits = new CommitWatch(stall, members, network == null ? null : network.peers());
     }
 
     /**
@@ -124,12 +131,19 @@ public final class RatisServer {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(machine)
                 .setProperties(properties(config, transport));
+        CommitStall stall = new CommitStall(RunningTime::nanos);
         if (transport == null) {
-            return new RatisServer(builder.build(), threads, group, self, null, owner.failed());
+            return new RatisServer(builder.build(), threads, group, self, null, stall, owner.failed());
         }
-        builder.setParameters(TlsTransport.parameters(transport.credentials(), config, owner.readIndex()));
-        Peers peers = new Peers(transport.credentials(), config.excluded(), PATIENCE_MILLIS);
-        return new RatisServer(builder.build(), threads, group, self, peers, owner.failed());
+        MemberNetwork network = new MemberNetwork(transport.credentials(), config.excluded(), PATIENCE_MILLIS);
+        builder.setParameters(
+                TlsTransport.parameters(transport.credentials(), config, owner.readIndex(), network, stall::length));
+        try {
+            return new RatisServer(builder.build(), threads, group, self, network, stall, owner.failed());
+        } catch (IOException | RuntimeException e) {
+            network.close();
+            throw e;
+        }
     }
 
     /** The members that a new group begins with. An older group has none: Ratis could fall back to them, and elect a founder alone. */
@@ -241,14 +255,21 @@ public final class RatisServer {
     }
 
     private CompletableFuture<Long> termOf(RaftPeer peer) {
-        return peers == null ? CompletableFuture.failedFuture(ALONE) : peers.term(PeerAddresses.usable(peer));
+        return network == null ? CompletableFuture.failedFuture(ALONE)
+                : network.peers().term(PeerAddresses.usable(peer));
     }
 
-    /** One round of the {@link MemberProbes}; call it once a second. */
+    /** One round of the {@link MemberProbes} and the {@link CommitWatch}; call it once a second. */
     public void probe() {
         try {
-            probes.round(members.peers().stream().filter(peer -> !peer.getId().equals(self)).toList(),
-                    members.leader() != null);
+            List<RaftPeer> others = members.peers().stream().filter(peer -> !peer.getId().equals(self))
+                    .map(PeerAddresses::usable).toList();
+            probes.round(others, members.leader() != null);
+            commits.round(server.getDivision(group), others);
+            if (network != null) {
+                network.probeNewcomers();
+                network.endBackoff(others, server.getServerRpc());
+            }
         } catch (IOException e) {
             LOG.debug("raft: there are no members to probe", e);
         }
@@ -257,6 +278,14 @@ public final class RatisServer {
     /** Whether this member has stopped waiting for a silent one (rule 8.1.3). */
     public boolean hasGivenUp(RaftPeerId member) {
         return detector instanceof FailureDetector running && running.isGivenUp(member);
+    }
+
+    public boolean isLeaderStalled() {
+        return commits.isLeaderStalled();
+    }
+
+    public Map<String, Membership.CatchUp> catchUps() {
+        return network == null ? Map.of() : network.catchUps();
     }
 
     public MemberProbes probes() {
@@ -280,10 +309,9 @@ public final class RatisServer {
             RaftServer.Division division = server.getDivision(group);
             RaftPeerId leads = division.getInfo().getLeaderId();
             RaftPeer leader = leads == null ? null : division.getRaftConf().getPeer(leads);
-            Peers others = peers;
-            return leader == null || others == null || self.equals(leads)
+            return leader == null || network == null || self.equals(leads)
                     ? CompletableFuture.failedFuture(new IOException("the leader is not known"))
-                    : index.apply(others, PeerAddresses.usable(leader));
+                    : index.apply(network.peers(), PeerAddresses.usable(leader));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -305,7 +333,7 @@ public final class RatisServer {
 
     /** Whether there are no other members, and no port. */
     public boolean alone() {
-        return peers == null;
+        return network == null;
     }
 
     /** The bound raft port; 0 for a sole member. */
@@ -321,12 +349,12 @@ public final class RatisServer {
     public synchronized void dial(Supplier<? extends Collection<RaftPeer>> members) {
         Collection<RaftPeer> now = members.get().stream().map(PeerAddresses::usable).toList();
         addresses.are(now);
-        if (peers != null) {
-            peers.are(now);
+        if (network != null) {
+            network.peers().are(now);
         }
     }
 
-    /** Replaces Ratis's connections to these members. {@link Peers} notices dead ones by itself. */
+    /** Replaces Ratis's connections to these members, without waiting for their pings to fail. */
     public synchronized void reconnect(Collection<RaftPeer> to) {
         addresses.reconnect(to);
     }
@@ -358,9 +386,9 @@ public final class RatisServer {
             running.close();
         }
         endLogThreads(Thread.currentThread());
-        try {
-            if (peers != null) {
-                peers.close();
+        try (network) {
+            if (network != null) {
+                network.peers().close();
             }
             server.close();
             threads.join();

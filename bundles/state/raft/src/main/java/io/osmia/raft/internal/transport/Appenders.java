@@ -1,8 +1,11 @@
 package io.osmia.raft.internal.transport;
 
+import io.osmia.raft.internal.disk.PeerName;
+import io.osmia.roles.Membership;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -28,27 +31,16 @@ final class Appenders {
         made.forEach(Appender::tellCommit);
     }
 
-    private static final class Appender extends GrpcLogAppender {
+    void probeNewcomers(Peers peers) {
+        made.forEach(appender -> appender.probeIfJoining(peers));
+    }
 
-        Appender(RaftServer.Division division, LeaderState state, FollowerInfo follower) {
-            super(division, state, follower);
+    Map<String, Membership.CatchUp> catchUps() {
+        Map<String, Membership.CatchUp> byNode = new HashMap<>();
+        for (Appender appender : made) {
+            appender.catchUp()
+                    .ifPresent(progress -> byNode.put(PeerName.parse(appender.getFollowerId()).nodeId(), progress));
         }
-
-        /**
-         * Wakes the sender only when there is something to send. Ratis wakes every sender at each reply and each commit, most
-         * of the time for nothing, which costs several changes of threads for each write.
-         */
-        @Override
-        public void notifyLogAppender() {
-            if (shouldSendAppendEntries()) {
-                super.notifyLogAppender();
-            }
-        }
-
-        void tellCommit() {
-            if (isRunning() && getFollower().getCommitIndex() < getRaftLog().getLastCommittedIndex()) {
-                triggerHeartbeat();
-            }
-        }
+        return byNode;
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.raft.internal.transport;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,7 +21,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Osmia's own calls on the raft port, for linearizable reads (Raft's read index). Ratis has a read index too, but its
+ * Osmia's own calls on the raft port, mainly for linearizable reads (Raft's read index). Ratis has a read index too, but its
  * leader confirms each commit index only once, so a partitioned leader would keep answering with stale state.
  */
 final class MemberCalls {
@@ -44,6 +45,13 @@ final class MemberCalls {
     /** The leader's commit index, which it also tells its followers at once. No majority has confirmed it. */
     static final MethodDescriptor<Empty, UInt64Value> COMMIT = method("TellCommit", Empty.getDefaultInstance());
 
+    /** The milliseconds for which the member has had uncommitted entries without any commit. Releases up to 1.2.0 lack this call. */
+    static final MethodDescriptor<Empty, UInt64Value> STALL = method("GetStall", Empty.getDefaultInstance());
+
+    /** The index of the chunk that the member expects next in the transfer with this id. Releases up to 1.2.0 lack this call. */
+    static final MethodDescriptor<StringValue, UInt64Value> NEXT_CHUNK =
+            method("GetNextChunk", StringValue.getDefaultInstance());
+
     private MemberCalls() {}
 
     private static <Q extends Message> MethodDescriptor<Q, UInt64Value> method(String name, Q question) {
@@ -57,7 +65,8 @@ final class MemberCalls {
 
     /** @param readIndex fails when this member does not lead, or a majority does not confirm that it does */
     static ServerServiceDefinition service(
-            RaftServer server, Supplier<CompletableFuture<Long>> readIndex, Appenders appenders) {
+            RaftServer server, Supplier<CompletableFuture<Long>> readIndex, Supplier<Duration> stall,
+            Appenders appenders, ReceivedChunks chunks) {
         return ServerServiceDefinition.builder(SERVICE)
                 .addMethod(
                         TERM,
@@ -75,6 +84,11 @@ final class MemberCalls {
                             appenders.tellCommit();
                             answer(answer, number(server, one -> one.getRaftLog().getLastCommittedIndex()));
                         }))
+                .addMethod(STALL,
+                        ServerCalls.asyncUnaryCall((question, answer) -> answer(answer, stall.get().toMillis(), null)))
+                .addMethod(NEXT_CHUNK,
+                        ServerCalls.asyncUnaryCall(
+                                (transfer, answer) -> answer(answer, chunks.next(transfer.getValue()), null)))
                 .build();
     }
 

@@ -58,25 +58,27 @@ final class MemberRequests {
     private final RaftServer server;
     private final LogTimings metrics;
     private final Duration patience;
+    private final ReceivedChunks chunks;
     /** Taken before any lock of Ratis. */
     private final Object entry = new Object();
 
     /** The newest truncation of the log. Until it is done, Ratis counts the new entries as synced. Guarded by entry. */
     private CompletableFuture<?> truncation = CompletableFuture.completedFuture(null);
 
-    private MemberRequests(RaftServer server, LogTimings metrics, Duration patience) {
+    private MemberRequests(RaftServer server, ReceivedChunks chunks, LogTimings metrics, Duration patience) {
+        this.chunks = chunks;
         this.patience = patience;
         this.server = server;
         this.metrics = metrics;
     }
 
     /** The server for the raft port: requests of other members pass this class, and all other calls go straight to Ratis. */
-    static RaftServer before(RaftServer server, LogTimings metrics) {
-        return before(server, metrics, PATIENCE);
+    static RaftServer before(RaftServer server, ReceivedChunks chunks, LogTimings metrics) {
+        return before(server, chunks, metrics, PATIENCE);
     }
 
-    static RaftServer before(RaftServer server, LogTimings metrics, Duration patience) {
-        MemberRequests requests = new MemberRequests(server, metrics, patience);
+    static RaftServer before(RaftServer server, ReceivedChunks chunks, LogTimings metrics, Duration patience) {
+        MemberRequests requests = new MemberRequests(server, chunks, metrics, patience);
         return (RaftServer) Proxy.newProxyInstance(
                 RaftServer.class.getClassLoader(),
                 new Class<?>[] {RaftServer.class},
@@ -215,7 +217,7 @@ final class MemberRequests {
             }
             if (!needed || !chunk.getDone()) {
                 // Ratis would forget its members for a moment, and then take over those of the request.
-                return server.installSnapshot(request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
+                return chunks.install(request.toBuilder().clearLastRaftConfigurationLogEntryProto().build(), server);
             }
             if (log.getNextIndex() > last) {
                 // A log that is longer than the snapshot would stay, with entries that were never committed.
@@ -224,7 +226,7 @@ final class MemberRequests {
             }
             InstallSnapshotRequestProto whole = withMembersAt(last, request);
             SnapshotMembers.write(files(member), whole.getLastRaftConfigurationLogEntryProto());
-            return server.installSnapshot(whole);
+            return chunks.install(whole, server);
         }
     }
 

@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
@@ -21,10 +23,11 @@ import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioSocketChannel;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
 /**
@@ -32,17 +35,12 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
  */
 public final class Peers implements AutoCloseable {
 
-    /**
-     * Time limit for making the TCP connection. Without a limit, TCP would resend a lost packet after ever longer
-     * pauses.
-     */
-    private static final int CONNECT_MILLIS = 3_000;
-
-    /** The timeout for a silent member grows up to this multiple. Only after that is its connection replaced. */
+    /** The timeout for a silent member grows up to this multiple. */
     private static final int GROWTH = 4;
 
     private final long patienceMillis;
     private final SslContext tls;
+    private final RaftEventLoops loops;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
     /** By address: the running time of the first timeout since the last answer. */
     private final Map<String, Long> lateSince = new ConcurrentHashMap<>();
@@ -50,7 +48,8 @@ public final class Peers implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param patienceMillis how long a member's own answer is waited for at first; twice that when it has to ask others first */
-    public Peers(Credentials credentials, Exclusion excluded, long patienceMillis) {
+    Peers(Credentials credentials, Exclusion excluded, long patienceMillis, RaftEventLoops loops) {
+        this.loops = loops;
         this.tls = UnresumedTls.client(credentials, new ManagerGate(credentials, excluded));
         this.patienceMillis = patienceMillis;
     }
@@ -74,6 +73,22 @@ public final class Peers implements AutoCloseable {
         return ask(leader.getAddress(), MemberCalls.COMMIT, Empty.getDefaultInstance(), patienceMillis);
     }
 
+    /** See {@link MemberCalls#STALL}. Completes on a thread of its own. */
+    public CompletableFuture<Duration> stall(RaftPeer peer) {
+        return ask(peer.getAddress(), MemberCalls.STALL, Empty.getDefaultInstance(), 2 * patienceMillis)
+                .thenApply(Duration::ofMillis);
+    }
+
+    /** Ratis would send this request on the connection of the entries, where it waits behind them. Blocks. */
+    public void callElection(RaftPeer candidate, StartLeaderElectionRequestProto request) throws IOException {
+        try {
+            RaftServerProtocolServiceGrpc.newBlockingStub(channel(candidate.getAddress()))
+                    .withDeadlineAfter(Duration.ofMillis(GROWTH * patienceMillis)).startLeaderElection(request);
+        } catch (StatusRuntimeException e) {
+            throw new IOException(candidate.getAddress() + ": " + e.getMessage(), e);
+        }
+    }
+
     private <Q> CompletableFuture<Long> ask(
             String address, MethodDescriptor<Q, UInt64Value> method, Q question, long patience) {
         CompletableFuture<Long> answer = new CompletableFuture<>();
@@ -81,10 +96,7 @@ public final class Peers implements AutoCloseable {
             answer.completeExceptionally(new IOException("the raft port is closed"));
             return answer;
         }
-        ManagedChannel channel = channels.computeIfAbsent(address, this::open);
-        if (closed) {
-            channel.shutdownNow();
-        }
+        ManagedChannel channel = channel(address);
         Duration timeout = Duration.ofMillis(Math.min(patience + lateMillis(address), GROWTH * patience));
         CallOptions options = CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(RunningTime.stretch(timeout));
         ClientCalls.asyncUnaryCall(
@@ -92,22 +104,23 @@ public final class Peers implements AutoCloseable {
         return answer;
     }
 
+    private ManagedChannel channel(String address) {
+        ManagedChannel channel = channels.computeIfAbsent(address, this::open);
+        if (closed) {
+            channel.shutdownNow();
+        }
+        return channel;
+    }
+
     private long lateMillis(String address) {
         return lateSince.get(address) instanceof Long since ? TimeUnit.NANOSECONDS.toMillis(RunningTime.nanos() - since)
                 : 0;
     }
 
-    /**
-     * An established connection may be dead without notice, so it is replaced, but not at once: a handshake costs a slow member more
-     * than an answer. A connection that is still being made is kept.
-     */
     private void timedOut(String address, ManagedChannel channel) {
         if (channel.getState(false) != ConnectivityState.READY) {
             lateSince.remove(address);
             channel.resetConnectBackoff();
-        } else if (lateMillis(address) > GROWTH * patienceMillis) {
-            lateSince.remove(address);
-            channel.enterIdle();
         } else {
             lateSince.putIfAbsent(address, RunningTime.nanos());
         }
@@ -118,7 +131,8 @@ public final class Peers implements AutoCloseable {
                 .proxyDetector(uri -> null)
                 .useTransportSecurity()
                 .sslContext(tls)
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .channelType(NioSocketChannel.class)
+                .eventLoopGroup(loops)
                 .disableRetry()
                 .executor(Thread::startVirtualThread)
                 .build();

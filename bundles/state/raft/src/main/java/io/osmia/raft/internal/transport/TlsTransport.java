@@ -2,8 +2,10 @@ package io.osmia.raft.internal.transport;
 
 import io.osmia.raft.Exclusion;
 import io.osmia.raft.RaftConfig;
+import io.osmia.raft.internal.disk.RatisField;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.LogTimings;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -36,7 +38,7 @@ public final class TlsTransport implements RpcType {
      */
     private record Access(
             Credentials credentials, Exclusion excluded, Supplier<CompletableFuture<Long>> readIndex,
-            LogTimings metrics) {
+            LogTimings metrics, MemberNetwork network, Supplier<Duration> stall) {
 
         ManagerGate gate() {
             return new ManagerGate(credentials, excluded);
@@ -47,11 +49,14 @@ public final class TlsTransport implements RpcType {
      * The parameters for a server with this transport.
      *
      * @param readIndex the read index, when this member leads; fails otherwise
+     * @param stall the answer to {@link MemberCalls#STALL}
      */
     public static Parameters parameters(
-            Credentials credentials, RaftConfig config, Supplier<CompletableFuture<Long>> readIndex) {
+            Credentials credentials, RaftConfig config, Supplier<CompletableFuture<Long>> readIndex,
+            MemberNetwork network, Supplier<Duration> stall) {
         Parameters parameters = new Parameters();
-        parameters.put(ACCESS, new Access(credentials, config.excluded(), readIndex, config.timings()), Access.class);
+        parameters.put(ACCESS, new Access(credentials, config.excluded(), readIndex, config.timings(), network, stall),
+                Access.class);
         return parameters;
     }
 
@@ -68,31 +73,41 @@ public final class TlsTransport implements RpcType {
     private static final class Factory extends GrpcFactory {
 
         private final Access access;
-        private final Appenders appenders = new Appenders();
+        private final MemberNetwork network;
 
         Factory(Parameters parameters) {
             super(parameters);
             this.access = Objects.requireNonNull(parameters.get(ACCESS, Access.class), ACCESS);
+            this.network = access.network();
         }
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower) {
-            return appenders.make(division, state, follower);
+            return network.appenders.make(division, state, follower);
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
             ManagerGate gate = access.gate();
             SslContext accepting = UnresumedTls.server(access.credentials(), gate);
-            return GrpcServicesImpl.newBuilder()
-                    .setServer(MemberRequests.before(server, access.metrics()))
-                    .setCustomizer((builder, types) -> hardened(builder, gate, accepting)
-                            .addService(MemberCalls.service(server, access.readIndex(), appenders)))
+            ReceivedChunks chunks = new ReceivedChunks();
+            GrpcServicesImpl.Builder services = GrpcServicesImpl.newBuilder()
+                    .setServer(MemberRequests.before(server, chunks, access.metrics()))
+                    .setCustomizer((builder, types) -> hardened(network.loops.serve(builder), gate, accepting)
+                            .addService(MemberCalls.service(server, access.readIndex(), access.stall(),
+                                    network.appenders, chunks)))
                     .setServerSslContextForServer(accepting)
                     .setServerSslContextForClient(UnresumedTls.client(access.credentials(), gate))
                     .setAdminSslContext(accepting)
-                    .setClientSslContext(accepting)
-                    .build();
+                    .setClientSslContext(accepting);
+            GrpcServices built = services.build();
+            try {
+                // Ratis reads this field for each connection, and closes the loops only if the field was set before the build.
+                RatisField.DIALING_THREADS.write(services, network.loops);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e); // RatisFieldTest ensures that the field exists
+            }
+            return built;
         }
 
         private static NettyServerBuilder hardened(

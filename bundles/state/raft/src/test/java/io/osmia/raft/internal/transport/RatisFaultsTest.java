@@ -35,7 +35,7 @@ class RatisFaultsTest {
         StalledLog disk = new StalledLog(FOLLOWER);
         try (RaftServer ratis = server(directory, leader, true); disk) {
             ratis.start();
-            RaftServer checked = MemberRequests.before(ratis, new LogTimings() {
+            RaftServer checked = MemberRequests.before(ratis, new ReceivedChunks(), new LogTimings() {
                 @Override
                 public void falseAcknowledgement() {
                     counted.incrementAndGet();
@@ -67,7 +67,8 @@ class RatisFaultsTest {
         StalledLog disk = new StalledLog(FOLLOWER);
         try (RaftServer ratis = server(directory, leader, false); disk) {
             ratis.start();
-            RaftServer checked = MemberRequests.before(ratis, LogTimings.NOBODY, Duration.ofMillis(10));
+            RaftServer checked =
+                    MemberRequests.before(ratis, new ReceivedChunks(), LogTimings.NOBODY, Duration.ofMillis(10));
 
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThatThrownBy(() -> checked.appendEntriesAsync(replacing))

@@ -1,0 +1,116 @@
+package io.osmia.raft.internal.transport;
+
+import io.osmia.loops.RunningTime;
+import io.osmia.roles.Membership;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.jspecify.annotations.Nullable;
+
+/** The sender of log entries and snapshots to one follower. */
+final class Appender extends GrpcLogAppender {
+
+    /** After this time without another entry or chunk, probes no longer keep a join going. */
+    private static final Duration NO_PROGRESS = Duration.ofMinutes(2);
+
+    private final SnapshotSender snapshots = new SnapshotSender(this);
+
+    /** Whether the present round began with a snapshot. Only the sender's thread uses this field. */
+    private boolean neededSnapshot;
+
+    private volatile boolean answersProbes;
+
+    // only the thread of the probes writes the following
+    private volatile long progressedAt = RunningTime.nanos();
+    private Membership.@Nullable CatchUp lastProgress;
+
+    Appender(RaftServer.Division division, LeaderState state, FollowerInfo follower) {
+        super(division, state, follower);
+    }
+
+    /**
+     * Wakes the sender only when there is something to send. Ratis wakes every sender at each reply and each commit, most
+     * of the time for nothing, which costs several changes of threads for each write.
+     */
+    @Override
+    public void notifyLogAppender() {
+        if (shouldSendAppendEntries()) {
+            super.notifyLogAppender();
+        }
+    }
+
+    /** Sends the snapshot here, and returns none: Ratis asks this before each request, and its own transfer cannot be overridden. */
+    @Override
+    public @Nullable SnapshotInfo shouldInstallSnapshot() {
+        SnapshotInfo snapshot = super.shouldInstallSnapshot();
+        neededSnapshot = snapshot != null;
+        if (snapshot != null) {
+            try {
+                snapshots.send(snapshot);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        return null;
+    }
+
+    /** Only a heartbeat follows a snapshot, since the transfer may have failed. */
+    @Override
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+            throws RaftLogIOException {
+        return super.newAppendEntriesRequest(callId, heartbeat || neededSnapshot);
+    }
+
+    void tellCommit() {
+        if (isRunning() && getFollower().getCommitIndex() < getRaftLog().getLastCommittedIndex()) {
+            triggerHeartbeat();
+        }
+    }
+
+    /**
+     * Counts the answer to a probe as that to a heartbeat. Ratis sends no heartbeat while a batch of entries waits for a slow link, and would
+     * give the join up.
+     */
+    void probeIfJoining(Peers peers) {
+        if (!isJoining()) {
+            return;
+        }
+        Membership.CatchUp progress =
+                snapshots.progress().orElse(new Membership.CatchUp.Log(getFollower().getMatchIndex(), 0));
+        if (!progress.equals(lastProgress)) {
+            lastProgress = progress;
+            progressedAt = RunningTime.nanos();
+        }
+        if (hasProgressed()) {
+            peers.term(getFollower().getPeer()).thenRun(() -> {
+                answersProbes = true;
+                getFollower().updateLastRpcResponseTime();
+            });
+        }
+    }
+
+    Optional<Membership.CatchUp> catchUp() {
+        Optional<Membership.CatchUp> ofSnapshot = snapshots.progress();
+        boolean receivesLog =
+                isJoining() && answersProbes && hasProgressed() && getFollower().hasAttemptedToInstallSnapshot();
+        if (ofSnapshot.isPresent() || !receivesLog) {
+            return ofSnapshot;
+        }
+        return Optional.of(new Membership.CatchUp.Log(Math.max(0, getFollower().getMatchIndex()),
+                getRaftLog().getLastCommittedIndex()));
+    }
+
+    private boolean hasProgressed() {
+        return RunningTime.nanos() - progressedAt < NO_PROGRESS.toNanos();
+    }
+
+    private boolean isJoining() {
+        return isRunning() && getLeaderState().isFollowerBootstrapping(getFollower());
+    }
+}
