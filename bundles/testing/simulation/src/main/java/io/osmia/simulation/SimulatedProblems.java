@@ -83,7 +83,7 @@ final class SimulatedProblems {
         }
         List<Concern> reported = term.flapping().find(cluster.view(), now).stream()
                 .map(problem -> ProblemMessages.of(problem).toBuilder().setSource("nodes").build()).toList();
-        return term.overview().round(MEMBERS, Map.of("nodes", reported), now).problems();
+        return term.overview().round(MEMBERS, false, Map.of("nodes", reported), now).problems();
     }
 
     List<Concern> problems() {

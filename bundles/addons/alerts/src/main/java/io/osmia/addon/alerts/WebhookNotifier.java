@@ -28,6 +28,7 @@ public final class WebhookNotifier implements Notifier {
     static final List<String> PRESETS = List.of("json", "slack", "ntfy", "alertmanager", "ping");
     static final String HEADER = "header.";
 
+    private static final Set<String> OUTAGES = Set.of("no-leader", "leader-stalled");
     private static final Notification SAMPLE = new Notification("", List.of(), List.of(), List.of(), List.of());
 
     @Override
@@ -50,9 +51,9 @@ public final class WebhookNotifier implements Notifier {
 
     @Override
     public void deliver(Receiver receiver, Notification notification) throws DeliveryException, InterruptedException {
-        // A monitor takes each request as a sign of life, so it gets none from a manager without a leader.
+        // A monitor takes each request as a sign of life, so it gets none from a manager without a working leader.
         if (preset(receiver).equals("ping")
-                && notification.begun().stream().anyMatch(problem -> problem.code().equals("no-leader"))) {
+                && notification.begun().stream().anyMatch(problem -> OUTAGES.contains(problem.code()))) {
             return;
         }
         HttpRequest request = request(receiver, notification);

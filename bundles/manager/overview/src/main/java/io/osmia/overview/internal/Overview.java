@@ -204,7 +204,8 @@ public final class Overview {
     }
 
     /** The result is valid until the next commit is applied. */
-    public Round round(List<Membership.Member> known, Map<String, List<Concern>> reported, Instant now) {
+    public Round round(List<Membership.Member> known, boolean leaderStalled, Map<String, List<Concern>> reported,
+            Instant now) {
         List<Membership.Member> current = known.stream().map(this::withNodeState).toList();
         if (!current.equals(members)) {
             Stream.concat(members.stream(), current.stream()).forEach(member -> nodes.add(member.nodeId()));
@@ -213,7 +214,7 @@ public final class Overview {
         Summaries summaries = new Summaries(view, index, members, dirtyCheck, problems);
         nodes.forEach(id -> judgeNode(id, summaries));
         judgeServices(now);
-        judgeCluster();
+        judgeCluster(leaderStalled);
         services.addAll(problems.merge(view, reported, codesOfLeader()));
         List<Concern> all = problems.all();
         if (hostnamesChanged) {
@@ -303,9 +304,9 @@ public final class Overview {
                         .toList());
     }
 
-    private void judgeCluster() {
+    private void judgeCluster(boolean leaderStalled) {
         List<Concern> found = new ArrayList<>();
-        ProblemRules.ofManagers(members, view).map(ProblemMessages::of).ifPresent(found::add);
+        ProblemRules.ofManagers(members, leaderStalled, view).map(ProblemMessages::of).ifPresent(found::add);
         if (activeNodes.isEmpty() && view.count(Table.NODES) > 0) {
             found.add(ProblemMessages.of(ProblemRules.NO_ACTIVE_NODE));
         }

@@ -49,7 +49,7 @@ final class OverviewSource implements FeedLoop.Source<Overview.Round> {
 
     @Override
     public Overview.Round round() {
-        return overview.round(membership.members(), reported.get(), clock.now());
+        return overview.round(membership.members(), membership.isLeaderStalled(), reported.get(), clock.now());
     }
 
     @Override

@@ -72,6 +72,7 @@ public final class ProblemKeeper {
     private final FlappingNodes flapping;
     private final UnjoinedManagers unjoined;
     private final CapacityProblems capacity;
+    private final SlowCatchUps catchUps = new SlowCatchUps();
     private final ProblemLog log = new ProblemLog();
     private final CertificateProblems certificates = new CertificateProblems();
     private @Nullable CompletableFuture<PoolUsage.Pools> measurement;
@@ -107,8 +108,10 @@ public final class ProblemKeeper {
             reported.report("rehearsal",
                     BackupOrigin.isRehearsal(store.view()) ? List.of(ProblemRules.IN_REHEARSAL) : List.of());
             if (joins instanceof JoinAttempts attempts) {
-                reported.report("raft-joins", unjoined.find(store.view(), membership.members(), attempts));
+                reported.report("raft-joins",
+                        unjoined.find(store.view(), membership.members(), attempts, membership.catchUps()));
             }
+            reported.report("catch-ups", catchUps.find(store.view(), membership.members(), membership.catchUps()));
             reportCapacity();
         }
         reportPlugins();

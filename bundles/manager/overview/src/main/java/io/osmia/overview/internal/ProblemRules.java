@@ -21,6 +21,9 @@ public final class ProblemRules {
 
     /** Problem: the managers have no majority. */
     private static final String NO_LEADER = "no-leader";
+    /** Problem: the leader has changes, and commits none of them. */
+    public static final String LEADER_STALLED = "leader-stalled";
+
     /** Problem: the managers lose their majority if one more fails. */
     private static final String QUORUM_AT_RISK = "quorum-at-risk";
     /** Problem: a manager does not answer the leader. */
@@ -49,14 +52,21 @@ public final class ProblemRules {
                     "No node is ready and active: no new task can start.")
             .next("Activate or add a node.", "osmia node ls");
 
+    public static final Problem STALLED = Problem.critical(LEADER_STALLED, "cluster", "", "managers",
+            "The leader commits no changes: writes fail, and failed tasks are not replaced.")
+            .next("Check the disks of the managers, and whether large packets pass between them.", "osmia node doctor");
+
     private ProblemRules() {}
 
     /** A single manager has no reserve either, but its owner knows that. */
-    static Optional<Problem> ofManagers(List<Membership.Member> members, View view) {
+    static Optional<Problem> ofManagers(List<Membership.Member> members, boolean leaderStalled, View view) {
         long reachable = members.stream().filter(Membership.Member::reachable).count();
         int quorum = members.size() / 2 + 1;
         if (members.stream().noneMatch(Membership.Member::leader) || reachable < quorum) {
             return Optional.of(noLeader(members, view));
+        }
+        if (leaderStalled) {
+            return Optional.of(STALLED);
         }
         if (reachable > quorum || members.size() == 1) {
             return Optional.empty();

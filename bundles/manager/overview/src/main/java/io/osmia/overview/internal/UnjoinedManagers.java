@@ -31,7 +31,8 @@ final class UnjoinedManagers {
                 .forEach(problem -> outside.put(problem.getId(), POLLS_TO_JOIN));
     }
 
-    List<Problem> find(View view, List<Membership.Member> members, JoinAttempts attempts) {
+    List<Problem> find(View view, List<Membership.Member> members, JoinAttempts attempts,
+            Map<String, Membership.CatchUp> catchUps) {
         Map<String, Integer> polls = new HashMap<>();
         List<Problem> problems = new ArrayList<>();
         for (Node node : view.find(Table.NODES, By.ALL)) {
@@ -40,7 +41,9 @@ final class UnjoinedManagers {
                 int before = outside.getOrDefault(node.getId(), 0);
                 polls.put(node.getId(), before + 1);
                 if (before >= POLLS_TO_JOIN) {
-                    problems.add(problem(node, leader(view, members), attempts));
+                    problems.add(
+                            catchUps.get(node.getId()) instanceof Membership.CatchUp progress ? joining(node, progress)
+                                    : problem(node, leader(view, members), attempts));
                 }
             }
         }
@@ -61,6 +64,12 @@ final class UnjoinedManagers {
         return members.stream().filter(Membership.Member::leader)
                 .flatMap(member -> Stream.ofNullable(view.get(Table.NODES, member.nodeId())))
                 .map(Texts::name).findFirst().orElse("");
+    }
+
+    private static Problem joining(Node node, Membership.CatchUp progress) {
+        return Problem.warning(MANAGER_NOT_IN_RAFT, "node", node.getId(), Texts.name(node),
+                Texts.name(node) + " is joining the Raft group, and has received " + progress.text() + ".")
+                .next(SlowCatchUps.ADVICE, "osmia node doctor");
     }
 
     private static Problem problem(Node node, String leader, JoinAttempts attempts) {

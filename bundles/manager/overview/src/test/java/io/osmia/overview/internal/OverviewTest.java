@@ -104,7 +104,7 @@ class OverviewTest {
                 continue; // the client is slow
             }
             read(nodes, services, windows, known);
-            Overview.Round fresh = overview(store.view()).round(members, Map.of(), NOW);
+            Overview.Round fresh = overview(store.view()).round(members, false, Map.of(), NOW);
             Map<String, Message> expected = new TreeMap<>();
             read(updated(DifferenceFeed.nodes(boxes), fresh),
                     updated(DifferenceFeed.services(WatchServicesRequest.getDefaultInstance()), fresh),
@@ -324,7 +324,7 @@ class OverviewTest {
         now = NOW.plus(Duration.ofMinutes(29));
         assertThat(round().problems()).isEmpty();
         now = NOW.plus(Duration.ofMinutes(31));
-        assertThat(round().problems()).isEqualTo(overview(store.view()).round(members, reported, now).problems())
+        assertThat(round().problems()).isEqualTo(overview(store.view()).round(members, false, reported, now).problems())
                 .extracting(Concern::getCode).containsExactly("tasks-missing", "update-stalled");
     }
 
@@ -427,7 +427,7 @@ class OverviewTest {
             history.put(commit.version(), commit.changes());
             overview.apply(commit, NOW);
         }
-        Overview.Round round = overview.round(members, reported, now);
+        Overview.Round round = overview.round(members, false, reported, now);
         feeds.forEach(feed -> feed.update(round));
         return round;
     }

@@ -13,6 +13,7 @@ import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class UnjoinedManagersTest {
 
     private List<Problem> poll() {
         return unjoined.find(store.view(), List.of(new Membership.Member(1, "leader", "", "", true, true)),
-                _ -> Optional.empty());
+                _ -> Optional.empty(), Map.of());
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.osmia.api.notification.Notification;
 import io.osmia.api.notification.Problem;
 import io.osmia.loops.Ticker;
 import io.osmia.overview.internal.EventQueue;
+import io.osmia.overview.internal.ProblemRules;
 import io.osmia.roles.Clock;
 import io.osmia.store.Store;
 import io.osmia.transport.Backoff;
@@ -42,8 +43,12 @@ final class Courier implements AutoCloseable {
         void send(Alert alert, Outbox.News news, List<Notification.Event> events) throws DeliveryException;
     }
 
-    /** The knowledge of a manager that leads. */
-    record Leading(long term, List<Concern> problems) {}
+    /**
+     * The knowledge of a manager that leads.
+     *
+     * @param stalled such a leader cannot record its messages, and must not tell a monitor that it is alive
+     */
+    record Leading(long term, List<Concern> problems, boolean stalled) {}
 
     private record Term(long number, Outbox outbox, OutboxRecords records) {}
 
@@ -54,7 +59,7 @@ final class Courier implements AutoCloseable {
     private final Sender sender;
     private final @Nullable EventQueue events;
 
-    /** For the problem of a missing leader, which cannot be recorded. */
+    /** For the problem of a missing or stalled leader, which cannot be recorded. */
     private final Outbox local;
     private @Nullable Term term;
 
@@ -101,17 +106,22 @@ final class Courier implements AutoCloseable {
                     records);
         }
         Term current = term;
-        // A receiver that is back need not hear that it was away.
+        // A receiver that is back need not hear that it was away, and the local outbox tells of a stall.
         Outbox.News news = current.outbox().news(
-                leading.problems().stream().filter(problem -> !problem.getId().equals(id)).toList(), clock.now());
-        if ((!news.isEmpty() || !happened.isEmpty() || isPingDue()) && send(news, happened)) {
+                leading.problems().stream().filter(problem -> !problem.getId().equals(id))
+                        .filter(problem -> !problem.getCode().equals(ProblemRules.LEADER_STALLED)).toList(),
+                clock.now());
+        boolean pings = isPingDue() && !leading.stalled();
+        if ((!news.isEmpty() || !happened.isEmpty() || pings) && send(news, happened)) {
             current.outbox().delivered(news);
             clearEvents();
         }
         if (news.isEmpty() && happened.isEmpty() && !isPingDue() && local.state().isEmpty()) {
             recovered(); // nothing is left of what has failed
         }
-        current.records().save(current.outbox().state());
+        if (!leading.stalled()) {
+            current.records().save(current.outbox().state());
+        }
     }
 
     private boolean isPingDue() {

@@ -1,5 +1,6 @@
 package io.osmia.overview.internal.alerts;
 
+import io.osmia.api.notification.Problem;
 import io.osmia.loops.Ticker;
 import io.osmia.overview.internal.ProblemKeeper;
 import io.osmia.overview.internal.ProblemMessages;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -59,7 +61,10 @@ public final class Couriers {
     private final Notifiers notifiers;
     private final Ticker ticker;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
-    private volatile List<Concern> noLeader = List.of();
+
+    /** The problem that prevents writes, if there is one. Each manager sends it by itself. */
+    private volatile List<Concern> outage = List.of();
+
     private boolean stopped; // guarded by this
 
     // only for the ticker's thread
@@ -86,12 +91,8 @@ public final class Couriers {
         }
         lastSeen.values().removeIf(seen -> ticks - seen > TICKS_OF_A_SWAP);
         run(alerts);
-        if (membership.leader().isPresent()) {
-            noLeader = List.of();
-        } else {
-            noLeader = List.of(ProblemMessages.of(ProblemRules.noLeader(membership.members(), store.view())).toBuilder()
-                    .setSince(noLeader.isEmpty() ? Times.of(clock.now()) : noLeader.getFirst().getSince()).build());
-        }
+        outage = findOutage().stream().map(problem -> ProblemMessages.of(problem).toBuilder()
+                .setSince(outage.isEmpty() ? Times.of(clock.now()) : outage.getFirst().getSince()).build()).toList();
         ProblemKeeper leader = keeper;
         ticksAsLeader = leader == null ? 0 : ticksAsLeader + 1;
         if (leader != null && ticksAsLeader >= TICKS_OF_AN_ATTEMPT) {
@@ -100,6 +101,13 @@ public final class Couriers {
                 OutboxRecords.retain(store, leader.term(), running.keySet());
             }
         }
+    }
+
+    private Optional<Problem> findOutage() {
+        if (membership.leader().isEmpty()) {
+            return Optional.of(ProblemRules.noLeader(membership.members(), store.view()));
+        }
+        return membership.isLeaderStalled() ? Optional.of(ProblemRules.STALLED) : Optional.empty();
     }
 
     private synchronized void run(Map<String, Alert> alerts) {
@@ -113,6 +121,8 @@ public final class Couriers {
             }
         });
         alerts.forEach((id, alert) -> running.computeIfAbsent(id, _ -> {
+            // Loading a plugin writes to the disk, which may hang by the time of the first message.
+            Thread.ofVirtual().name("alert-notifier").start(() -> notifiers.load(alert));
             Courier courier = new Courier(id, alert, store, clock, notifiers);
             return new Running(alert, courier,
                     new Ticker("alert-" + alert.getName(), TICK.dividedBy(2), () -> tick(courier)));
@@ -125,10 +135,11 @@ public final class Couriers {
         }
         ProblemKeeper leader = keeper;
         if (leader == null) {
-            courier.tick(null, noLeader);
+            courier.tick(null, outage);
         } else {
             leader.problems()
-                    .ifPresent(problems -> courier.tick(new Courier.Leading(leader.term(), problems), noLeader));
+                    .ifPresent(problems -> courier
+                            .tick(new Courier.Leading(leader.term(), problems, membership.isLeaderStalled()), outage));
         }
     }
 

@@ -59,6 +59,10 @@ final class Notifiers implements Courier.Sender, AutoCloseable {
         }
     }
 
+    void load(Alert alert) {
+        var _ = host.named(alert.getNotifier());
+    }
+
     /** Asks the notifier whether it can serve the alert. */
     void check(Alert alert) throws DeliveryException {
         call(alert, notifier -> notifier.objection(receiver(alert)).map(DeliveryException::new));

@@ -60,7 +60,7 @@ class CourierTest {
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             now = now.plusSeconds(1);
-            courier.tick(new Courier.Leading(term, problems), List.of());
+            courier.tick(new Courier.Leading(term, problems, false), List.of());
         }
     }
 
