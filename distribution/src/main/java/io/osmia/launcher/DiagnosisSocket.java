@@ -2,9 +2,12 @@ package io.osmia.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.grpc.StatusRuntimeException;
 import io.osmia.embed.EmbeddedNode;
 import io.osmia.settings.node.NodeSetting;
 import io.osmia.transport.SocketFile;
+import io.osmia.wire.osmia.ListProblemsRequest;
+import io.osmia.wire.osmia.ProblemsGrpc;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +18,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.logging.Logger;
 
 /**
- * Answers {@code osmia node report} and {@code node log-level}: a word in, a text out. It needs no bundle, no role and no virtual
+ * Answers {@code osmia node report}, {@code node doctor} and {@code node log-level}: a word in, a text out. It needs no bundle, no role and no virtual
  * thread, so it also works in a node that hangs.
  */
 final class DiagnosisSocket implements AutoCloseable {
@@ -91,10 +95,21 @@ final class DiagnosisSocket implements AutoCloseable {
         }
         return switch (request) {
             case "state" -> state();
+            case "stall" -> String.valueOf(isLeaderStalled());
             case "log" -> Logging.TAIL.text();
             case "threads" -> threads();
             default -> "this node does not know the request";
         };
+    }
+
+    private boolean isLeaderStalled() {
+        try {
+            return ProblemsGrpc.newBlockingStub(node.client().channel()).withDeadlineAfter(Duration.ofSeconds(5))
+                    .listProblems(ListProblemsRequest.getDefaultInstance()).getProblemsList().stream()
+                    .anyMatch(problem -> problem.getCode().equals("leader-stalled"));
+        } catch (StatusRuntimeException notServing) {
+            return false;
+        }
     }
 
     private String state() {

@@ -1,6 +1,5 @@
 package io.osmia.launcher;
 
-import java.time.Duration;
 import io.osmia.api.program.Program;
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.network.Finding;
@@ -10,6 +9,7 @@ import io.osmia.text.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -72,7 +73,10 @@ final class Doctor {
         if (running.isEmpty()) {
             ports.forEach(this::checkFree);
         }
-        checkManagers();
+        Set<InetAddress> managers = checkManagers();
+        if (running.isPresent() && !worker) {
+            checkLeader();
+        }
         checkClock(certificate);
         checkEngine();
         checkJava();
@@ -83,6 +87,9 @@ final class Doctor {
         }
         running.ifPresent(node -> findings.addAll(new Protection(Path.of("/"), node.process().pid()).findings()));
         print(Protection.SUBJECT, running.isPresent() ? "ok" : "not checked");
+        List<String> links = running.isPresent() ? PeerLinks.of(running.get().process().pid(), ports, managers)
+                : List.of("not checked");
+        print("links", String.join("\n" + " ".repeat(INDENT), links));
         return findings.stream().allMatch(finding -> optional.contains(finding.subject()));
     }
 
@@ -143,17 +150,35 @@ final class Doctor {
         }
     }
 
-    private void checkManagers() throws IOException {
+    /** Returns the hosts of those that answer. */
+    private Set<InetAddress> checkManagers() throws IOException {
+        Set<InetAddress> hosts = new HashSet<>();
         for (String address : MANAGER.matcher(read(stateDir.resolve("state.json"))).results()
                 .map(found -> found.group(1)).toList()) {
             try {
                 HostPort manager = HostPort.parse(address);
                 connect(manager.host(), manager.port());
+                hosts.add(InetAddress.getByName(manager.host()));
             } catch (IOException | IllegalArgumentException e) {
                 findings.add(
                         new Finding("managers", "the manager at " + address + " does not answer: " + e.getMessage(),
                                 "start it, or run 'osmia node doctor' there"));
             }
+        }
+        return hosts;
+    }
+
+    /** Open ports do not prove that entries are committed, so this asks the running manager. */
+    private void checkLeader() throws InterruptedException {
+        String stall;
+        try {
+            stall = DiagnosisSocket.ask(stateDir, "stall");
+        } catch (IOException starting) {
+            return;
+        }
+        if (Boolean.parseBoolean(stall)) {
+            findings.add(new Finding("managers", "the leader commits no changes",
+                    "check the disks of the managers, and the links below"));
         }
     }
 

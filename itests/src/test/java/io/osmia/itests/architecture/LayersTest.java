@@ -48,7 +48,7 @@ class LayersTest {
             uses("sdk", "api", "base", "client", "embed", "tck"),
             uses("testing", "wire"),
             // The launcher has commands for the directory of a stopped node and for its machine.
-            uses("distribution", "base", "ca", "raft", "network", "embed", "shell"));
+            uses("distribution", "base", "client", "ca", "raft", "network", "embed", "shell"));
 
     /** The further modules that a single module may use. */
     private static final Map<String, Set<String>> MODULE_USES = Map.ofEntries(
