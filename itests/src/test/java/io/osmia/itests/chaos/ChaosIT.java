@@ -83,7 +83,9 @@ class ChaosIT {
     void confirmedWritesStayInOneOrderAndNoRuleOfRaftIsBroken() throws Exception {
         List<Plan> plans = new ArrayList<>(List.of(
                 new Plan(Situation.CATCH_UP, EnumSet.allOf(Slowness.class), Blow.CABLE_PULLED, true),
-                new Plan(Situation.SNAPSHOT, EnumSet.of(Slowness.DISK), Blow.KILL_AT_SEGMENT, false)));
+                new Plan(Situation.SNAPSHOT, EnumSet.of(Slowness.DISK), Blow.KILL_AT_SEGMENT, false),
+                new Plan(Situation.STEADY, Set.of(), Blow.CONNECTION_FORGOTTEN, false),
+                new Plan(Situation.SNAPSHOT, Set.of(), Blow.ALL_FORGOTTEN, false)));
         for (int round = 0; round < RANDOM_ROUNDS; round++) {
             plans.add(Plan.of(random));
         }

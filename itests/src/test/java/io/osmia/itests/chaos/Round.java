@@ -1,9 +1,11 @@
 package io.osmia.itests.chaos;
 
 import io.osmia.itests.harness.AskingAgain;
+import io.osmia.itests.harness.Link;
 import io.osmia.itests.harness.Proxy.Fate;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -55,7 +57,11 @@ final class Round {
         CONNECTIONS_CLOSED,
         CABLE_PULLED,
         NOTHING_GETS_IN,
-        NOTHING_GETS_OUT
+        NOTHING_GETS_OUT,
+        /** Any one connection to a port of the machine passes nothing any more. This is never mended. */
+        CONNECTION_FORGOTTEN,
+        /** The same for all connections of the cluster. */
+        ALL_FORGOTTEN
     }
 
     /** @param atLeader whether the blow falls on the leader, and not on the slow machine that the situation is about */
@@ -204,6 +210,8 @@ final class Round {
             case CABLE_PULLED -> cut(victim, Fate.HOLD, silence);
             case NOTHING_GETS_IN -> hold(victim.incoming, silence);
             case NOTHING_GETS_OUT -> hold(victim.outgoing, silence);
+            case CONNECTION_FORGOTTEN -> forgetOne(victim);
+            case ALL_FORGOTTEN -> chaos.cluster.proxies().forEach(proxy -> proxy.links().forEach(Link::forget));
         }
     }
 
@@ -234,6 +242,16 @@ final class Round {
         chaos.cluster.heal(victim.node);
     }
 
+    /** A worker has no port, so the connection is then one to any manager. */
+    private void forgetOne(Machine victim) {
+        List<Link> links = new ArrayList<>(chaos.cluster.apiProxy(victim.node).links());
+        links.addAll(chaos.cluster.raftProxy(victim.node).links());
+        if (links.isEmpty()) {
+            chaos.cluster.proxies().forEach(proxy -> links.addAll(proxy.links()));
+        }
+        any(links, random).forget();
+    }
+
     private static void hold(Traffic traffic, Duration time) {
         traffic.hold();
         pass(time);
@@ -250,6 +268,11 @@ final class Round {
             default -> {}
         }
         chaos.awaitHealthy();
+        for (Machine member : chaos.members()) {
+            ChaosCluster.await("a write through " + member,
+                    () -> member.node.cli("node", "update", "--label-add", "written=" + System.nanoTime(), "w1")
+                            .code() == 0);
+        }
     }
 
     private void setAutolock(boolean on) {

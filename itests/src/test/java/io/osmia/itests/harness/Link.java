@@ -11,7 +11,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** One connection through a proxy, with a socket to each side and a thread for each direction. */
-final class Link {
+public final class Link {
 
     private static final int CONNECT_MILLIS = 5_000;
 
@@ -25,6 +25,7 @@ final class Link {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition passes = lock.newCondition();
     private Fate fate = Fate.PASS;
+    private volatile boolean forgotten;
 
     Link(Proxy proxy, Socket client, InetSocketAddress target, boolean recorded) {
         this.proxy = proxy;
@@ -69,17 +70,43 @@ final class Link {
                 if (proxy.delay().isPositive()) {
                     Thread.sleep(proxy.delay());
                 }
-                out.write(chunk, 0, n);
+                if (!forgotten) {
+                    out.write(chunk, 0, n);
+                }
+            }
+            if (forgotten) {
+                endIfClient(from);
+                return;
             }
             to.shutdownOutput();
             if (from.isOutputShutdown()) {
                 end();
             }
         } catch (IOException e) {
-            end();
+            if (forgotten) {
+                endIfClient(from);
+            } else {
+                end();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** The client must not learn from the server that a forgotten connection is dead. */
+    private void endIfClient(Socket closed) {
+        if (closed.equals(client)) {
+            end();
+        }
+    }
+
+    /** Drops all further data in both directions, until the client closes the connection. */
+    public void forget() {
+        forgotten = true;
+    }
+
+    public boolean isOpen() {
+        return !client.isClosed();
     }
 
     /** Waits while the link is held; false when it was closed. */

@@ -60,6 +60,11 @@ public final class Proxy implements Closeable {
         links.forEach(link -> link.fate(rule.apply(link.client())));
     }
 
+    /** The open connections, the oldest first. */
+    public List<Link> links() {
+        return links.stream().filter(Link::isOpen).toList();
+    }
+
     /** Delays the data in each direction. */
     public void delay(Duration each) {
         delay = each;

@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,20 @@ enum Event {
             assertThat(machine.sh("ufw status")).contains("Status: active");
         }
     },
+    /** Nothing changes for three times as long as the firewall between the machines remembers a connection. Then the leader is lost. */
+    QUIET_SPELL(Target.LEADER) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            Site.throughout(Duration.ofSeconds(90), () -> cluster.clients.assertNoRequestFailed(cluster.machines));
+            assertThat(cluster.site.sh("conntrack -L -p tcp --dport 4243")).as("the firewall's table")
+                    .contains("ESTABLISHED");
+            for (Machine each : cluster.machines) {
+                each.sh("timeout 10 osmia node update --label-add quiet=over " + each);
+            }
+            KILL.happen(cluster, machine);
+        }
+    },
+
     KILL(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {

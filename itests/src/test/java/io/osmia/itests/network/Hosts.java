@@ -122,7 +122,16 @@ public final class Hosts implements AutoCloseable {
 
     /** Runs commands on the machine that have to succeed; returns their output. */
     public String sh(int host, String script) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(node(host));
+        return sh(node(host), script);
+    }
+
+    /** The same in the namespace of the bridge br0, where pN is the port of machine N. */
+    String onBridge(String script) throws IOException, InterruptedException {
+        return sh(List.of("nsenter", "--net=/run/netns/" + prefix + "0"), script);
+    }
+
+    private static String sh(List<String> enter, String script) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(enter);
         command.addAll(List.of("sh", "-ec", script));
         Distribution.Result result = Distribution.run(Map.of(), command);
         assertThat(result.code()).as("%s: %s", script, result.err()).isZero();

@@ -39,25 +39,6 @@ class SeveralPlacesIT {
 
     private static final String BLOCKED = "network-path-blocked";
 
-    /** Puts a router between a machine and the bridge. Its namespace ends with the machine. */
-    private static final String ROUTER = """
-            ip netns add router
-            ip link set eth0 netns router name wan
-            ip link add eth0 mtu %2$d type veth peer name lan mtu %2$d netns router
-            ip addr add 192.168.%1$d.2/24 dev eth0
-            ip link set eth0 up
-            ip route add default via 192.168.%1$d.1
-            nsenter --net=/run/netns/router sh -e <<END
-            ip addr add 203.0.113.%1$d/24 dev wan
-            ip addr add 192.168.%1$d.1/24 dev lan
-            ip link set wan up
-            ip link set lan up
-            echo 1 >/proc/sys/net/ipv4/ip_forward
-            iptables -A INPUT -i wan -j DROP
-            iptables -t nat -A POSTROUTING -o wan -j MASQUERADE %3$s
-            END
-            """;
-
     @TempDir(factory = OnDisk.class)
     private static Path dir;
 
@@ -72,10 +53,10 @@ class SeveralPlacesIT {
         hosts.sh(hosts.client(), "ip addr add 203.0.113.254/24 dev eth0");
         hosts.sh(1,
                 "ip addr flush dev eth0; ip addr add 203.0.113.1/24 dev eth0; ip route add default via 203.0.113.254");
-        hosts.sh(2, ROUTER.formatted(2, 1460, ""));
-        onRouter(2, "iptables -t nat -A PREROUTING -i wan -j DNAT --to 192.168.2.2");
-        hosts.sh(3, ROUTER.formatted(3, 1500, "--random-fully"));
-        hosts.sh(4, ROUTER.formatted(4, 1500, "--random-fully"));
+        NatRouter.add(hosts, 2, 1460, "");
+        NatRouter.sh(hosts, 2, "iptables -t nat -A PREROUTING -i wan -j DNAT --to 192.168.2.2");
+        NatRouter.add(hosts, 3, 1500, "--random-fully");
+        NatRouter.add(hosts, 4, 1500, "--random-fully");
         PrivateDocker docker = cluster.own(PrivateDocker.start());
         PostgresImage.build(docker, dir);
         cluster.with("io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n")
@@ -131,7 +112,7 @@ class SeveralPlacesIT {
 
     private static void theHomeWorkerGetsAnotherPublicAddress() throws Exception {
         long start = System.nanoTime();
-        onRouter(3, "ip addr flush dev wan; ip addr add 203.0.113.33/24 dev wan");
+        NatRouter.sh(hosts, 3, "ip addr flush dev wan; ip addr add 203.0.113.33/24 dev wan");
         awaitDownload(1);
         System.out.println("the home worker serves again after " + Duration.ofNanos(System.nanoTime() - start));
         await("a session from the new address",
@@ -153,7 +134,7 @@ class SeveralPlacesIT {
         assertThat(status).containsOnlyOnce("do not pass").contains("between n3 and n4",
                 "Forward UDP port 51820 to n3");
 
-        onRouter(3, "iptables -t nat -A PREROUTING -i wan -p udp --dport 51820 -j DNAT --to 192.168.3.2");
+        NatRouter.sh(hosts, 3, "iptables -t nat -A PREROUTING -i wan -p udp --dport 51820 -j DNAT --to 192.168.3.2");
         await("the end of the problem", () -> !isBlocked());
         allWorksThrough(4);
     }
@@ -195,9 +176,5 @@ class SeveralPlacesIT {
 
     private static String address(int host) {
         return host <= 2 ? "203.0.113." + host : "192.168." + host + ".2";
-    }
-
-    private static void onRouter(int host, String script) throws Exception {
-        hosts.sh(host, "nsenter --net=/run/netns/router sh -ec '" + script + "'");
     }
 }
