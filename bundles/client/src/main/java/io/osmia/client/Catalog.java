@@ -1,6 +1,7 @@
 package io.osmia.client;
 
 import io.grpc.Status;
+import io.osmia.model.ObjectIds;
 import io.osmia.text.Nearest;
 import io.osmia.wire.ExpectedStatus;
 import java.util.List;
@@ -91,8 +92,11 @@ public class Catalog<T> {
      */
     public Optional<T> find(String reference) {
         requireText(reference);
-        return byId(reference).or(() -> named(reference))
-                .or(() -> only(reference, list(List.of(), List.of(reference))));
+        // Each attempt is a round trip, so the likelier one comes first.
+        Optional<T> exact = reference.length() == ObjectIds.LENGTH
+                ? byId(reference).or(() -> named(reference))
+                : named(reference).or(() -> byId(reference));
+        return exact.or(() -> only(reference, list(List.of(), List.of(reference))));
     }
 
     private void requireText(String reference) {
