@@ -2,11 +2,14 @@ package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.NodeEngines;
+import io.osmia.client.trial.PayloadKind;
 import io.osmia.model.ImageReference;
 import io.osmia.stack.internal.compose.CommandWords;
 import io.osmia.stack.internal.compose.ComposeFiles;
 import io.osmia.stack.internal.compose.ProjectFiles;
+import io.osmia.stack.internal.deploy.Payloads;
 import io.osmia.stack.internal.deploy.StackDiff;
+import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.mounts.ClusterFacts;
 import io.osmia.stack.internal.mounts.StackChecksum;
 import io.osmia.stack.internal.project.NodeFacts;
@@ -27,6 +30,7 @@ import io.osmia.stack.model.StackChange;
 import io.osmia.stack.model.StackException;
 import io.osmia.stack.model.StackInput;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,6 +167,21 @@ public final class Stack {
     /** The services, sorted by name, but each after its dependencies. They refer to networks, secrets and configs by name. */
     public List<ServiceSpec> services() {
         return chosen.in(specs).services().stream().map(StackSpecs.Declared::spec).toList();
+    }
+
+    /** The reads of {@link #changes} that depend on no other one, for a client that can make them ahead. */
+    public List<Runnable> reads(OsmiaClient client) {
+        OsmiaClient leader = client.linearizable();
+        StoredStack stored = new StoredStack(leader, namespace);
+        List<Runnable> reads = new ArrayList<>(List.of(stored::services, leader.networks()::list, leader.nodes()::list,
+                leader.clusters()::list,
+                () -> Payloads.lookUp(PayloadKind.SECRET, leader, chosen.in(specs).secrets()),
+                () -> Payloads.lookUp(PayloadKind.CONFIG, leader, chosen.in(specs).configs())));
+        if (input.compose()) {
+            reads.addAll(List.of(stored::tasks, () -> ClusterFacts.placesOf(leader, namespace),
+                    () -> ProjectRecord.read(leader, namespace)));
+        }
+        return reads;
     }
 
     /**

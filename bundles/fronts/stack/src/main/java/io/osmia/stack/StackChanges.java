@@ -61,7 +61,7 @@ public record StackChanges(List<StackChange> changes, List<String> mounts, Runna
     /**
      * Makes changes that are no deployment, such as a removal. It outlasts a change of the leader. Another failure ends it; a new deployment then has the changes that are left.
      *
-     * @param done told after each change, on this thread; after a failure, a few later services may have been created too
+     * @param done told after each change, on this thread; after a failure, a few later objects may have been created too
      */
     public void apply(OsmiaClient client, Consumer<StackChange> done) {
         supplyImages();

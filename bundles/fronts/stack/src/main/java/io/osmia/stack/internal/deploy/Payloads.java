@@ -1,25 +1,18 @@
 package io.osmia.stack.internal.deploy;
 
-import com.google.protobuf.ByteString;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
-import io.osmia.client.trial.ControlRequests;
 import io.osmia.client.trial.PayloadKind;
-import io.osmia.client.trial.Trial;
+import io.osmia.stack.internal.deploy.PayloadMatches.Comparison;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
+import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.model.StackChange;
-import io.osmia.wire.RefusalCode;
-import io.osmia.wire.RefusalReason;
 import io.osmia.wire.Times;
-import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ListSecretsRequest;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.SecretSpec;
-import io.osmia.wire.swarmkit.Version;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,6 +22,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * Chooses the secrets or the configs of a deployment. Their data cannot be changed, so other data gets a new version: {@code NAME.v2},
@@ -39,7 +34,27 @@ public final class Payloads {
     /** An object as services refer to it. */
     record Reference(String id, String name) {}
 
+    /** @param similar the stored objects whose names begin like the wanted one */
+    public record Lookup(Declared<SecretSpec> wanted, List<Secret> similar) {
+
+        /** The newest first. */
+        List<Secret> versions() {
+            return similar.stream()
+                    .filter(stored -> stored.getSpec().getAnnotations()
+                            .getLabelsOrDefault(Namespace.VERSION_LABEL, name(stored)).equals(wanted.name()))
+                    .sorted(Comparator.comparing((Secret stored) -> Times.of(stored.getMeta().getCreatedAt()))
+                            .reversed())
+                    .toList();
+        }
+
+        Stream<Comparison> comparisons() {
+            return wanted.external() ? Stream.empty()
+                    : versions().stream().map(stored -> new Comparison(stored, wanted.spec()));
+        }
+    }
+
     private static final int LONGEST_BASE = 56;
+    private static final int PARALLEL_REQUESTS = 8;
 
     private final PayloadKind kind;
     private final OsmiaClient client;
@@ -54,10 +69,35 @@ public final class Payloads {
         this.namespace = namespace;
     }
 
-    void choose(Declared<SecretSpec> wanted, Trial trial) {
-        String base = wanted.name().substring(0, Math.min(LONGEST_BASE, wanted.name().length()));
-        List<Secret> similar = kind.list(client, ListSecretsRequest.Filters.newBuilder().addNamePrefixes(base))
-                .stream().map(PayloadKind::asSecret).toList();
+    public static List<Lookup> lookUp(PayloadKind kind, OsmiaClient client, List<Declared<SecretSpec>> declared) {
+        return declared.stream().gather(Gatherers.mapConcurrent(PARALLEL_REQUESTS,
+                (Declared<SecretSpec> wanted) -> lookUp(kind, client, wanted))).toList();
+    }
+
+    private static Lookup lookUp(PayloadKind kind, OsmiaClient client, Declared<SecretSpec> wanted) {
+        return new Lookup(wanted,
+                kind.list(client, ListSecretsRequest.Filters.newBuilder().addNamePrefixes(base(wanted)))
+                        .stream().map(PayloadKind::asSecret).toList());
+    }
+
+    private static String base(Declared<SecretSpec> wanted) {
+        return wanted.name().substring(0, Math.min(LONGEST_BASE, wanted.name().length()));
+    }
+
+    void choose(List<Declared<SecretSpec>> declared, Findings findings) {
+        List<Lookup> lookups = lookUp(kind, client, declared);
+        // A comparison uploads the data, and the newest version is usually the one.
+        PayloadMatches matches = new PayloadMatches(kind, client);
+        matches.compare(lookups.stream().flatMap(lookup -> lookup.comparisons().limit(1)).toList());
+        matches.compare(lookups.stream().filter(lookup -> lookup.comparisons().noneMatch(matches::isSame))
+                .flatMap(lookup -> lookup.comparisons().skip(1)).toList());
+        lookups.forEach(lookup -> findings.attempt(() -> choose(lookup, matches)));
+    }
+
+    private void choose(Lookup lookup, PayloadMatches matches) {
+        Declared<SecretSpec> wanted = lookup.wanted();
+        List<Secret> similar = lookup.similar();
+        String base = base(wanted);
         if (wanted.external()) {
             Secret found = similar.stream().filter(stored -> name(stored).equals(wanted.name())).findFirst()
                     .orElseThrow(() -> wanted.source().problem("the external " + Value.word(kind) + " " + wanted.name()
@@ -65,12 +105,8 @@ public final class Payloads {
             chosen.put(wanted.name(), new Reference(found.getId(), wanted.name()));
             return;
         }
-        List<Secret> versions = similar.stream()
-                .filter(stored -> stored.getSpec().getAnnotations()
-                        .getLabelsOrDefault(Namespace.VERSION_LABEL, name(stored)).equals(wanted.name()))
-                .sorted(Comparator.comparing((Secret stored) -> Times.of(stored.getMeta().getCreatedAt())).reversed())
-                .toList();
-        Optional<Secret> same = versions.stream().filter(stored -> isSame(stored, wanted.spec(), trial)).findFirst();
+        List<Secret> versions = lookup.versions();
+        Optional<Secret> same = lookup.comparisons().filter(matches::isSame).map(Comparison::stored).findFirst();
         String name = same.map(Payloads::name)
                 .orElse(versions.isEmpty() ? wanted.name() : base + ".v" + nextNumber(base, similar));
         Annotations.Builder annotations = wanted.spec().getAnnotations().toBuilder().setName(name);
@@ -88,38 +124,6 @@ public final class Payloads {
                 new Reference(same.map(Secret::getId).orElseGet(() -> changes.getLast().provisionalId()), name));
         versions.stream().filter(stored -> namespace.owns(stored.getSpec().getAnnotations()))
                 .forEach(otherVersions::add);
-    }
-
-    private boolean isSame(Secret stored, SecretSpec wanted, Trial trial) {
-        return stored.getSpec().getDriver().equals(wanted.getDriver())
-                && stored.getSpec().getTemplating().equals(wanted.getTemplating())
-                && (wanted.hasDriver() || hasData(trial, stored, wanted.getData()));
-    }
-
-    /**
-     * Managers never give out the data of a secret, but they refuse other data before they look at the version. No object has
-     * the version zero, so this update writes nothing, even with a manager that has no trials.
-     */
-    private boolean hasData(Trial trial, Secret stored, ByteString data) {
-        if (kind == PayloadKind.CONFIG) {
-            return stored.getSpec().getData().equals(data);
-        }
-        TrialRequest update = kind.update(stored.getId(), Version.getDefaultInstance(),
-                stored.getSpec().toBuilder().setData(data).build()).build();
-        return trial.run(update).map(RefusalReason::of)
-                .orElseGet(() -> refusal(update)).code() == RefusalCode.STALE_VERSION;
-    }
-
-    private RefusalReason refusal(TrialRequest update) {
-        try {
-            ControlRequests.write(client, update.toBuilder());
-            throw new IllegalStateException("the manager has accepted an update of version zero");
-        } catch (StatusRuntimeException e) {
-            if (!RefusalCode.STALE_VERSION.is(e) && e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
-                throw e;
-            }
-            return RefusalReason.of(e);
-        }
     }
 
     public static StackChange removal(PayloadKind kind, Secret stored) {

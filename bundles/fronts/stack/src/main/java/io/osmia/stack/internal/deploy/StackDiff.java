@@ -40,7 +40,9 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,10 +106,8 @@ public final class StackDiff {
         Map<String, Network> networks = client.networks().list().stream()
                 .collect(Collectors.toMap(network -> network.getSpec().getAnnotations().getName(), network -> network));
         specs.networks().forEach(network -> findings.attempt(() -> network(network, networks.get(network.name()))));
-        try (Trial trial = new Trial(client.channel())) {
-            specs.secrets().forEach(secret -> findings.attempt(() -> secrets.choose(secret, trial)));
-            specs.configs().forEach(config -> findings.attempt(() -> configs.choose(config, trial)));
-        }
+        secrets.choose(specs.secrets(), findings);
+        configs.choose(specs.configs(), findings);
         findings.throwIfAny();
         changes.addAll(secrets.changes());
         changes.addAll(configs.changes());
@@ -236,28 +236,42 @@ public final class StackDiff {
     private static void check(Trial trial, List<StackChange> changes, Findings findings,
             BiFunction<StackChange, PolicyFinding, String> position) {
         CreatedIds ids = new CreatedIds();
-        for (StackChange change : changes) {
-            if (!ids.knowsReferencesOf(change)) {
+        Deque<StackChange> untried = new ArrayDeque<>(changes);
+        while (!untried.isEmpty()) {
+            // A batch ends before the first change that needs an id from its answers.
+            List<StackChange> batch = new ArrayList<>();
+            while (!untried.isEmpty() && ids.knowsReferencesOf(untried.getFirst())) {
+                batch.add(untried.removeFirst());
+            }
+            if (batch.isEmpty()) {
+                untried.removeFirst();
                 continue;
             }
-            Optional<TrialResponse> response = trial.run(ids.request(change));
-            if (response.isEmpty()) {
+            Optional<List<TrialResponse>> responses =
+                    trial.runAll(batch.stream().map(ids::request).toList(), untried.isEmpty());
+            if (responses.isEmpty()) {
                 findings.warn(
                         "this manager cannot check the changes beforehand, so a refusal may leave the stack half deployed");
                 return;
             }
-            List<PolicyFinding> found = response.get().getFindingsList();
-            found.forEach(finding -> report(position.apply(change, finding), change, finding, findings));
-            String refusal = response.get().getRefusal();
-            RefusalCode code = RefusalReason.of(response.get()).code();
-            if (refusal.isEmpty()) {
-                ids.put(change, response.get().getId());
-            } else if (found.stream().noneMatch(PolicyFinding::getRefuses)
-                    && code != RefusalCode.STALE_VERSION) {
-                findings.add(new StackException((change.origin().isEmpty() ? "" : change.origin() + ": ") + "cannot "
-                        + change + ": " + refusal
-                        + (code == RefusalCode.TOO_LITTLE_MEMORY ? "; " + Amount.UNIT_ADVICE : "")));
+            for (int i = 0; i < batch.size(); i++) {
+                note(batch.get(i), responses.get().get(i), ids, findings, position);
             }
+        }
+    }
+
+    private static void note(StackChange change, TrialResponse response, CreatedIds ids, Findings findings,
+            BiFunction<StackChange, PolicyFinding, String> position) {
+        List<PolicyFinding> found = response.getFindingsList();
+        found.forEach(finding -> report(position.apply(change, finding), change, finding, findings));
+        String refusal = response.getRefusal();
+        RefusalCode code = RefusalReason.of(response).code();
+        if (refusal.isEmpty()) {
+            ids.put(change, response.getId());
+        } else if (found.stream().noneMatch(PolicyFinding::getRefuses) && code != RefusalCode.STALE_VERSION) {
+            findings.add(new StackException((change.origin().isEmpty() ? "" : change.origin() + ": ") + "cannot "
+                    + change + ": " + refusal
+                    + (code == RefusalCode.TOO_LITTLE_MEMORY ? "; " + Amount.UNIT_ADVICE : "")));
         }
     }
 

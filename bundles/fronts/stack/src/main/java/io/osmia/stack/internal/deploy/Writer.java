@@ -35,8 +35,10 @@ public final class Writer {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int TRIES = 30;
 
-    /** Creations of services at the same time. A shorter series gains little, and keeps the order of its file. */
+    /** Creations at the same time. A shorter series of services gains little, and keeps the order of its file. */
     private static final int AT_ONCE = 10;
+    /** In bytes. A manager limits the memory of each caller's requests. */
+    private static final int SMALL_PAYLOAD = 64 << 10;
 
     private static final Set<RefusalCode> REPEATED =
             Set.of(RefusalCode.NAME_TAKEN, RefusalCode.PORT_IN_USE, RefusalCode.STALE_VERSION);
@@ -54,10 +56,10 @@ public final class Writer {
 
     public void write(List<StackChange> changes, Consumer<StackChange> done) {
         for (int next = 0; next < changes.size();) {
-            List<StackChange> group = changes.subList(next, Math.min(next + AT_ONCE, changes.size()));
-            if (group.size() == AT_ONCE && group.stream().allMatch(CreationOrder::isFree)) {
+            List<StackChange> group = independentStart(changes.subList(next, Math.min(next + AT_ONCE, changes.size())));
+            if (group.size() > 1) {
                 writeTogether(group, done);
-                next += AT_ONCE;
+                next += group.size();
             } else {
                 StackChange change = changes.get(next++);
                 ids.put(change, write(change));
@@ -65,6 +67,22 @@ public final class Writer {
                 done.accept(change);
             }
         }
+    }
+
+    /** The first changes, as far as their order does not matter. That of networks does: it decides their subnets. */
+    private static List<StackChange> independentStart(List<StackChange> changes) {
+        if (changes.size() == AT_ONCE && changes.stream().allMatch(CreationOrder::isFree)) {
+            return changes;
+        }
+        int end = changes.getFirst().request().hasCreateNetwork() ? 1 : 0;
+        while (end < changes.size() && createsSmallPayload(changes.get(end).request())) {
+            end++;
+        }
+        return changes.subList(0, end);
+    }
+
+    private static boolean createsSmallPayload(TrialRequest request) {
+        return (request.hasCreateSecret() || request.hasCreateConfig()) && request.getSerializedSize() <= SMALL_PAYLOAD;
     }
 
     /** The change with the ids of the objects that this writer has created. */
@@ -82,6 +100,7 @@ public final class Writer {
         List<Throwable> failures = new ArrayList<>();
         for (int i = 0; i < group.size(); i++) {
             if (results.get(i).state() == Future.State.SUCCESS) {
+                ids.put(group.get(i), results.get(i).resultNow());
                 done.accept(group.get(i));
             } else {
                 failures.add(results.get(i).exceptionNow());

@@ -41,14 +41,17 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
         Function<String, NodePath> paths, Supplier<List<LocalData>> copies) {
 
     public static ClusterFacts of(OsmiaClient client, NodeEngines engines, Namespace namespace) {
-        Map<String, String> places = client.control().listConfigs(ListConfigsRequest.newBuilder()
+        return new ClusterFacts(new StoredStack(client, namespace).services(), placesOf(client, namespace),
+                nodeNamesOf(client), pathsOf(engines), Suppliers.memoize(() -> copies(client)));
+    }
+
+    public static Map<String, String> placesOf(OsmiaClient client, Namespace namespace) {
+        return client.control().listConfigs(ListConfigsRequest.newBuilder()
                 .setFilters(ListConfigsRequest.Filters.newBuilder().putAllLabels(namespace.filter())
                         .putLabels(Namespace.FOLDER_LABEL, ""))
                 .build()).getConfigsList().stream().map(Config::getSpec)
                 .collect(Collectors.toMap(spec -> spec.getAnnotations().getName(),
                         spec -> spec.getData().toStringUtf8()));
-        return new ClusterFacts(new StoredStack(client, namespace).services(), places, nodeNamesOf(client),
-                pathsOf(engines), Suppliers.memoize(() -> copies(client)));
     }
 
     public static Map<String, String> nodeNamesOf(OsmiaClient client) {
