@@ -1,6 +1,8 @@
 package io.osmia.itests.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.osmia.client.connect.Connections;
 import io.osmia.shell.Shell;
 import io.osmia.shell.internal.text.AtTerminal;
@@ -28,6 +30,12 @@ public final class CommandInJvm {
         return run(out -> new PrintStream(out, true, UTF_8), "", environment, words);
     }
 
+    /** The observer sees each call that goes to the manager. */
+    public static Distribution.Result observed(ClientInterceptor observer, Map<String, String> environment,
+            String... words) {
+        return run(out -> new PrintStream(out, true, UTF_8), "", environment, words, observer);
+    }
+
     private static Map<String, String> at(Path socket) {
         return Map.of("SWARM_SOCKET", socket.toString());
     }
@@ -39,7 +47,7 @@ public final class CommandInJvm {
 
     private static Distribution.Result run(Function<OutputStream, PrintStream> printer, String input,
             Map<String, String> environment,
-            String... words) {
+            String[] words, ClientInterceptor... observers) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         try (Connections connections = new Connections()) {
@@ -47,7 +55,8 @@ public final class CommandInJvm {
                     new ByteArrayInputStream(input.getBytes(UTF_8)), printer.apply(out),
                     new PrintStream(err, true, UTF_8), environment,
                     Distribution.HOME.toString(),
-                    InstantSource.system(), pause -> LockSupport.parkNanos(pause.toNanos()), connections))
+                    InstantSource.system(), pause -> LockSupport.parkNanos(pause.toNanos()),
+                    place -> ClientInterceptors.intercept(connections.connect(place), observers)))
                     .run(words);
             return new Distribution.Result(code, out.toString(UTF_8), err.toString(UTF_8));
         }

@@ -20,8 +20,6 @@ import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.ListProblemsRequest;
 import io.osmia.wire.osmia.ListProblemsResponse;
 import io.osmia.wire.swarmkit.ListNodesRequest;
-import io.osmia.wire.swarmkit.ListServicesRequest;
-import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -110,14 +108,16 @@ public final class StatusCommand extends SessionCommand {
     }
 
     private void show() {
+        ScheduledBackups backups = new ScheduledBackups(session);
+        session.readAhead(List.of(session.client().services()::list, session.client().tasks()::list, backups::summary,
+                () -> OptionalQueries.problems(session, false), () -> DeploymentNotes.ask(session)));
         List<Node> nodes = listNodes().stream()
                 .sorted(Comparator.comparing(NodeName::of))
                 .toList();
-        List<Service> services = session.control().listServices(ListServicesRequest.getDefaultInstance())
-                .getServicesList().stream()
+        List<Service> services = session.client().services().list().stream()
                 .sorted(Comparator.comparing(service -> service.getSpec().getAnnotations().getName()))
                 .toList();
-        List<Task> tasks = session.control().listTasks(ListTasksRequest.getDefaultInstance()).getTasksList();
+        List<Task> tasks = session.client().tasks().list();
         List<Node> managers = nodes.stream().filter(Node::hasManagerStatus).toList();
         Set<String> down = nodes.stream().filter(node -> node.getStatus().getState() == NodeStatus.State.DOWN)
                 .map(Node::getId).collect(Collectors.toSet());
@@ -129,7 +129,7 @@ public final class StatusCommand extends SessionCommand {
         print("Nodes:    ", nodes(nodes));
         print("Services: ",
                 services.size() + ", with " + running + (running == 1 ? " running task" : " running tasks"));
-        new ScheduledBackups(session).summary().ifPresent(summary -> print("Backups:  ", summary));
+        backups.summary().ifPresent(summary -> print("Backups:  ", summary));
         Optional<ListProblemsResponse> list = OptionalQueries.problems(session, false);
         if (list.isPresent()) {
             if (services.stream().anyMatch(StatusCommand::isInStack)

@@ -31,6 +31,11 @@ public abstract class ListCommand<T extends Message> extends SessionCommand {
 
     protected abstract void print(List<T> objects);
 
+    /** The reads of {@link #print} that can start at once; see {@link NodeConnection#readAhead}. */
+    protected List<Runnable> readsOfPrint() {
+        return List.of();
+    }
+
     /** Applies {@code --filter} to the objects. */
     protected final List<T> filtered(List<T> more) {
         return filter.of(more, session);
@@ -38,6 +43,9 @@ public abstract class ListCommand<T extends Message> extends SessionCommand {
 
     @Override
     protected final void run() {
+        if (!quiet && !output.isJson()) {
+            session.readAhead(readsOfPrint());
+        }
         List<T> objects = filtered(ask());
         if (quiet) {
             objects.forEach(object -> session.out().println(id(object)));

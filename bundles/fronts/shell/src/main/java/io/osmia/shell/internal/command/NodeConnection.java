@@ -50,10 +50,13 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One command's connection to a node, opened at its first call. Only its client is thread-safe, after that call. */
+/** One command's connection to a node, opened at its first call. Its client and its stubs are thread-safe after that call. */
 public final class NodeConnection {
 
     private static final Duration PLUGIN_BOUND = Duration.ofMinutes(2);
@@ -64,6 +67,7 @@ public final class NodeConnection {
     private final GlobalOptions options;
     private final MissingImages missingImages = new MissingImages();
     private @Nullable Channel channel;
+    private volatile @Nullable SharedReads sharedReads;
 
     public NodeConnection(Surroundings surroundings, GlobalOptions options) {
         this.surroundings = surroundings;
@@ -84,7 +88,7 @@ public final class NodeConnection {
         NodeConnection other = new NodeConnection(new Surroundings(surroundings.in(), out, surroundings.err(),
                 surroundings.environment(), surroundings.home(), surroundings.clock(), surroundings.pause(),
                 surroundings.connector()), options);
-        other.channel = channel();
+        other.channel = connection();
         return other;
     }
 
@@ -154,6 +158,25 @@ public final class NodeConnection {
             }
         };
         return OsmiaClient.over(lazy).withClock(surroundings.clock(), surroundings.pause());
+    }
+
+    /**
+     * Starts reads that the command will make later, so that they take one round trip together. From now on equal calls share one
+     * answer, so a command has to {@link #endReadAhead} before it writes or polls. Does nothing unless the manager is remote.
+     *
+     * @param reads each runs on its own thread, and must not print
+     */
+    public void readAhead(List<Runnable> reads) {
+        if (reads.isEmpty() || !isInUsersFolder() || !(address() instanceof ManagerAddress.Remote)) {
+            return;
+        }
+        sharedReads = new SharedReads(connection());
+        // The task swallows a failure, which the command meets when it makes the read itself.
+        reads.forEach(read -> Thread.ofVirtual().name("osmia-read-ahead").start(new FutureTask<>(read, true)));
+    }
+
+    public void endReadAhead() {
+        sharedReads = null;
     }
 
     /** The node with this name or id. As for Docker, {@code self} is the node that answers, unless a node has this name. */
@@ -337,6 +360,10 @@ public final class NodeConnection {
     }
 
     private Channel channel() {
+        return Objects.requireNonNullElseGet(sharedReads, this::connection);
+    }
+
+    private Channel connection() {
         Channel open = channel;
         if (open == null) {
             open = surroundings.connector().connect(options.place(surroundings.environment()));

@@ -20,6 +20,11 @@ public abstract class TaskListCommand extends ListCommand<Task> {
     }
 
     @Override
+    protected List<Runnable> readsOfPrint() {
+        return List.of(() -> NodeNames.ask(session));
+    }
+
+    @Override
     protected void print(List<Task> tasks) {
         new TaskTable(session).print(tasks);
     }

@@ -31,6 +31,11 @@ final class NodeLs extends ListCommand<Node> {
     }
 
     @Override
+    protected List<Runnable> readsOfPrint() {
+        return List.of(() -> OptionalQueries.nodeId(session));
+    }
+
+    @Override
     protected void print(List<Node> nodes) {
         String own = OptionalQueries.nodeId(session);
         TextTable table =

@@ -3,7 +3,6 @@ package io.osmia.shell.internal.service;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskRoles;
 import io.osmia.wire.Unobserved;
-import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesResponse.ServiceStatus;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -30,9 +29,7 @@ record RunningCounts(Map<String, Integer> running, Map<String, ServiceStatus> st
     /** @param which a request whose result includes all tasks of the services */
     static RunningCounts ask(NodeConnection session, List<Service> services, ListTasksRequest which) {
         Set<String> down = new HashSet<>();
-        for (Node node : session.control()
-                .listNodes(ListNodesRequest.getDefaultInstance())
-                .getNodesList()) {
+        for (Node node : session.client().nodes().list()) {
             if (node.getStatus().getState() == NodeStatus.State.DOWN) {
                 down.add(node.getId());
             }

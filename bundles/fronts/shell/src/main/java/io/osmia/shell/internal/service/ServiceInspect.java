@@ -30,6 +30,11 @@ final class ServiceInspect extends InspectCommand<Service> {
     }
 
     @Override
+    protected List<Runnable> readsOfPrint() {
+        return List.of(session.client().nodes()::list, () -> NetworkTexts.names(session));
+    }
+
+    @Override
     protected void print(Service found) {
         ListTasksRequest ofService = ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(found.getId()))

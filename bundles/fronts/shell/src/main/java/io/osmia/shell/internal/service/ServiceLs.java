@@ -40,6 +40,13 @@ public class ServiceLs extends ListCommand<Service> {
     }
 
     @Override
+    protected List<Runnable> readsOfPrint() {
+        return List.of(session.client().nodes()::list,
+                () -> session.control().listTasks(ListTasksRequest.getDefaultInstance()),
+                () -> OptionalQueries.problems(session, true));
+    }
+
+    @Override
     protected void print(List<Service> services) {
         RunningCounts running = services.isEmpty()
                 ? new RunningCounts(Map.of(), Map.of(), new TaskRoles(Map.of()))

@@ -90,6 +90,7 @@ final class StackDeploy extends SessionCommand {
         boolean planned = preview.isAsked(wait.isAsked());
         Stack stack = read();
         name = stack.name();
+        session.readAhead(stack.reads(session.client()));
         MovedTags tags = new MovedTags(steps());
         if (!planned) {
             tags.ask(stack, imageOptions.options(session, prune, Map.of()));
@@ -102,6 +103,9 @@ final class StackDeploy extends SessionCommand {
         ImageBuilds builds = new ImageBuilds(session, progress());
         Map<ImageBuild, BuiltImage> images =
                 imageOptions.builds(session) ? builds.build(stack.buildsExcept(running.keySet())) : Map.of();
+        if (!images.isEmpty()) {
+            session.readAhead(stack.reads(session.client())); // the first answers are as old as the builds were long
+        }
         Supplier<StackChanges> preparation = () -> {
             StackChanges changes = deployment(stack, imageOptions.options(session, prune || removeOrphans, images)
                     .withRunning(running).withTakeOver(takeOver));
@@ -154,6 +158,7 @@ final class StackDeploy extends SessionCommand {
 
     private StackChanges deployment(Stack stack, DeployOptions options) {
         StackChanges changes = steps().prepare(() -> stack.changes(session.client(), options, this::warn));
+        session.endReadAhead();
         new OtherProjects(steps()).warnings(changes).forEach(this::warn);
         changes.mounts().stream().map(VisibleText::line).forEach(report()::println);
         session.out().flush();
