@@ -54,7 +54,7 @@ record ProgramConnection(Closeable socket, InputStream output, OutputStream inpu
 
     private static ProgramConnection remote(Settings settings) throws IOException {
         URI host = settings.host();
-        Socket plain = new Socket();
+        Socket plain = Keepalive.SESSION.newSocket();
         try {
             plain.connect(new InetSocketAddress(host.getHost(), host.getPort()), (int) settings.call().toMillis());
             Socket socket = settings.certificates().isEmpty()

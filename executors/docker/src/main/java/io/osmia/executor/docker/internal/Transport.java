@@ -1,6 +1,5 @@
 package io.osmia.executor.docker.internal;
 
-import com.github.dockerjava.core.LocalDirectorySSLConfig;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import java.nio.channels.ClosedChannelException;
@@ -16,11 +15,11 @@ final class Transport {
 
     /** Creates a client, which connects on first use. */
     static DockerHttpClient connect(Settings settings) {
-        ZerodepDockerHttpClient.Builder builder = new ZerodepDockerHttpClient.Builder()
-                .dockerHost(settings.host())
-                .connectionTimeout(settings.call());
-        settings.certificates().ifPresent(folder -> builder.sslConfig(new LocalDirectorySSLConfig(folder.toString())));
-        return builder.build();
+        if ("tcp".equals(settings.host().getScheme())) {
+            return new TcpClient(settings);
+        }
+        return new ZerodepDockerHttpClient.Builder().dockerHost(settings.host()).connectionTimeout(settings.call())
+                .build();
     }
 
     /** An exception whose message tells the user why the connection failed. */
