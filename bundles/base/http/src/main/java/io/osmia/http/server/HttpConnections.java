@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -14,6 +13,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.osmia.http.HttpException;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Handshakes;
+import io.osmia.transport.TcpKeepalive;
 import io.osmia.transport.memory.MemoryShare;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -52,9 +52,11 @@ final class HttpConnections {
 
     void add(SocketChannel accepted) throws IOException {
         try {
-            Channel channel = accepted.getLocalAddress() instanceof InetSocketAddress
-                    ? new NioSocketChannel(accepted)
-                    : new UnixChannel(accepted);
+            boolean tcp = accepted.getLocalAddress() instanceof InetSocketAddress;
+            if (tcp) {
+                TcpKeepalive.enable(accepted);
+            }
+            Channel channel = tcp ? new NioSocketChannel(accepted) : new UnixChannel(accepted);
             SslHandler handshake = tls == null ? null : tls.context().newHandler(channel.alloc());
             channel.pipeline().addLast(new ChannelInitializer<>() {
                 @Override
@@ -80,7 +82,6 @@ final class HttpConnections {
             var _ = channel.close();
             return;
         }
-        channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
         channel.pipeline().addLast(handshake, new ChannelInboundHandlerAdapter() {
             @Override
             public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {

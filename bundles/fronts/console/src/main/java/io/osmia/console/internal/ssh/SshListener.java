@@ -5,6 +5,7 @@ import io.osmia.console.internal.gogo.ConsoleUser;
 import io.osmia.console.internal.gogo.Consoles;
 import io.osmia.roles.AuditTrail;
 import io.osmia.text.HostPort;
+import io.osmia.transport.TcpKeepalive;
 import io.osmia.transport.memory.MemoryBudget;
 import io.osmia.transport.memory.MemoryLease;
 import io.osmia.transport.memory.MemoryShare;
@@ -24,6 +25,7 @@ import org.apache.sshd.common.Closeable;
 import org.apache.sshd.common.channel.Channel;
 import org.apache.sshd.common.channel.ChannelListener;
 import org.apache.sshd.common.config.keys.KeyUtils;
+import org.apache.sshd.common.io.nio2.Nio2Session;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.session.SessionListener;
 import org.apache.sshd.core.CoreModuleProperties;
@@ -143,6 +145,13 @@ final class SshListener implements SessionListener, ChannelListener, AutoCloseab
     @Override
     public void sessionCreated(Session session) {
         reserve(session, MemoryShare.ANONYMOUS, WINDOW);
+        try {
+            if (session.getIoSession() instanceof Nio2Session connection) {
+                TcpKeepalive.enable(connection.getSocket());
+            }
+        } catch (IOException e) {
+            session.close(true);
+        }
     }
 
     @Override
