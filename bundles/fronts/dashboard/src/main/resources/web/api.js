@@ -13,7 +13,9 @@
 const SESSION_ENDED = 4401;
 const RETRY_MILLIS = 1000;
 /** The manager sends a frame every two seconds. */
-const SILENCE_MILLIS = 15000;
+const SILENCE_MILLIS = 8000;
+const LONG_SILENCE_MILLIS = 15000;
+const BACKOFF_MILLIS = 60000;
 const TRANSIENT = ['UNAVAILABLE', 'ABORTED', 'CANCELLED'];
 const KEY = 'osmia-session-key';
 
@@ -37,6 +39,9 @@ let socket = null;
 /** Frames that wait for the first connection. @type {string[]} */
 let queued = [];
 let lastId = 0;
+/** The calls that still take input, such as terminals. A new connection cannot resume them. @type {Set<number>} */
+const interactive = new Set();
+let lastLoss = -Infinity;
 
 export const connection = () => current;
 
@@ -62,6 +67,7 @@ function transmit(frame) {
 function finish(id, error) {
   const receiver = calls.get(id);
   calls.delete(id);
+  interactive.delete(id);
   receiver?.onEnd(error);
 }
 
@@ -80,6 +86,12 @@ function receive(frame) {
   }
 }
 
+/** A recent loss may mean a slow link, on which one large frame takes longer than the short limit. */
+function silenceLimit() {
+  const patient = interactive.size > 0 || performance.now() - lastLoss < BACKOFF_MILLIS;
+  return patient ? LONG_SILENCE_MILLIS : SILENCE_MILLIS;
+}
+
 function connect() {
   // Browsers send a cookie to every port of a host, but keep the storage of each port apart.
   const key = localStorage.getItem(KEY) ?? '';
@@ -89,15 +101,16 @@ function connect() {
     clearTimeout(silence);
     own.onmessage = own.onclose = null;
     own.close();
+    lastLoss = performance.now();
     queued = [];
     announce(event.code === SESSION_ENDED ? { state: 'refused', reason: event.reason } : { state: 'lost' });
     for (const id of [...calls.keys()]) finish(id, disconnected());
     if (current.state === 'lost') setTimeout(connect, RETRY_MILLIS);
   }
-  let silence = setTimeout(closed, SILENCE_MILLIS);
+  let silence = setTimeout(closed, silenceLimit());
   own.onmessage = (event) => {
     clearTimeout(silence);
-    silence = setTimeout(closed, SILENCE_MILLIS);
+    silence = setTimeout(closed, silenceLimit());
     receive(JSON.parse(event.data));
   };
   own.onclose = closed;
@@ -138,14 +151,19 @@ export const signOut = () => transmit({ signOut: true });
 export function open(method, receiver) {
   const id = ++lastId;
   calls.set(id, receiver);
+  interactive.add(id);
   if (current.state === 'lost' || current.state === 'refused') queueMicrotask(() => finish(id, disconnected()));
   transmit({ id, method });
   return {
     /** @param {Wire.Request<M>} message */
     send: (message) => transmit({ id, message }),
     /** Tells the manager that no further message follows. */
-    end: () => transmit({ id, end: true }),
+    end() {
+      interactive.delete(id);
+      transmit({ id, end: true });
+    },
     cancel() {
+      interactive.delete(id);
       if (calls.delete(id)) transmit({ id, cancel: true });
     },
   };
