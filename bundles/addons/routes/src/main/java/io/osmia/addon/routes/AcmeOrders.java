@@ -204,7 +204,8 @@ final class AcmeOrders implements AutoCloseable {
     private HttpClient http() throws IOException, GeneralSecurityException {
         HttpClient client = http;
         if (client == null) {
-            client = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(10))
+            // A timeout closes a connection of HTTP/1.1. With HTTP/2, the next request would take the dead one again.
+            client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(10))
                     .followRedirects(HttpClient.Redirect.NORMAL)
                     .sslContext(settings.directory_root().isEmpty() ? SSLContext.getDefault()
                             : Pem.trusting(settings.directory_root()))

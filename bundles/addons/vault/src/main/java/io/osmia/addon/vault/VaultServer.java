@@ -62,8 +62,7 @@ final class VaultServer implements AutoCloseable {
 
     /** @param body null for a GET */
     Reply send(String resource, String token, @Nullable JsonObject body) throws IOException, InterruptedException {
-        CompletableFuture<HttpResponse<String>> response = client().sendAsync(request(resource, token, body),
-                BodyHandlers.limiting(BodyHandlers.ofString(), 2L * SecretAnswer.MAX_BYTES));
+        CompletableFuture<HttpResponse<String>> response = start(request(resource, token, body));
         try {
             // The limit of the future also covers a body that arrives slowly; that of a request does not.
             HttpResponse<String> answer = response.get(TIME_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
@@ -76,6 +75,7 @@ final class VaultServer implements AutoCloseable {
             throw new IOException("the request to " + address + " failed: " + e.getCause() + ProxyAdvice.of(address),
                     e);
         } catch (TimeoutException e) {
+            dropConnections();
             throw new IOException(
                     address + " did not answer within " + TIME_LIMIT.toSeconds() + " s" + ProxyAdvice.of(address), e);
         } finally {
@@ -102,12 +102,20 @@ final class VaultServer implements AutoCloseable {
         }
     }
 
-    private synchronized HttpClient client() throws IOException {
+    private synchronized CompletableFuture<HttpResponse<String>> start(HttpRequest request) throws IOException {
         if (client == null) {
             HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
             client = (authorities.isBlank() ? builder : builder.sslContext(trustingAuthorities())).build();
         }
-        return client;
+        return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), 2L * SecretAnswer.MAX_BYTES));
+    }
+
+    /** Each further dead connection of the pool would cost a timeout of its own. Requests in progress go on. */
+    private synchronized void dropConnections() {
+        if (client != null) {
+            client.shutdown();
+            client = null;
+        }
     }
 
     private SSLContext trustingAuthorities() throws IOException {

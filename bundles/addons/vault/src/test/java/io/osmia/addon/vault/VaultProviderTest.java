@@ -1,6 +1,8 @@
 package io.osmia.addon.vault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.osmia.api.secrets.SecretProvider;
 import io.osmia.api.secrets.SecretRequest;
@@ -9,11 +11,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +87,32 @@ class VaultProviderTest extends SecretProviderTck {
     void aMalformedTokenIsNotQuoted() throws Exception {
         assertThat(new VaultProvider(server, "", "hunter2\nhunter2").get(available()).reason().orElseThrow())
                 .contains("one line").doesNotContain("hunter2");
+    }
+
+    @Test
+    @Tag("slow")
+    void aPoolOfDeadConnectionsCostsOneTimeout() throws Exception {
+        // Two requests are answered together, and their connections never again.
+        Map<InetSocketAddress, HttpExchange> pooled = new HashMap<>();
+        http.createContext("/v1/pair", exchange -> {
+            pooled.put(exchange.getRemoteAddress(), exchange);
+            if (pooled.size() == 2) {
+                for (HttpExchange each : pooled.values()) {
+                    each.sendResponseHeaders(200, -1);
+                }
+            }
+        });
+        http.createContext("/v1/later", exchange -> {
+            if (!pooled.containsKey(exchange.getRemoteAddress())) {
+                exchange.sendResponseHeaders(200, -1);
+            }
+        });
+        FutureTask<VaultServer.Reply> other = new FutureTask<>(() -> server.send("pair", "t1", null));
+        Thread.startVirtualThread(other);
+        assertThat(server.send("pair", "t1", null)).isEqualTo(other.get());
+
+        assertThatThrownBy(() -> server.send("later", "t1", null)).hasMessageContaining("did not answer");
+        assertThat(server.send("later", "t1", null).status()).isEqualTo(200);
     }
 
     private AtomicInteger answer(String path, int code) {

@@ -119,7 +119,6 @@ public final class Cfssl implements ExternalCas, AutoCloseable {
     private IssuanceOutcome sign(String url, ByteString roots, CfsslRequest request) {
         try {
             HttpRequest post = HttpRequest.newBuilder(https(url))
-                    .timeout(timeout)
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofString(request.json()))
                     .build();
@@ -142,6 +141,7 @@ public final class Cfssl implements ExternalCas, AutoCloseable {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause() + ProxyAdvice.of(post.uri().toString()), e);
         } catch (TimeoutException e) {
+            dropConnections(); // each further dead one would cost a timeout of its own
             throw new IOException(
                     "no answer within " + timeout.toMillis() + " ms" + ProxyAdvice.of(post.uri().toString()), e);
         } catch (InterruptedException e) {
@@ -162,7 +162,7 @@ public final class Cfssl implements ExternalCas, AutoCloseable {
                     .connectTimeout(timeout)
                     .sslContext(ExternalTls.context(own, Certificates.parse(roots.toByteArray())))
                     .build();
-            shutdown();
+            dropConnections();
             client = new Client(roots, http);
             return http;
         }
@@ -190,18 +190,18 @@ public final class Cfssl implements ExternalCas, AutoCloseable {
         return (int) timeout.toMillis();
     }
 
-    private void shutdown() {
-        if (client != null) {
-            client.http().shutdown();
+    private void dropConnections() {
+        synchronized (lock) {
+            if (client != null) {
+                client.http().shutdown();
+                client = null;
+            }
         }
     }
 
     /** Does not wait for requests in progress; they end by themselves. */
     @Override
     public void close() {
-        synchronized (lock) {
-            shutdown();
-            client = null;
-        }
+        dropConnections();
     }
 }
