@@ -13,7 +13,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.osmia.http.HttpException;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Handshakes;
-import io.osmia.transport.TcpKeepalive;
+import io.osmia.transport.liveness.TcpKeepalive;
 import io.osmia.transport.memory.MemoryShare;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -54,7 +54,7 @@ final class HttpConnections {
         try {
             boolean tcp = accepted.getLocalAddress() instanceof InetSocketAddress;
             if (tcp) {
-                TcpKeepalive.enable(accepted);
+                TcpKeepalive.ACCEPTED.enable(accepted);
             }
             Channel channel = tcp ? new NioSocketChannel(accepted) : new UnixChannel(accepted);
             SslHandler handshake = tls == null ? null : tls.context().newHandler(channel.alloc());

@@ -1,7 +1,10 @@
 package io.osmia.transport.liveness;
 
+import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketOption;
+import java.net.StandardSocketOptions;
+import java.nio.channels.NetworkChannel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -14,6 +17,7 @@ public enum TcpKeepalive {
     /** A node's connection to a manager, which the node replaces. */
     DIALED(5, 6);
 
+    @SuppressWarnings("ImmutableEnumChecker") // only the constructor changes it
     private final Map<SocketOption<Integer>, Integer> options = new HashMap<>();
 
     /** The options are found by name, because not every OSGi framework exports {@code jdk.net}. */
@@ -26,6 +30,13 @@ public enum TcpKeepalive {
                 options.put((SocketOption<Integer>) option, value);
             }
         }
+    }
+
+    public void enable(NetworkChannel socket) throws IOException {
+        for (Map.Entry<SocketOption<Integer>, Integer> option : options.entrySet()) {
+            socket.setOption(option.getKey(), option.getValue());
+        }
+        socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
     }
 
     /** For a socket that has {@code SO_KEEPALIVE}, as those of gRPC do. */

@@ -5,7 +5,7 @@ import io.osmia.console.internal.gogo.ConsoleUser;
 import io.osmia.console.internal.gogo.Consoles;
 import io.osmia.roles.AuditTrail;
 import io.osmia.text.HostPort;
-import io.osmia.transport.TcpKeepalive;
+import io.osmia.transport.liveness.TcpKeepalive;
 import io.osmia.transport.memory.MemoryBudget;
 import io.osmia.transport.memory.MemoryLease;
 import io.osmia.transport.memory.MemoryShare;
@@ -147,7 +147,7 @@ final class SshListener implements SessionListener, ChannelListener, AutoCloseab
         reserve(session, MemoryShare.ANONYMOUS, WINDOW);
         try {
             if (session.getIoSession() instanceof Nio2Session connection) {
-                TcpKeepalive.enable(connection.getSocket());
+                TcpKeepalive.ACCEPTED.enable(connection.getSocket());
             }
         } catch (IOException e) {
             session.close(true);
