@@ -11,6 +11,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -47,6 +48,15 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
                 return Optional
                         .of(everywhere("it is stopped for a %s of its volumes; 'osmia volume return %s' cancels that"
                                 .formatted(slot.getOperation().getKind().name().toLowerCase(Locale.ROOT),
+                                        DataSlots.name(view, slot.getServiceId(), slot.getSlot()))));
+            }
+            // A start elsewhere without the data would end the move (rule 4.9.18).
+            VolumeOperation move = slot.getOperation();
+            if (move.getStep() == Step.COPYING && !move.getResumableIn().isEmpty()
+                    && DataNodes.isAway(view, move.getSourceNodeId())) {
+                return Optional.of(
+                        everywhere("it waits for the move of its volumes from %s; 'osmia volume return %s' cancels that"
+                                .formatted(DataNodes.name(view, move.getSourceNodeId()),
                                         DataSlots.name(view, slot.getServiceId(), slot.getSlot()))));
             }
         }

@@ -214,7 +214,8 @@ public final class DataTracker implements Reconciler {
     private Optional<String> outcome(View view, VolumeSlot slot, VolumeOperation operation, Instant now) {
         Instant limit = Objects.requireNonNullElse(unplaced.remove(slot), now.plus(PLACEMENT));
         if (operation.getStep() != Step.STARTING) {
-            return operation.getStep() == Step.ENDED || operation.getLeadership() == leadership ? Optional.empty()
+            boolean hasLeader = operation.getLeadership() == leadership || MoveRun.isResumable(view, operation);
+            return operation.getStep() == Step.ENDED || hasLeader ? Optional.empty()
                     : Optional.of("the cluster's leader has changed");
         }
         boolean placed = !operation.getTaskId().isEmpty();

@@ -51,6 +51,7 @@ record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
                 runs.get(i).fetch(backups.get(i), repository, overwrite, runs.subList(0, i));
             }
             stop(runs);
+            runs.forEach(OperationRun::requireUnused);
             arrive();
             for (int i = 0; i < runs.size(); i++) {
                 boolean suspect = backups.get(i).getSuspect();
@@ -59,17 +60,8 @@ record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
         });
     }
 
-    void move(boolean overwrite) {
-        guarded(() -> {
-            runs.forEach(run -> run.copyLive(overwrite));
-            stop(runs);
-            runs.forEach(OperationRun::copyRest);
-            arrive();
-        });
-    }
-
     /** Waits at the gate, and then for the end of the tasks. False if the gate has put an unattended backup off. */
-    private boolean stop(List<OperationRun> stopping) {
+    boolean stop(List<OperationRun> stopping) {
         List<SlotVolumes> together = begun(stopping);
         long pollsLeft = GATE_TIMEOUT.dividedBy(GATE_POLL);
         try {
@@ -96,8 +88,7 @@ record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
         return some.stream().map(OperationRun::begun).toList();
     }
 
-    private void arrive() {
-        runs.forEach(OperationRun::requireUnused);
+    void arrive() {
         orders.access().write(tx -> {
             Map<SlotVolumes, Set<String>> incoming = new LinkedHashMap<>();
             runs.forEach(run -> incoming.put(run.begun(), run.incomingNames()));
@@ -112,12 +103,14 @@ record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
         });
     }
 
-    private void guarded(Runnable steps) {
+    void guarded(Runnable steps) {
         try {
             steps.run();
         } catch (RuntimeException e) {
             runs.forEach(run -> run.fail(Objects.requireNonNullElse(e.getMessage(), e.toString())));
         }
-        runs.forEach(OperationRun::clean);
+        if (!Thread.currentThread().isInterrupted()) { // the next leader may continue with the incoming files
+            runs.forEach(OperationRun::clean);
+        }
     }
 }

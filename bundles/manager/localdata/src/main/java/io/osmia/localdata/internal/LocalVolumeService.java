@@ -53,6 +53,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -80,6 +81,8 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     private final BackupTimer timer;
     /** The waits of the operations that have begun; the timer has those of backups that are only due. */
     private final GateWaits waits;
+    /** By the id of the operation. */
+    private final Map<String, MoveProgress> moves = new ConcurrentHashMap<>();
 
     /** The store's version at the start. The term would not do: a restored cluster counts its terms anew. */
     private final long leadership;
@@ -133,6 +136,16 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         }, orders::tell);
         loop = new StoreLoop("volume-homes", access.store(), access.clock(),
                 new Reconciliation(access.store(), access.term(), tracker)).start();
+        resumeMoves(access.store().view());
+    }
+
+    private void resumeMoves(View view) {
+        for (SlotVolumes busy : DataSlots.busy(view)) {
+            if (MoveRun.isResumable(view, busy.getOperation())) {
+                startMove(busy.toBuilder().setOperation(busy.getOperation().toBuilder().setLeadership(leadership))
+                        .build(), true);
+            }
+        }
     }
 
     @Override
@@ -188,14 +201,22 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                 .filter(slot -> slot.getSlot() != 0 && view.get(Table.SERVICES, slot.getServiceId()) != null)
                 .filter(slot -> !scope.limited() || scope.owns(view, Table.SERVICES, slot.getServiceId()))
                 .map(VolumeSlot::of)
-                .forEach(slot -> answer.addSlots(slot.read(view).toBuilder()
-                        .setWaiting(waits.veto(slot).or(() -> timer.waits().veto(slot)).orElse(""))));
+                .forEach(slot -> answer.addSlots(describe(view, slot)));
         if (all && !scope.limited()) {
             view.find(Table.NODES, By.ALL).stream().map(Node::getId).filter(node -> holdsData(view, node))
                     .forEach(answer::addNodeIdsWithData);
             DataRecord.allCopies(view).forEach(copy -> answer.addData(copy.stored()));
         }
         return answer.build();
+    }
+
+    private SlotVolumes.Builder describe(View view, VolumeSlot slot) {
+        SlotVolumes.Builder described = slot.read(view).toBuilder()
+                .setWaiting(waits.veto(slot).or(() -> timer.waits().veto(slot)).orElse(""));
+        if (moves.get(described.getOperation().getId()) instanceof MoveProgress progress) {
+            progress.describe(described);
+        }
+        return described;
     }
 
     /** Whether the node has a copy that is not stale, or a further volume that is not known to be disposable. */
@@ -227,8 +248,23 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         orders.requireUp(home);
         String target = home.equals(request.getNodeId()) ? home
                 : new Targets(view, slot, objections).choose(request.getNodeId(), node -> !node.equals(home));
-        VolumeOperation.Builder move = operation(Kind.MOVE, request).setNodeId(target);
-        return start(begin(Map.of(slot, move), "", PolicyWarnings::add), run -> run.move(request.getOverwrite()));
+        VolumeOperation.Builder move = operation(Kind.MOVE, request).setNodeId(target)
+                .setOverwrite(request.getOverwrite()).setResumableIn(BackupOrigin.of(view).name());
+        SlotVolumes begun = begin(Map.of(slot, move), "", PolicyWarnings::add).getFirst();
+        startMove(begun, false);
+        return begun;
+    }
+
+    private void startMove(SlotVolumes begun, boolean inherited) {
+        MoveProgress progress = new MoveProgress(access.clock());
+        moves.put(begun.getOperation().getId(), progress);
+        threads.execute(() -> {
+            try {
+                new MoveRun(orders, waits, begun, progress).carryOut(inherited);
+            } finally {
+                moves.remove(begun.getOperation().getId());
+            }
+        });
     }
 
     private List<VolumeSlot> slots(SlotVolumesRequest request) {

@@ -88,6 +88,9 @@ final class OperationRun {
 
     /** Ends the operation with the error. The task may be stopped, so the write is repeated until it succeeds or the leadership ends. */
     void fail(String error) {
+        if (Thread.currentThread().isInterrupted()) {
+            return; // the next leader ends or continues it
+        }
         LOG.warn("{} of the volumes of {} has failed: {}", begun.getOperation().getKind(), slot.name(access.view()),
                 error);
         while (!Thread.currentThread().isInterrupted()) {
@@ -100,7 +103,8 @@ final class OperationRun {
         }
     }
 
-    void copyLive(boolean overwrite) {
+    /** @param resumed whether an earlier attempt may have left files on the target */
+    void copyLive(boolean resumed, MoveProgress progress) {
         List<String> volumes = copyable();
         for (String name : begun.getOperation().getVolumesList()) {
             slot.refuseIf(access.view(),
@@ -109,40 +113,51 @@ final class OperationRun {
                             && !volumes.contains(name),
                     "binds " + name + ", which is not copied; put it on the target first");
         }
-        prepare(volumes, overwrite, size(volumes));
+        long total = size(volumes);
+        long arrived = prepare(volumes, begun.getOperation().getOverwrite(), total, resumed);
+        if (!source.equals(target)) {
+            progress.measured(arrived, total);
+        }
         for (int pass = 0; pass < LIVE_PASSES; pass++) {
             for (String volume : volumes) {
-                copy(incoming(Action.RECEIVE, volume).addArguments(onSource(order(Action.FLUSH, volume))), false);
+                copy(incoming(Action.RECEIVE, volume).addArguments(onSource(order(Action.FLUSH, volume))), false,
+                        progress);
             }
         }
     }
 
-    void copyRest() {
-        prepared.keySet().forEach(volume -> copy(incoming(Action.RECEIVE, volume), true));
+    void copyRest(MoveProgress progress) {
+        prepared.keySet().forEach(volume -> copy(incoming(Action.RECEIVE, volume), true, progress));
     }
 
-    private void copy(VolumeOrder.Builder receive, boolean last) {
+    private void copy(VolumeOrder.Builder receive, boolean last, MoveProgress progress) {
         String volume = receive.getVolume();
         if (source.equals(target)) {
             onSource(order(Action.PROBE, volume).setUnused(last));
             onTarget(receive.setSourceEngine(engineOf(volume)));
         } else {
             orders.copy(source, order(Action.SEND, volume).setUnused(last).setEngine(engineOf(volume)), target,
-                    receive.setFile(singleFiles.contains(volume)), this::check);
+                    receive.setFile(singleFiles.contains(volume)), this::check, progress);
         }
     }
 
     /** The operation's data without sockets, and without paths inside others. Backups on older nodes go on without bind mounts. */
     List<String> copyable() {
         List<String> names = begun.getOperation().getVolumesList();
-        if (!isOld(source) && DataGroup.of(access.view(), begun).tasks().noneMatch(TaskFacts::isRunning)) {
-            // A move or a backup would pass lost or stale files off as the current ones.
-            copies.forEach(copy -> onSource(order(Action.PROBE, copy.name()).addCopies(copy.stored())));
+        if (DataGroup.of(access.view(), begun).tasks().noneMatch(TaskFacts::isRunning)) {
+            requireIntactSource();
         }
         boolean binds = begun.getOperation().getKind() != Kind.BACKUP || !isOld(target);
         return names.stream().filter(
                 name -> !NamedVolumes.isFolder(name) || (binds && !isInside(name, names) && isCopyablePath(name)))
                 .toList();
+    }
+
+    /** A move or a backup would pass lost or stale files off as the current ones. */
+    void requireIntactSource() {
+        if (!isOld(source)) {
+            copies.forEach(copy -> onSource(order(Action.PROBE, copy.name()).addCopies(copy.stored())));
+        }
     }
 
     private boolean isCopyablePath(String name) {
@@ -199,7 +214,7 @@ final class OperationRun {
                 .filter(name -> earlier.stream()
                         .noneMatch(run -> run.target.equals(target) && run.arriving.contains(name)))
                 .toList();
-        prepare(own, overwrite, own.stream().mapToLong(repository.withSizes(backup)::getBytesOrThrow).sum());
+        prepare(own, overwrite, own.stream().mapToLong(repository.withSizes(backup)::getBytesOrThrow).sum(), false);
         own.forEach(
                 volume -> onTarget(repository.withRestic(incoming(Action.RESTORE, volume))
                         .addArguments(backup.getSnapshotsOrThrow(volume))));
@@ -218,23 +233,31 @@ final class OperationRun {
         }
     }
 
-    private void prepare(List<String> names, boolean overwrite, long bytes) {
+    /** Returns the bytes that the target has from earlier attempts. */
+    private long prepare(List<String> names, boolean overwrite, long bytes, boolean resumed) {
+        long arrived = 0;
         Task task = slot.sample(access.view());
         for (String volume : names) {
             boolean replace = overwrite || isExpendable(access.view(), target, volume);
-            VolumeOrder.Builder order = incoming(Action.PREPARE, volume).setOverwrite(replace).setBytes(bytes);
+            VolumeOrder.Builder order = incoming(Action.PREPARE, volume).setOverwrite(replace)
+                    .setBytes(resumed ? size(List.of(volume)) : bytes); // the other volumes may have taken their room
+            // Within one machine, rsync can outlive a killed node, and would still write to the incoming files.
+            order.setResume(resumed && !source.equals(target));
             NamedVolumes.mounts(task, false).stream().filter(mount -> mount.getSource().equals(volume))
                     .forEach(mount -> order.putAllLabels(mount.getVolumeOptions().getLabelsMap()));
-            boolean empty = Boolean.parseBoolean(onTarget(order));
+            String[] answer = onTarget(order).split(" ", 2);
+            boolean empty = Boolean.parseBoolean(answer[0]);
+            arrived += answer.length > 1 ? Long.parseLong(answer[1]) : 0;
             prepared.put(volume, replace);
-            // Even a stale copy can be newer than a backup.
-            if ((overwrite || begun.getOperation().getKind() == Kind.RESTORE) && !empty && !isOld(target)) {
+            // Even a stale copy can be newer than a backup, or have been written during an outage.
+            if ((overwrite || resumed || begun.getOperation().getKind() == Kind.RESTORE) && !empty && !isOld(target)) {
                 kept.add(volume);
             }
             if (empty && !NamedVolumes.isFolder(volume)) {
                 access.write(tx -> reserve(tx, volume));
             }
         }
+        return arrived;
     }
 
     /** Whether the node has the source of an earlier move, or the target of a failed one. Other stale copies have writes of their own. */

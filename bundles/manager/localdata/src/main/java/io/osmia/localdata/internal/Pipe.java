@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /** Connects the calls of the two nodes of a copy. Each is asked for a message only when the other can take it. Thread-safe. */
 final class Pipe {
@@ -20,10 +21,15 @@ final class Pipe {
     /** The ends that have not been asked for their next message. */
     private final Set<ServerCallStreamObserver<VolumeBytes>> paused = new HashSet<>();
 
+    private final String source;
+    private final IntConsumer sent;
     private boolean closed;
 
-    Pipe(String source, String target) {
-        expected = new HashSet<>(List.of(source, target));
+    /** @param sent gets the size of each message of the source */
+    Pipe(String source, String target, IntConsumer sent) {
+        this.expected = new HashSet<>(List.of(source, target));
+        this.source = source;
+        this.sent = sent;
     }
 
     /** Serves a node's call, whose first message names the pipe. */
@@ -39,6 +45,7 @@ final class Pipe {
             public void onNext(VolumeBytes message) {
                 if (!joined.isEmpty()) {
                     joined.getFirst().pass(call, message);
+                    joined.getFirst().count(nodeId, message);
                 } else if (pipes.get(message.getOrderId()) instanceof Pipe pipe && pipe.join(nodeId, call)) {
                     joined.add(pipe);
                 } else {
@@ -73,6 +80,12 @@ final class Pipe {
             ends.get(1 - ends.indexOf(from)).onNext(message);
             paused.add(from);
             resume();
+        }
+    }
+
+    private void count(String nodeId, VolumeBytes message) {
+        if (nodeId.equals(source)) {
+            sent.accept(message.getData().size());
         }
     }
 

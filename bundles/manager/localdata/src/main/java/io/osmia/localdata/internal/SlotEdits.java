@@ -167,10 +167,11 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         goTo(Step.STOPPED);
     }
 
-    /** Lets the task start again, while the operation goes on. */
+    /** Lets the task start again, while the operation goes on under the leadership in {@code begun}. */
     public SlotVolumes resume(SlotVolumes begun) {
         requireUnderWay(tx, begun);
-        return goTo(Step.COPYING);
+        return slot.change(tx, stored -> stored.getOperationBuilder().setStep(Step.COPYING)
+                .setLeadership(begun.getOperation().getLeadership()));
     }
 
     private SlotVolumes goTo(Step step) {
@@ -179,13 +180,16 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
 
     /**
      * Nodes replace one volume after the other, and they or the leader can fail in between. So a restore of several volumes that
-     * overwrites data first bars all their copies, until {@link #arrive} or a release (rule 4.9.11).
+     * overwrites data first bars all their copies, until {@link #arrive} or a release (rule 4.9.11). A move can no longer be resumed.
      *
      * @param incoming for each operation of the run, the data whose files its target has fetched
      */
     public static void beforeReplacing(Tx tx, Map<SlotVolumes, Set<String>> incoming) {
         incoming.keySet().forEach(begun -> new SlotEdits(tx, VolumeSlot.of(begun)).requireStopped(begun));
         SlotVolumes first = incoming.keySet().iterator().next();
+        if (first.getOperation().getKind() == Kind.MOVE) {
+            VolumeSlot.of(first).change(tx, stored -> stored.getOperationBuilder().clearResumableIn());
+        }
         if (first.getOperation().getKind() != Kind.RESTORE
                 || incoming.values().stream().mapToInt(Set::size).sum() < 2) {
             return;

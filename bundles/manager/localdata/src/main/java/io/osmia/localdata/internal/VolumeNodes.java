@@ -37,11 +37,13 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -61,6 +63,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     /** How long an order waits for its node, which needs a moment to call a new leader. */
     private static final Duration CONNECTING = Duration.ofSeconds(20);
 
+    /** For a copy it counts from the last byte. */
     private static final Duration LONGEST_ORDER = Duration.ofHours(12);
     private static final Duration CHECK = Duration.ofMillis(200);
 
@@ -115,10 +118,14 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
      * @param check called often; cancels the order by throwing
      */
     String run(String nodeId, VolumeOrder.Builder order, Runnable check) {
-        ConnectedNode node = connected(nodeId, order);
+        return run(connected(nodeId, order), order, check, new AtomicBoolean());
+    }
+
+    /** @param advanced setting it restarts the time limit */
+    private String run(ConnectedNode node, VolumeOrder.Builder order, Runnable check, AtomicBoolean advanced) {
         String id = order.getId().isEmpty() ? access.ids().next() : order.getId();
         try {
-            return await(nodeId, node.begin(order.setId(id).build()), check);
+            return await(node.nodeId(), node.begin(order.setId(id).build()), check, advanced);
         } finally {
             node.cancel(id);
         }
@@ -135,18 +142,31 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     }
 
     /** One pass of a copy. Only the receiver knows whether it has all files. */
-    void copy(String source, VolumeOrder.Builder send, String target, VolumeOrder.Builder receive, Runnable check) {
+    void copy(String source, VolumeOrder.Builder send, String target, VolumeOrder.Builder receive, Runnable check,
+            MoveProgress progress) {
         ConnectedNode sender = connected(source, send);
         String id = access.ids().next();
-        Pipe pipe = new Pipe(source, target);
+        AtomicBoolean advanced = new AtomicBoolean();
+        Pipe pipe = new Pipe(source, target, bytes -> {
+            advanced.set(true);
+            progress.add(bytes);
+        });
         pipes.put(id, pipe);
         try {
             CompletableFuture<VolumeReport> sent = sender.begin(send.setId(id).build());
-            run(target, receive.setId(id), () -> {
+            run(connected(target, receive), receive.setId(id), () -> {
                 check.run();
                 requireUp(source);
-                output(source, sent.getNow(VolumeReport.getDefaultInstance()));
-            });
+                if (sent.isDone()) {
+                    output(source, sent);
+                }
+            }, advanced);
+        } catch (RefusedException e) {
+            if (!isOutage(e)) {
+                // The receiver can report the end of its input before the sender's call has ended here.
+                run(sender, order(Action.PROBE, send.getVolume()).setEngine(send.getEngine()), check, advanced);
+            }
+            throw e;
         } finally {
             pipes.remove(id);
             pipe.close();
@@ -166,26 +186,38 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
             throw failure(nodeId,
                     "it does not use " + order.getEngine() + " now, and is too old to reach its volumes; upgrade it");
         }
-        return nodes.await(nodeId, CONNECTING).orElseThrow(() -> failure(nodeId, "it does not answer"));
+        return nodes.await(nodeId, CONNECTING).orElseThrow(() -> outage(nodeId, "it does not answer"));
+    }
+
+    /** Whether the node is up and takes orders. After a reboot it can connect before its engine answers. */
+    boolean isReady(String nodeId) {
+        return !DataNodes.isDown(access.view(), nodeId)
+                && nodes.of(nodeId).filter(node -> node.hasReported).isPresent();
     }
 
     void requireUp(String nodeId) {
         Node node = access.view().get(Table.NODES, nodeId);
         if (node == null || node.getStatus().getState() == NodeStatus.State.DOWN) {
-            throw failure(nodeId, "it is down");
+            throw outage(nodeId, "it is down");
         }
         if (FeatureLevel.isBelow(node, Feature.LOCAL_VOLUMES.level())) {
             throw failure(nodeId, "it runs " + FeatureLevel.describe(node) + ", which cannot copy volumes; upgrade it");
         }
     }
 
-    private String await(String nodeId, CompletableFuture<VolumeReport> outcome, Runnable check) {
-        for (long left = LONGEST_ORDER.dividedBy(CHECK); left > 0; left--) {
+    private String await(String nodeId, CompletableFuture<VolumeReport> outcome, Runnable check,
+            AtomicBoolean advanced) {
+        long idleChecks = 0;
+        while (idleChecks < LONGEST_ORDER.dividedBy(CHECK)) {
             try {
-                return output(nodeId, outcome.get(CHECK.toMillis(), TimeUnit.MILLISECONDS));
-            } catch (TimeoutException | ExecutionException notYet) {
+                outcome.get(CHECK.toMillis(), TimeUnit.MILLISECONDS);
+                return output(nodeId, outcome);
+            } catch (CancellationException | ExecutionException ended) {
+                return output(nodeId, outcome);
+            } catch (TimeoutException notYet) {
                 requireUp(nodeId);
                 check.run();
+                idleChecks = advanced.getAndSet(false) ? 0 : idleChecks + 1;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw failure(nodeId, "the cluster's leader has changed");
@@ -194,7 +226,11 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         throw failure(nodeId, "a step has not ended within " + LONGEST_ORDER.toHours() + " hours");
     }
 
-    private String output(String nodeId, VolumeReport report) {
+    private String output(String nodeId, CompletableFuture<VolumeReport> done) {
+        if (done.isCancelled()) {
+            throw outage(nodeId, "its connection has ended");
+        }
+        VolumeReport report = done.join();
         if (!report.getError().isEmpty()) {
             throw failure(nodeId, report.getError());
         }
@@ -205,6 +241,15 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         return Refusal.precondition(DataNodes.name(access.view(), nodeId) + ": " + why).exception();
     }
 
+    private RefusedException outage(String nodeId, String why) {
+        return failure(nodeId, why).refusal().because(RefusalCode.NO_SESSION, nodeId).exception();
+    }
+
+    /** Whether an order has failed because its node is down or has lost its connection. */
+    static boolean isOutage(RefusedException failure) {
+        return failure.refusal().reason().code() == RefusalCode.NO_SESSION;
+    }
+
     @Deactivate
     void stop() {
         nodes.close(NodeCallRegistry.NOT_LEADING);
@@ -213,6 +258,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     private final class ConnectedNode extends NodeCall<VolumeReport, VolumeOrder> {
 
         private final Map<String, CompletableFuture<VolumeReport>> open = new ConcurrentHashMap<>();
+        private volatile boolean hasReported;
 
         ConnectedNode(StreamObserver<VolumeOrder> orders) {
             super(orders);
@@ -237,6 +283,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         public void onNext(VolumeReport report) {
             if (report.hasList()) {
                 store(report.getList());
+                hasReported = true;
                 tell(nodeId());
             } else if (open.remove(report.getOrderId()) instanceof CompletableFuture<VolumeReport> outcome) {
                 outcome.complete(report);
@@ -260,8 +307,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
 
         @Override
         protected void ended(Status why) {
-            open.values().forEach(outcome -> outcome
-                    .complete(VolumeReport.newBuilder().setError("its connection has ended").build()));
+            open.values().forEach(outcome -> outcome.cancel(false));
         }
     }
 }

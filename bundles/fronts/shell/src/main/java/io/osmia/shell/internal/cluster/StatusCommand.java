@@ -14,6 +14,7 @@ import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.service.progress.ServiceTroubles;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.shell.internal.volume.VolumeOperations;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.Unobserved;
 import io.osmia.wire.osmia.Concern;
@@ -132,9 +133,11 @@ public final class StatusCommand extends SessionCommand {
         backups.summary().ifPresent(summary -> print("Backups:  ", summary));
         Optional<ListProblemsResponse> list = OptionalQueries.problems(session, false);
         if (list.isPresent()) {
-            if (services.stream().anyMatch(StatusCommand::isInStack)
-                    && list.get().getProblemsList().stream().noneMatch(StatusCommand::isNoLeader)) {
-                printDeployments();
+            if (list.get().getProblemsList().stream().noneMatch(StatusCommand::isNoLeader)) {
+                if (services.stream().anyMatch(StatusCommand::isInStack)) {
+                    printNotes("Deployments:", DeploymentNotes.ask(session));
+                }
+                printNotes("Volumes:", new VolumeOperations(session).moves(services));
             }
             print(list.get());
             return;
@@ -157,10 +160,9 @@ public final class StatusCommand extends SessionCommand {
         return !Ownership.stack(service.getSpec().getAnnotations()).isEmpty();
     }
 
-    private void printDeployments() {
-        List<String> notes = DeploymentNotes.ask(session);
+    private void printNotes(String title, List<String> notes) {
         if (!notes.isEmpty()) {
-            printList("Deployments:", notes.stream().map(List::of).toList());
+            printList(title, notes.stream().map(List::of).toList());
         }
     }
 

@@ -1,12 +1,15 @@
 package io.osmia.shell.internal.volume;
 
+import io.grpc.StatusRuntimeException;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
+import io.osmia.shell.internal.command.TransferMeter;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.text.VisibleText;
+import io.osmia.transport.Reconnection;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.SlotVolumes;
@@ -14,15 +17,51 @@ import io.osmia.wire.osmia.SlotVolumesRequest;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Follows the moves, backups and restores of local volumes. They go on when the command ends. */
 public record VolumeOperations(NodeConnection session) {
 
     private static final Duration POLL = Duration.ofMillis(200);
+
+    /** Only the leader answers, and {@code osmia status} is needed most when the leader hangs. */
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
+
+    /** A line for each move that is under way; none if the leader does not answer in time. */
+    public List<String> moves(List<Service> services) {
+        Map<String, String> names = services.stream()
+                .filter(service -> NamedVolumes.anyMounted(service.getSpec().getTask()))
+                .collect(Collectors.toMap(Service::getId, service -> service.getSpec().getAnnotations().getName()));
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        try {
+            return session.localVolumes().withDeadlineAfter(STATUS_TIMEOUT)
+                    .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getSlotsList().stream()
+                    .filter(slot -> isMoving(slot) && names.containsKey(slot.getServiceId()))
+                    .map(slot -> names.get(slot.getServiceId()) + "." + slot.getSlot() + ": " + progress(slot)
+                            + amount(slot))
+                    .toList();
+        } catch (StatusRuntimeException e) {
+            return List.of();
+        }
+    }
+
+    private static boolean isMoving(SlotVolumes slot) {
+        return slot.getOperation().getKind() == VolumeOperation.Kind.MOVE
+                && slot.getOperation().getStep() != Step.ENDED;
+    }
+
+    private static String amount(SlotVolumes slot) {
+        return slot.getTotalBytes() == 0 ? ""
+                : " (" + TransferMeter.amount(slot.getCopiedBytes(), slot.getTotalBytes()) + ")";
+    }
 
     /** Moves the slots that have a task and their data on these nodes. */
     public void moveAllFrom(List<String> nodeIds, boolean allowUnavailable) {
@@ -68,14 +107,16 @@ public record VolumeOperations(NodeConnection session) {
         String name = name(begun);
         SlotVolumes slot = begun;
         String shown = "";
+        TransferMeter meter = new TransferMeter(session, name);
         while (slot.getOperation().getStep() != Step.ENDED) {
             if ((AtTerminal.is(session.err()) || !slot.getWaiting().isEmpty()) && !shown.equals(progress(slot))) {
                 shown = progress(slot);
                 session.err().println(VisibleText.line(name + ": " + shown));
                 session.err().flush();
             }
+            meter.show(slot.getCopiedBytes(), slot.getTotalBytes());
             session.surroundings().pause().accept(POLL);
-            slot = list(begun.getServiceId()).stream()
+            slot = listOverOutage(begun.getServiceId()).stream()
                     .filter(each -> each.getOperation().getId().equals(begun.getOperation().getId())).findFirst()
                     .orElseThrow(() -> Failure
                             .refused(name + " is gone, or has begun another operation; see 'osmia volume local'"));
@@ -110,6 +151,14 @@ public record VolumeOperations(NodeConnection session) {
 
     private List<SlotVolumes> list(String serviceId) {
         return ask(serviceId).getSlotsList();
+    }
+
+    private List<SlotVolumes> listOverOutage(String serviceId) {
+        try {
+            return list(serviceId);
+        } catch (StatusRuntimeException e) {
+            return Reconnection.after(e.getStatus(), () -> list(serviceId)).orElseThrow(() -> e);
+        }
     }
 
     ListSlotVolumesResponse ask(String serviceId) {

@@ -12,6 +12,7 @@ import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.VolumeOrder;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,12 +49,10 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
                 } else {
                     engine().create(order.getVolume(), order.getLabelsMap(), node.isPodman());
                 }
-                boolean empty = files().prepare(order.getOverwrite());
-                files().requireRoom(order.getBytes());
-                return Boolean.toString(empty);
+                return prepare(files());
             }
             case MEASURE -> {
-                return files().measure();
+                return Long.toString(VolumeFiles.measure(files().files()));
             }
             case PROBE -> {
                 return path().orElse(null) instanceof Path found ? kind(found) : "";
@@ -81,6 +80,19 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
             case CANCEL, MARK, UNRECOGNIZED -> throw new IOException("it does not know this order; upgrade it");
         }
         return "";
+    }
+
+    private String prepare(VolumeFiles files) throws IOException, InterruptedException {
+        boolean empty = files.requireReplaceable(order.getOverwrite());
+        if (order.getResume() && Files.exists(files.incoming(), LinkOption.NOFOLLOW_LINKS)) {
+            rsync().distrustIncoming();
+            long arrived = VolumeFiles.measure(files.staging());
+            files.requireRoom(order.getBytes() - arrived);
+            return empty + " " + arrived;
+        }
+        files.createStaging();
+        files.requireRoom(order.getBytes());
+        return Boolean.toString(empty);
     }
 
     private String kind(Path path) throws IOException {

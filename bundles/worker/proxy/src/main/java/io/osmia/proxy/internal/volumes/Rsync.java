@@ -1,12 +1,12 @@
 package io.osmia.proxy.internal.volumes;
 
-import io.osmia.api.program.Program;
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
+import io.osmia.api.program.Program;
 import io.osmia.wire.osmia.VolumeBytes;
 import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.osmia.VolumeOrdersGrpc;
@@ -53,6 +53,9 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
     /** Covers coarse times of files, and writes that were under way. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
+    /** A modification time that makes the next pass compare a file's content. Real files have 0 and 1, as in a Nix store. */
+    private static final String UNTRUSTED = "@54321.123";
+
     static void requireProgram() throws IOException, InterruptedException {
         VolumeTools.run("rsync", "--version");
     }
@@ -72,7 +75,8 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
         boolean single = Files.isRegularFile(volume.files());
         try {
             if (single) { // the receiver must not reach the file's neighbours
-                volume.prepare(true);
+                volume.requireReplaceable(true);
+                volume.createStaging();
                 Files.createLink(volume.incoming(), volume.files());
             }
             Files.writeString(config, SERVER.formatted(single ? volume.staging() : volume.files()));
@@ -92,7 +96,17 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
         // Writing in place to a hard link would change its other names too, so only the last pass makes links.
         receive(source, "--no-hard-links", LIVE_SUCCESSES);
         VolumeTools.run("find", volume.incoming().toString(), "-type", "f", "-newermt", "@" + since, "-exec", "touch",
-                "-d", "@1", "{}", "+");
+                "-d", UNTRUSTED, "{}", "+");
+    }
+
+    /**
+     * Lets live passes follow a pass that has broken off. Size and time prove nothing then: a file may have changed while it was read,
+     * or lost its content in a power cut. Of the hard links that a last pass has made, at most one name stays.
+     */
+    void distrustIncoming() throws IOException, InterruptedException {
+        String incoming = volume.incoming().toString();
+        VolumeTools.run("find", incoming, "!", "-type", "d", "-links", "+1", "-delete");
+        VolumeTools.run("find", incoming, "-type", "f", "-exec", "touch", "-d", UNTRUSTED, "{}", "+");
     }
 
     void receiveLast(String source) throws IOException, InterruptedException, StatusException {

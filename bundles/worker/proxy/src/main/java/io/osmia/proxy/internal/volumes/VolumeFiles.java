@@ -93,16 +93,19 @@ record VolumeFiles(String name, Path files, String operationId) {
         return NamedVolumes.isFolder(name) ? files.getFileName() + "." + prefix : prefix;
     }
 
-    /** Also deletes what interrupted operations have left. Returns whether the volume is empty. */
-    boolean prepare(boolean overwrite) throws IOException, InterruptedException {
+    /** Returns whether the volume is empty. */
+    boolean requireReplaceable(boolean overwrite) throws IOException {
         if (Files.exists(files) && isMountPoint(files)) {
             throw new IOException(files + " is a mount point, which cannot be replaced; use a folder inside it");
         }
-        boolean empty = isEmpty(overwrite);
+        return isEmpty(overwrite);
+    }
+
+    /** Also deletes what interrupted operations have left. */
+    void createStaging() throws IOException, InterruptedException {
         deleteBeside(INCOMING);
         Files.createDirectory(staging(),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        return empty;
     }
 
     private void deleteBeside(String prefix) throws IOException, InterruptedException {
@@ -125,11 +128,11 @@ record VolumeFiles(String name, Path files, String operationId) {
         }
     }
 
-    /** The bytes on the disk, as a decimal number. */
-    String measure() throws IOException, InterruptedException {
+    /** The bytes on the disk. */
+    static long measure(Path files) throws IOException, InterruptedException {
         String line = VolumeTools.run(List.of("du", "-sk", files + (Files.isDirectory(files) ? "/" : "")),
                 code -> code <= 1); // the running task may delete files
-        return Long.toString(Long.parseLong(line.split("\t", 2)[0]) << 10);
+        return Long.parseLong(line.split("\t", 2)[0]) << 10;
     }
 
     void purge() throws IOException, InterruptedException {

@@ -1,0 +1,56 @@
+package io.osmia.shell.internal.command;
+
+import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.text.VisibleText;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Shows at a terminal how far a long transfer has come. A short one prints nothing. For one thread. */
+public final class TransferMeter {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private final NodeConnection session;
+    private final String subject;
+    private Instant due;
+    private long shown;
+
+    public TransferMeter(NodeConnection session, String subject) {
+        this.session = session;
+        this.subject = subject;
+        this.due = session.now().plus(INTERVAL);
+    }
+
+    /** @param total 0 if it is unknown */
+    public static String amount(long bytes, long total) {
+        return Math.ceilDiv(bytes, 1 << 20) + (total == 0 ? "" : " of " + Math.ceilDiv(total, 1 << 20)) + " MiB";
+    }
+
+    /** @param total 0 if it is unknown */
+    public void show(long bytes, long total) {
+        if (bytes > 0 && bytes != shown && AtTerminal.is(session.err()) && !session.now().isBefore(due)) {
+            shown = bytes;
+            due = session.now().plus(INTERVAL);
+            session.err().println(VisibleText.line(subject + ": " + amount(bytes, total) + " copied"));
+            session.err().flush();
+        }
+    }
+
+    /** The stream, whose reads this meter shows. */
+    public InputStream watch(InputStream source) {
+        return new FilterInputStream(source) {
+            private long bytes;
+
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                int count = in.read(into, offset, length);
+                bytes += Math.max(0, count);
+                show(bytes, 0);
+                return count;
+            }
+        };
+    }
+}
