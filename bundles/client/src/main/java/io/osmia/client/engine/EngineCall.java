@@ -1,21 +1,16 @@
 package io.osmia.client.engine;
 
 import com.google.protobuf.ByteString;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.BlockingClientCall;
-import io.grpc.stub.ClientCalls;
 import io.osmia.wire.RefusalCode;
-import io.osmia.wire.engine.EngineRoute;
 import io.osmia.wire.osmia.EngineAnswer;
 import io.osmia.wire.osmia.EngineInput;
 import io.osmia.wire.osmia.EngineOutput;
 import io.osmia.wire.osmia.EnginePair;
 import io.osmia.wire.osmia.EngineRequest;
-import io.osmia.wire.osmia.EnginesGrpc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,19 +27,20 @@ import org.jspecify.annotations.Nullable;
  * }
  * }
  *
- * Methods and streams throw {@link StatusRuntimeException} when the node refuses the request or goes away.
+ * Methods and streams throw {@link StatusRuntimeException} when the node refuses the request or goes away. Requests that load or save
+ * images wait up to three minutes for a lost connection, and then go on where they were.
  */
 public final class EngineCall implements AutoCloseable {
 
     /** Most bytes in one message. */
     private static final int PIECE = 256 << 10;
 
-    private final BlockingClientCall<EngineInput, EngineOutput> call;
+    private final EngineStream call;
     private @Nullable EngineAnswer answer;
     private InputStream unread = InputStream.nullInputStream();
     private volatile boolean complete;
 
-    private EngineCall(BlockingClientCall<EngineInput, EngineOutput> call) {
+    private EngineCall(EngineStream call) {
         this.call = call;
     }
 
@@ -59,22 +55,17 @@ public final class EngineCall implements AutoCloseable {
 
     /** Sends the request. If its route takes an archive, the engine then waits for {@link #output} to be closed. */
     public static EngineCall open(Channel channel, EngineRequest.Builder request) {
-        EngineCall opened = new EngineCall(ClientCalls.blockingBidiStreamingCall(
-                channel,
-                EngineRoute.has(request, EngineRoute.Trait.READ)
-                        ? EnginesGrpc.getReadMethod()
-                        : EnginesGrpc.getSendMethod(),
-                CallOptions.DEFAULT));
-        opened.write(EngineInput.newBuilder().setStart(request).build());
-        return opened;
+        try {
+            return new EngineCall(new EngineStream(channel, request));
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
     }
 
     /** False if the call has ended; reading then gives the reason. */
-    private boolean write(EngineInput message) {
+    boolean write(EngineInput message) {
         try {
             return call.write(message);
-        } catch (StatusException | IllegalStateException e) { // the latter after close(), as by the reader of a refusal
-            return false;
         } catch (InterruptedException e) {
             throw interrupted();
         }
@@ -162,8 +153,7 @@ public final class EngineCall implements AutoCloseable {
         try {
             EngineOutput message = call.read();
             unread = message == null ? InputStream.nullInputStream() : message.getData().newInput();
-            // Waiting for the status keeps the call from being recorded as cancelled.
-            complete = message == null || (message.getEnd() && call.read() == null);
+            complete = message == null || message.getEnd();
             return message;
         } catch (StatusException e) {
             throw (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED && RefusalCode.UNKNOWN_METHOD.is(e)
@@ -183,6 +173,6 @@ public final class EngineCall implements AutoCloseable {
     /** Ends the request in the engine too, unless its answer is complete. Any thread may call this. */
     @Override
     public void close() {
-        call.cancel("the client has ended the request", null);
+        call.close();
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.client.engine;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonStreamParser;
+import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -11,6 +12,7 @@ import io.osmia.model.ContainerTasks;
 import io.osmia.wire.KnownTexts;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.EngineInput;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -161,20 +163,12 @@ public record NodeEngines(Channel channel, List<Node> nodes) {
         List<EngineCall> open = new ArrayList<>(calls);
         byte[] piece = new byte[PIECE];
         for (int count = archive.read(piece); count >= 0 && !open.isEmpty(); count = archive.read(piece)) {
-            int length = count;
-            open.removeIf(call -> !takes(call, piece, length));
+            // The calls keep their last messages, so they share each one. The reader of a call that has ended has the reason.
+            EngineInput message = EngineInput.newBuilder().setData(ByteString.copyFrom(piece, 0, count)).build();
+            open.removeIf(call -> !call.write(message));
         }
         for (EngineCall call : open) {
             call.output().close();
-        }
-    }
-
-    private static boolean takes(EngineCall call, byte[] piece, int length) {
-        try {
-            call.output().write(piece, 0, length);
-            return true;
-        } catch (IOException e) {
-            return false; // the reader of this call has the reason
         }
     }
 

@@ -4,6 +4,7 @@ import static io.osmia.wire.engine.EngineRoute.Trait.ARCHIVE;
 import static io.osmia.wire.engine.EngineRoute.Trait.JSON;
 import static io.osmia.wire.engine.EngineRoute.Trait.OUTPUT;
 import static io.osmia.wire.engine.EngineRoute.Trait.READ;
+import static io.osmia.wire.engine.EngineRoute.Trait.RESUMABLE;
 import static io.osmia.wire.engine.EngineRoute.Trait.TASKS;
 import static io.osmia.wire.engine.EngineRoute.Trait.TUNNEL;
 import io.osmia.wire.osmia.EngineRequestOrBuilder;
@@ -33,7 +34,9 @@ public record EngineRoute(String name, String argument, Set<Trait> traits) {
         /** The answer is the output of a program. */
         OUTPUT,
         /** The connection is upgraded to HTTP/2, for BuildKit. */
-        TUNNEL
+        TUNNEL,
+        /** The request or its answer carries images, and can continue on another call. */
+        RESUMABLE
     }
 
     /** The headers of a request that reach the engine. */
@@ -86,13 +89,13 @@ public record EngineRoute(String name, String argument, Set<Trait> traits) {
             entry("POST /exec/{}/resize", TASKS),
             entry("GET /exec/{}/json", READ, TASKS),
             entry("GET /images/json", READ),
-            entry("GET /images/get"),
+            entry("GET /images/get", RESUMABLE),
             entry("POST /images/create", ARCHIVE),
-            entry("POST /images/load", ARCHIVE),
+            entry("POST /images/load", ARCHIVE, RESUMABLE),
             entry("POST /images/prune"),
             entry("GET /images/{image}/json", READ),
             entry("GET /images/{image}/history", READ),
-            entry("GET /images/{image}/get"),
+            entry("GET /images/{image}/get", RESUMABLE),
             entry("POST /images/{image}/tag"),
             entry("POST /images/{image}/push"),
             entry("DELETE /images/{image}"),

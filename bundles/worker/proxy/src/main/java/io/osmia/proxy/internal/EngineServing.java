@@ -22,6 +22,7 @@ import org.osgi.service.component.annotations.Reference;
 @Component(immediate = true)
 public final class EngineServing implements ManagerLink {
 
+    private final OpenTransfers transfers = new OpenTransfers();
     private final SessionCall requests;
     private final SessionCall containers;
     private final SessionCall volumes;
@@ -31,16 +32,17 @@ public final class EngineServing implements ManagerLink {
             @Reference ContainerRuntime runtime) {
         NodeEngine engine = new NodeEngine(role.nodeId(), settings.hostname(), runtime);
         ContainerWork work = new ContainerWork(engine);
-        requests = requests(engine);
+        requests = requests(engine, transfers);
         AtomicReference<List<LocalData>> told = new AtomicReference<>(List.of());
         volumes = new SessionCall(manager -> VolumeReports.begin(manager, engine, runtime, told));
         containers = new SessionCall(manager -> ContainerReports.begin(manager, role.nodeId(), engine, work));
     }
 
     /** Answers {@code osmia.v1.Engines}. */
-    static SessionCall requests(NodeEngine engine) {
+    static SessionCall requests(NodeEngine engine, OpenTransfers transfers) {
         return new SessionCall(manager -> WaitingCalls.begin(
-                EnginesGrpc.newStub(manager)::attend, callId -> RequestHandler.answer(callId, manager, engine)));
+                EnginesGrpc.newStub(manager)::attend,
+                callId -> RequestHandler.answer(callId, manager, engine, transfers)));
     }
 
     @Override
@@ -60,6 +62,7 @@ public final class EngineServing implements ManagerLink {
     @Deactivate
     void stop() {
         requests.close();
+        transfers.close();
         containers.close();
         volumes.close();
     }

@@ -13,6 +13,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import io.osmia.proxy.internal.engine.NodeEngine;
 import io.osmia.transport.HttpCall;
+import io.osmia.transport.ResumableCall;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.EngineRoute.Trait;
 import io.osmia.wire.engine.PathState;
@@ -42,33 +43,50 @@ final class RequestHandler {
     /** Most bytes in one message. */
     private static final int PIECE = 128 << 10;
 
-    private final BlockingClientCall<EngineOutput, EngineInput> leader;
+    private final ResumableCall<EngineOutput, EngineInput> leader;
     private final NodeEngine engine;
     private final CompletableFuture<Boolean> upgraded = new CompletableFuture<>();
 
-    private RequestHandler(Channel manager, NodeEngine engine) {
-        this.leader =
-                ClientCalls.blockingBidiStreamingCall(manager, EnginesGrpc.getAnswerMethod(), CallOptions.DEFAULT);
+    private RequestHandler(ResumableCall<EngineOutput, EngineInput> leader, NodeEngine engine) {
+        this.leader = leader;
         this.engine = engine;
     }
 
     /** Opens the call for a request that waits at the leader, on a new thread. */
-    static void answer(String callId, Channel manager, NodeEngine engine) {
-        Thread.ofVirtual().name("engine-request").start(() -> new RequestHandler(manager, engine).run(callId));
+    static void answer(String callId, Channel manager, NodeEngine engine, OpenTransfers transfers) {
+        Thread.ofVirtual().name("engine-request").start(() -> open(callId, manager, engine, transfers));
     }
 
-    private void run(String callId) {
+    private static void open(String callId, Channel manager, NodeEngine engine, OpenTransfers transfers) {
+        BlockingClientCall<EngineOutput, EngineInput> call =
+                ClientCalls.blockingBidiStreamingCall(manager, EnginesGrpc.getAnswerMethod(), CallOptions.DEFAULT);
         try {
-            send(EngineOutput.newBuilder().setCallId(callId));
-            EngineInput first = leader.read();
-            if (first != null) {
+            call.write(EngineOutput.newBuilder().setCallId(callId).build());
+            EngineInput first = call.read();
+            if (first == null) {
+                return;
+            }
+            boolean handedOver = first.getStart().hasReceived() && transfers.resume(call, first);
+            if (!handedOver) {
+                new RequestHandler(transfers.begin(call, first), engine).run(first, transfers);
+            }
+        } catch (StatusException | InterruptedException e) {
+            LOG.debug("a request to the engine has ended early: {}", e.toString());
+            call.cancel("the request has ended", null);
+        }
+    }
+
+    private void run(EngineInput first, OpenTransfers transfers) throws StatusException, InterruptedException {
+        try {
+            if (first.getStart().hasReceived()) {
+                fail(Status.NOT_FOUND.withDescription(engine.nodeName() + " cannot continue this transfer; repeat it"));
+            } else {
                 serve(first);
             }
             drain();
-        } catch (StatusException | InterruptedException e) {
-            LOG.debug("a request to the engine has ended early: {}", e.toString());
         } finally {
-            leader.cancel("the request has ended", null);
+            transfers.end(leader);
+            leader.cancel("the request has ended");
         }
     }
 
@@ -210,6 +228,7 @@ final class RequestHandler {
     }
 
     private void fail(Status status) throws StatusException, InterruptedException {
+        leader.abandon(); // the client could take the failure for an outage
         send(EngineOutput.newBuilder().setFailure(EngineFailure.newBuilder()
                 .setCode(status.getCode().value())
                 .setMessage(String.valueOf(status.getDescription()))));

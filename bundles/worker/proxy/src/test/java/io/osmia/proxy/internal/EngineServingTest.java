@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.wire.swarmkit.NodeStatus;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -131,6 +135,42 @@ class EngineServingTest {
     void aLostConnectionEndsTheClientWithTheNodesName() {
         try (EngineCall call = attach()) {
             cluster.node.shutdownNow();
+            assertThatThrownBy(call::text).hasMessageContaining("node alpha went away");
+        }
+    }
+
+    @Test
+    void aSavedImageIsExactAfterLostConnections() throws Exception {
+        byte[] image = new byte[20 << 20];
+        new Random(1).nextBytes(image);
+        cluster.engine.on("/images/get", (_, out) -> {
+            out.write("HTTP/1.1 200 OK\r\n\r\n".getBytes(UTF_8));
+            out.write(image);
+        });
+        ByteArrayOutputStream saved = new ByteArrayOutputStream();
+        try (EngineCall call = EngineCall.open(cluster.operator, request("GET /images/get"))) {
+            for (int bytes : List.of(1, 17 << 20, (3 << 20) - 200_000)) {
+                saved.write(call.body().readNBytes(bytes));
+                cluster.reconnect();
+            }
+            call.body().transferTo(saved);
+        }
+        assertThat(Arrays.mismatch(saved.toByteArray(), image)).isEqualTo(-1);
+    }
+
+    @Test
+    void aTransferFailsIfItsEngineFailsOrItsNodeHasForgottenIt() throws IOException {
+        cluster.engine.on("/images/get", (_, out) -> out.write(CHUNKED.getBytes(UTF_8)));
+        assertThatThrownBy(() -> cluster.ask(request("GET /images/get"))).hasMessageContaining("closed the connection");
+
+        cluster.engine.on("/images/get", (in, out) -> {
+            out.write(CHUNKED.getBytes(UTF_8));
+            in.readAllAsString();
+        });
+        try (EngineCall call = EngineCall.open(cluster.operator, request("GET /images/get"))) {
+            call.answer();
+            cluster.transfers.close();
+            cluster.reconnect();
             assertThatThrownBy(call::text).hasMessageContaining("node alpha went away");
         }
     }

@@ -54,15 +54,17 @@ final class RoutedEngine implements AutoCloseable {
 
     final FakeEngine engine;
     final ExecutorRegistry executors = new ExecutorRegistry();
-    final ManagedChannel node;
+    ManagedChannel node;
     final ManagedChannel operator;
     final ManagedChannel viewer;
     private final LocalStore store = new LocalStore(Instant::now);
     final EnginesService leader =
             new EnginesService(() -> TERM, store, () -> UUID.randomUUID().toString(), Policies.NONE);
     private final Path socket;
+    final OpenTransfers transfers = new OpenTransfers();
     private final SessionCall serving =
-            EngineServing.requests(new NodeEngine("n1", "alpha", new InstalledRuntime(new TaskHost(executors))));
+            EngineServing.requests(new NodeEngine("n1", "alpha", new InstalledRuntime(new TaskHost(executors))),
+                    transfers);
     private final List<Runnable> ends = new ArrayList<>();
 
     RoutedEngine(Path dir) throws IOException {
@@ -73,6 +75,13 @@ final class RoutedEngine implements AutoCloseable {
         node = connect("n1", "swarm-worker");
         operator = connect("olaf", Credentials.OPERATOR_NAME);
         viewer = connect("vera", Credentials.VIEWER_NAME);
+        serving.up(node);
+    }
+
+    /** Breaks the node's connection, and gives it a new session. */
+    void reconnect() throws IOException {
+        node.shutdownNow();
+        node = connect("n1", "swarm-worker");
         serving.up(node);
     }
 
@@ -167,6 +176,7 @@ final class RoutedEngine implements AutoCloseable {
     @Override
     public void close() throws IOException {
         serving.close();
+        transfers.close();
         leader.stop();
         ends.forEach(Runnable::run);
         engine.close();

@@ -10,6 +10,7 @@ import io.osmia.model.ImageReference;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.TransferMeter;
 import io.osmia.text.VisibleText;
 import io.osmia.transport.HttpCall;
 import java.io.IOException;
@@ -55,7 +56,8 @@ final class ImagePush extends SessionCommand {
         Source source = local.isPresent() ? local.get() : onNode(engines, name);
         List<ImageCopy.Outcome> outcomes;
         try {
-            outcomes = ImageCopy.copy(engines, name, source.inspection(), source.archive());
+            outcomes = ImageCopy.copy(engines, name, source.inspection(),
+                    () -> new TransferMeter(session, name).watch(source.archive().open()));
         } catch (IOException e) {
             throw Failure.refused("image " + name + " cannot be read: " + e.getMessage());
         }

@@ -9,6 +9,7 @@ import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.TransferMeter;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.stack.model.BuiltImage;
 import io.osmia.stack.model.ImageBuild;
@@ -82,7 +83,7 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         List<ImageCopy.Outcome> outcomes;
         try {
             outcomes = ImageCopy.copy(NodeEngines.of(session.client()), image, built.inspection(),
-                    () -> save(image));
+                    () -> new TransferMeter(session, image).watch(save(image)));
         } catch (IOException e) {
             throw failure(build, "image " + image + " cannot be read: " + e.getMessage());
         } catch (StatusRuntimeException e) {
