@@ -2,6 +2,7 @@ package io.osmia.plugins.internal;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.osmia.containment.PluginCode;
 import io.osmia.plugins.internal.follower.ClusterJars;
@@ -13,11 +14,13 @@ import io.osmia.plugins.internal.install.FolderChanges;
 import io.osmia.plugins.internal.install.FolderChanges.Change;
 import io.osmia.plugins.internal.install.PluginInstaller;
 import io.osmia.plugins.internal.install.PluginStatus;
-import io.osmia.plugins.internal.jar.JarReader;
+import io.osmia.plugins.internal.jar.IncomingJars;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.text.ErrorText;
+import io.osmia.transport.JarSender;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.InstallPluginRequest;
+import io.osmia.wire.osmia.JarUpload;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.ListPluginsResponse;
 import io.osmia.wire.osmia.Plugin;
@@ -29,19 +32,16 @@ import io.osmia.wire.osmia.ReadPluginResponse;
 import io.osmia.wire.osmia.RemovePluginRequest;
 import io.osmia.wire.osmia.RollbackPluginRequest;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,13 +49,13 @@ import org.slf4j.LoggerFactory;
 public final class PluginService extends PluginsGrpc.PluginsImplBase {
 
     private static final Logger LOG = LoggerFactory.getLogger(PluginService.class);
-    private static final int PIECE = 1 << 20;
 
     private final PluginInstaller plugins;
     private final FolderChanges changes;
     private final LongFunction<Optional<String>> trouble;
     private final UnaryOperator<Path> shown;
     private final ClusterJars jars;
+    private final IncomingJars uploads;
     private final Supplier<List<Plugin>> differences;
 
     /**
@@ -75,6 +75,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
         this.trouble = trouble;
         this.shown = shown;
         this.jars = jars;
+        this.uploads = new IncomingJars(changes::incoming);
         this.differences = differences;
     }
 
@@ -114,6 +115,11 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
 
     @Override
     public void readPlugin(ReadPluginRequest request, StreamObserver<ReadPluginResponse> response) {
+        if (!request.getUploadId().isEmpty()) {
+            response.onNext(ReadPluginResponse.newBuilder().setSize(uploads.size(request.getUploadId())).build());
+            response.onCompleted();
+            return;
+        }
         try {
             Optional<Path> jar = jar(request.getDigest());
             if (jar.isEmpty()) {
@@ -124,7 +130,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
                 long size = in.size();
                 boolean within = Long.compareUnsigned(request.getOffset(), size) < 0;
                 in.position(within ? request.getOffset() : size);
-                byte[] piece = Channels.newInputStream(in).readNBytes(PIECE);
+                byte[] piece = Channels.newInputStream(in).readNBytes(JarSender.CHUNK);
                 response.onNext(
                         ReadPluginResponse.newBuilder().setData(ByteString.copyFrom(piece)).setSize(size).build());
                 response.onCompleted();
@@ -154,8 +160,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
 
         private final StreamObserver<PluginChange> response;
         private PluginInstall install = PluginInstall.getDefaultInstance();
-        private @Nullable Path file;
-        private long size;
+        private IncomingJars.Part jar = uploads.open(JarUpload.getDefaultInstance());
         private boolean refused;
 
         Upload(StreamObserver<PluginChange> response) {
@@ -167,59 +172,32 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
             if (part.hasInstall()) {
                 install = part.getInstall();
             }
-            size += part.getChunk().size();
+            if (part.hasUpload()) {
+                jar = uploads.open(part.getUpload());
+            }
             if (refused) {
                 return;
             }
-            if (size > JarReader.MAX_BYTES) {
-                refuse(Status.INVALID_ARGUMENT
-                        .withDescription("the jar is larger than " + (JarReader.MAX_BYTES >> 20) + " MiB"));
-                return;
-            }
-            try (OutputStream out = Files.newOutputStream(file(), StandardOpenOption.APPEND)) {
-                part.getChunk().writeTo(out);
-            } catch (IOException e) {
-                refuse(unwritable(e));
-            }
-        }
-
-        private Path file() throws IOException {
-            Path incoming = file;
-            if (incoming == null) {
-                incoming = changes.incoming();
-                file = incoming;
-            }
-            return incoming;
-        }
-
-        private void refuse(Status why) {
-            refused = true;
-            forget();
-            response.onError(why.asException());
-        }
-
-        private void forget() {
-            Path incoming = file;
-            if (incoming != null) {
-                try {
-                    Files.deleteIfExists(incoming);
-                } catch (IOException e) {
-                    LOG.warn("plugins: cannot delete {}: {}", incoming, e.toString());
-                }
+            try {
+                jar.append(part.getChunk());
+            } catch (IOException | StatusException e) {
+                refused = true;
+                jar.discard();
+                response.onError(statusOf(e).asException());
             }
         }
 
         @Override
         public void onError(Throwable gone) {
             LOG.debug("plugins: the sender of a jar went away", gone);
-            forget();
+            jar.suspend();
         }
 
         @Override
         public void onCompleted() {
             if (!refused) {
                 perform(response, TrialReport.of(install.getDryRun(), install.getUpdate() && !install.getForce()),
-                        report -> changes.install(file(), install.getUpdate(), report));
+                        report -> changes.install(jar.complete(), install.getUpdate(), report));
             }
         }
     }
@@ -238,13 +216,16 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
 
     @FunctionalInterface
     private interface Action {
-        Change make(TrialReport report) throws ChangeRefused, IOException;
+        Change make(TrialReport report) throws ChangeRefused, IOException, StatusException;
     }
 
     private Status statusOf(Throwable failure) {
         if (failure instanceof ChangeRefused e) {
             Status status = e.isUnknown() ? RefusalCode.NO_PLUGIN.on(Status.NOT_FOUND) : Status.FAILED_PRECONDITION;
             return status.withDescription(e.getMessage());
+        }
+        if (failure instanceof StatusException e) {
+            return e.getStatus();
         }
         if (failure instanceof IOException e) {
             return unwritable(e);

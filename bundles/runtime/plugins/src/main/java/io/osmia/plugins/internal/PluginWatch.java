@@ -24,6 +24,7 @@ import io.osmia.plugins.internal.install.JarOrigins;
 import io.osmia.plugins.internal.install.PluginInstaller;
 import io.osmia.plugins.internal.install.PluginStatus;
 import io.osmia.plugins.internal.install.RollbackCopies;
+import io.osmia.plugins.internal.jar.IncomingJars;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.plugins.internal.trust.SignatureCheck;
 import io.osmia.plugins.internal.trust.SignaturePolicy;
@@ -167,7 +168,8 @@ public final class PluginWatch implements BindableService, PluginDemand {
         changes.deleteUploads();
         ClusterJars jars = new ClusterJars(own.resolve(KEPT));
         ClusterFollower follower = new ClusterFollower(
-                plugins, changes, jars, new LeaderJars(orders::manager), AGAIN, System::nanoTime);
+                plugins, changes, jars, new LeaderJars(orders::manager, new IncomingJars(changes::incoming)), AGAIN,
+                System::nanoTime);
         this.service = new PluginService(
                 plugins, changes, this::trouble, this::origin, jars, follower::differences);
         this.orders = orders;

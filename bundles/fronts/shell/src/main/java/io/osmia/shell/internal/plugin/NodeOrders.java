@@ -6,6 +6,7 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.ShutdownHook;
 import io.osmia.wire.osmia.InstallPluginRequest;
+import io.osmia.wire.osmia.JarUpload;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.Plugin;
@@ -52,7 +53,7 @@ final class NodeOrders {
                 .setNodeId(nodeId)
                 .setInstall(InstallPluginRequest.newBuilder().setInstall(install))
                 .build());
-        call.send(jar, chunk -> PluginOrder.newBuilder()
+        call.send(session, jar, 0, chunk -> PluginOrder.newBuilder()
                 .setInstall(InstallPluginRequest.newBuilder().setChunk(chunk))
                 .build());
         return answered(Upload.join(call.end())).getChange();
@@ -73,12 +74,24 @@ final class NodeOrders {
      * @param progress receives the result of each node
      */
     void rollOut(PluginRollout rollout, Path jar, Consumer<RollOutProgress> progress) {
+        if (jar.toString().isEmpty()) {
+            rollOut(rollout, jar, JarUpload.getDefaultInstance(), progress);
+            return;
+        }
+        Upload.resuming(jar, upload -> {
+            rollOut(rollout, jar, upload, progress);
+            return true;
+        }, question -> NodePluginsGrpc.newBlockingStub(session.client().channel())
+                .withDeadlineAfter(LIST_SECONDS, TimeUnit.SECONDS).readPlugin(question));
+    }
+
+    private void rollOut(PluginRollout rollout, Path jar, JarUpload upload, Consumer<RollOutProgress> progress) {
         Upload<RollOutRequest, RollOutProgress> call = new Upload<>(progress);
         // No deadline: the duration depends on the number of nodes, and the leader has a timeout for each.
         stub().withDeadline(null).rollOut(call);
-        call.send(RollOutRequest.newBuilder().setRollout(rollout).build());
+        call.send(RollOutRequest.newBuilder().setRollout(rollout).setUpload(upload).build());
         if (!jar.toString().isEmpty()) {
-            call.send(jar, chunk -> RollOutRequest.newBuilder().setChunk(chunk).build());
+            call.send(session, jar, upload.getOffset(), chunk -> RollOutRequest.newBuilder().setChunk(chunk).build());
         }
         call.send(RollOutRequest.newBuilder().setBegin(true).build());
         // An interrupt or a signal stops the rollout before the next node. If the command is killed, the leader goes on.

@@ -1,19 +1,16 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.model.Sha256;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.transport.JarSender;
 import io.osmia.wire.osmia.InstallPluginRequest;
+import io.osmia.wire.osmia.JarUpload;
+import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.PluginChange;
 import io.osmia.wire.osmia.PluginInstall;
 import io.osmia.wire.osmia.PluginRollout;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.util.HexFormat;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -51,18 +48,24 @@ abstract class PluginUpload extends SessionCommand {
                     .over(NodePluginList.of(session, rollout.nodes.nodes(session)));
             return;
         }
+        // Without this call, the upload would wait for a node that was never there.
+        session.plugins().listPlugins(ListPluginsRequest.getDefaultInstance());
+        PluginChange made = Upload.resuming(checked, upload -> sendToNode(install, upload),
+                question -> session.plugins().readPlugin(question));
+        rollout.trial.print(session, made);
+    }
+
+    private PluginChange sendToNode(PluginInstall install, JarUpload upload) {
         Upload<InstallPluginRequest, PluginChange> call = new Upload<>();
         session.pluginUploads().installPlugin(call);
-        call.send(InstallPluginRequest.newBuilder().setInstall(install).build());
-        call.send(checked, chunk -> InstallPluginRequest.newBuilder().setChunk(chunk).build());
-        rollout.trial.print(session, Upload.join(call.end()));
+        call.send(InstallPluginRequest.newBuilder().setInstall(install).setUpload(upload).build());
+        call.send(session, jar, upload.getOffset(), chunk -> InstallPluginRequest.newBuilder().setChunk(chunk).build());
+        return Upload.join(call.end());
     }
 
     private static String digest(Path jar) {
-        try (InputStream in = Files.newInputStream(jar)) {
-            DigestInputStream digested = new DigestInputStream(in, Sha256.newDigest());
-            digested.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(digested.getMessageDigest().digest());
+        try {
+            return JarSender.digest(jar);
         } catch (IOException e) {
             throw Upload.unreadable(jar, e);
         }

@@ -2,12 +2,18 @@ package io.osmia.shell.internal.plugin;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.TransferMeter;
 import io.osmia.text.FileErrors;
+import io.osmia.transport.JarSender;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** A streaming call that sends several messages with flow control, and usually gets one answer. */
 final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
 
-    private static final int CHUNK = 1 << 20;
     private static final long GREATEST = 64L << 20;
     private static final long LOOK_EVERY_MILLIS = 100;
     private static final long ON_ITS_WAY_MILLIS = 500;
@@ -90,13 +95,30 @@ final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
         }
     }
 
-    /** Sends the file in chunks. */
-    void send(Path jar, Function<ByteString, Q> piece) {
-        try (InputStream in = Files.newInputStream(jar)) {
-            byte[] chunk = in.readNBytes(CHUNK);
+    /** Makes the calls of one upload, as {@link JarSender#send} does. */
+    static <T> T resuming(Path jar, JarSender.Call<T> call, JarSender.Query query) {
+        try {
+            return JarSender.send(jar, call, query);
+        } catch (StatusException e) {
+            throw e.getStatus().asRuntimeException();
+        } catch (IOException e) {
+            throw unreadable(jar, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Failure.refused("interrupted");
+        }
+    }
+
+    /** Sends the file in chunks, from the offset on. */
+    void send(NodeConnection session, Path jar, long offset, Function<ByteString, Q> piece) {
+        TransferMeter meter = new TransferMeter(session, jar.toString());
+        try (SeekableByteChannel file = Files.newByteChannel(jar)) {
+            InputStream in = Channels.newInputStream(file.position(offset));
+            byte[] chunk = in.readNBytes(JarSender.CHUNK);
             while (chunk.length > 0 && !answer.isDone()) {
                 send(piece.apply(ByteString.copyFrom(chunk)));
-                chunk = in.readNBytes(CHUNK);
+                meter.show(file.position(), file.size());
+                chunk = in.readNBytes(JarSender.CHUNK);
             }
         } catch (IOException e) {
             call().cancel("the jar cannot be read", e);

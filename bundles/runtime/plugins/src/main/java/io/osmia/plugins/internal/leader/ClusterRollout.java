@@ -2,6 +2,7 @@ package io.osmia.plugins.internal.leader;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.osmia.transport.JarSender;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.Plugin;
@@ -9,6 +10,8 @@ import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginRefusal;
 import io.osmia.wire.osmia.PluginReport;
 import io.osmia.wire.osmia.PluginRollout;
+import io.osmia.wire.osmia.ReadPluginRequest;
+import io.osmia.wire.osmia.ReadPluginResponse;
 import io.osmia.wire.osmia.RollOutProgress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -147,7 +150,6 @@ final class ClusterRollout {
     }
 
     private PluginReport order(String id) throws StatusException, IOException, InterruptedException {
-        ConnectedNode node = nodes.find(id);
         PluginOrder.Builder order = PluginOrder.newBuilder();
         switch (wanted.getChangeCase()) {
             case INSTALL -> order.setInstall(InstallPluginRequest.newBuilder().setInstall(wanted.getInstall()));
@@ -155,7 +157,31 @@ final class ClusterRollout {
             case REMOVE -> order.setRemove(wanted.getRemove());
             case CHANGE_NOT_SET -> throw Status.INVALID_ARGUMENT.withDescription("no change").asException();
         }
-        return LeaderOrder.give(node, order.build(), jar, BOUND);
+        if (!wanted.hasInstall() || jar.toString().isEmpty()) {
+            return LeaderOrder.give(nodes.find(id), order.build(), jar, BOUND);
+        }
+        return JarSender.send(jar, upload -> {
+            order.getInstallBuilder().setUpload(upload);
+            return LeaderOrder.give(nodes.find(id), order.build(), jar, BOUND);
+        }, question -> askAfterOutage(id, question));
+    }
+
+    private ReadPluginResponse askAfterOutage(String id, ReadPluginRequest question)
+            throws StatusException, InterruptedException {
+        if (isStopped()) {
+            throw Status.CANCELLED.asException();
+        }
+        try {
+            return LeaderOrder
+                    .give(nodes.find(id), PluginOrder.newBuilder().setRead(question).build(), Path.of(""), LIST_BOUND)
+                    .getPiece();
+        } catch (StatusException | IOException away) {
+            throw Status.UNAVAILABLE.withCause(away).asException();
+        }
+    }
+
+    private synchronized boolean isStopped() {
+        return !stopped.isEmpty();
     }
 
     /**

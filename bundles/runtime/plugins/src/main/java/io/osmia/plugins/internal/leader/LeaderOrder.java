@@ -3,6 +3,7 @@ package io.osmia.plugins.internal.leader;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.osmia.transport.JarSender;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
@@ -20,7 +21,6 @@ import java.util.concurrent.TimeoutException;
 /** An order that the leader itself sends to a node, waiting for the answer. */
 final class LeaderOrder implements ConnectedNode.Waiting {
 
-    private static final int CHUNK = 1 << 20;
     private static final long LOOK_EVERY_MILLIS = 100;
 
     private final ConnectedNode node;
@@ -46,7 +46,7 @@ final class LeaderOrder implements ConnectedNode.Waiting {
         try {
             own.send(order);
             if (!jar.toString().isEmpty()) {
-                own.send(jar);
+                own.send(jar, order.getInstall().getUpload().getOffset());
             }
             own.send(PluginOrder.newBuilder().setLast(true).build());
             return own.answer.get(bound.toNanos(), TimeUnit.NANOSECONDS);
@@ -61,9 +61,11 @@ final class LeaderOrder implements ConnectedNode.Waiting {
         }
     }
 
-    private void send(Path jar) throws IOException, InterruptedException {
+    private void send(Path jar, long offset) throws IOException, InterruptedException {
         try (InputStream in = Files.newInputStream(jar)) {
-            for (byte[] chunk = in.readNBytes(CHUNK); chunk.length > 0; chunk = in.readNBytes(CHUNK)) {
+            in.skipNBytes(offset);
+            for (byte[] chunk = in.readNBytes(JarSender.CHUNK); chunk.length > 0; chunk =
+                    in.readNBytes(JarSender.CHUNK)) {
                 send(PluginOrder.newBuilder()
                         .setInstall(InstallPluginRequest.newBuilder().setChunk(ByteString.copyFrom(chunk)))
                         .build());

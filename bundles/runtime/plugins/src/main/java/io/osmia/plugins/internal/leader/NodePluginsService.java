@@ -88,6 +88,11 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
 
     @Override
     public void readPlugin(ReadPluginRequest request, StreamObserver<ReadPluginResponse> response) {
+        if (!request.getUploadId().isEmpty()) {
+            response.onNext(ReadPluginResponse.newBuilder().setSize(rollouts.arrived(request.getUploadId())).build());
+            response.onCompleted();
+            return;
+        }
         Thread.ofVirtual().name("plugin-jar").start(() -> {
             try {
                 jars.read(request).ifPresentOrElse(piece -> {

@@ -1,20 +1,21 @@
 package io.osmia.plugins.internal.leader;
 
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.osmia.plugins.internal.jar.IncomingJars;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.NotAPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.wire.osmia.JarUpload;
 import io.osmia.wire.osmia.PluginRollout;
 import io.osmia.wire.osmia.PluginRollout.ChangeCase;
 import io.osmia.wire.osmia.RollOutProgress;
 import io.osmia.wire.osmia.RollOutRequest;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,7 @@ final class Rollouts implements AutoCloseable {
     private final ConnectedNodes nodes;
     private final DesiredPluginWriter wishes;
     private final JarFinder jars;
+    private final IncomingJars uploads = new IncomingJars(() -> Files.createTempFile("osmia-rollout-", ".jar"));
     // guarded by this
     private final List<ClusterRollout> underWay = new ArrayList<>();
     private boolean closed;
@@ -44,6 +46,11 @@ final class Rollouts implements AutoCloseable {
 
     StreamObserver<RollOutRequest> begin(StreamObserver<RollOutProgress> observer) {
         return new Request((ServerCallStreamObserver<RollOutProgress>) observer);
+    }
+
+    /** The bytes of an unfinished upload. */
+    long arrived(String uploadId) {
+        return uploads.size(uploadId);
     }
 
     /** Registers the rollout, or returns why it may not begin. */
@@ -72,6 +79,7 @@ final class Rollouts implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        uploads.clear();
         underWay.forEach(rollout -> rollout.stop("this manager does not lead any more"));
     }
 
@@ -81,7 +89,7 @@ final class Rollouts implements AutoCloseable {
         private final ServerCallStreamObserver<RollOutProgress> caller;
         private PluginRollout wanted = PluginRollout.getDefaultInstance();
         private Path jar = NONE;
-        private long size;
+        private IncomingJars.Part upload = uploads.open(JarUpload.getDefaultInstance());
         private boolean refused;
         private @Nullable ClusterRollout rollout;
 
@@ -99,8 +107,10 @@ final class Rollouts implements AutoCloseable {
             if (part.getStop()) {
                 stop();
             }
-            size += part.getChunk().size();
-            if (!refused && !part.getChunk().isEmpty()) {
+            if (part.hasUpload()) {
+                upload = uploads.open(part.getUpload());
+            }
+            if (!refused && rollout == null && !part.getChunk().isEmpty()) {
                 keep(part);
             }
             if (part.getBegin()) {
@@ -116,25 +126,21 @@ final class Rollouts implements AutoCloseable {
         }
 
         private void keep(RollOutRequest part) {
-            if (size > JarReader.MAX_BYTES) {
-                refuse(Status.INVALID_ARGUMENT
-                        .withDescription("the jar is larger than " + (JarReader.MAX_BYTES >> 20) + " MiB"));
-                return;
-            }
             try {
-                if (jar.equals(NONE)) {
-                    jar = Files.createTempFile("osmia-rollout-", ".jar");
-                }
-                try (OutputStream out = Files.newOutputStream(jar, StandardOpenOption.APPEND)) {
-                    part.getChunk().writeTo(out);
-                }
-            } catch (IOException e) {
-                refuse(Status.UNAVAILABLE.withDescription("the leader cannot keep the jar: " + e));
+                upload.append(part.getChunk());
+            } catch (IOException | StatusException e) {
+                refuseJar(e);
             }
+        }
+
+        private void refuseJar(Exception cause) {
+            refuse(cause instanceof StatusException refusal ? refusal.getStatus()
+                    : Status.UNAVAILABLE.withDescription("the leader cannot keep the jar: " + cause));
         }
 
         private void refuse(Status why) {
             refused = true;
+            upload.discard();
             forget();
             caller.onError(why.asException());
         }
@@ -152,9 +158,7 @@ final class Rollouts implements AutoCloseable {
         /** Nothing begins when the request is incomplete; a rollout that has begun goes on. */
         @Override
         public void onError(Throwable gone) {
-            if (rollout == null) {
-                forget();
-            }
+            upload.suspend();
         }
 
         @Override
@@ -169,6 +173,12 @@ final class Rollouts implements AutoCloseable {
             if ((wanted.getNodeIdsCount() == 0 && !wanted.getWholeCluster())
                     || wanted.getChangeCase() == ChangeCase.CHANGE_NOT_SET) {
                 refuse(Status.INVALID_ARGUMENT.withDescription("a rollout without nodes or without a change"));
+                return;
+            }
+            try {
+                jar = upload.position() == 0 ? NONE : upload.complete();
+            } catch (IOException | StatusException e) {
+                refuseJar(e);
                 return;
             }
             ClusterRollout coming = new ClusterRollout(wanted, plugin(), jar, nodes, this::tell);
