@@ -188,7 +188,7 @@ public final class HostCluster implements AutoCloseable {
     }
 
     /** The manager that leads, once there is one. */
-    Node leader() {
+    public Node leader() {
         List<Node> leading = new ArrayList<>();
         await("a leader", () -> {
             for (Node node : nodes) {

@@ -205,11 +205,11 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** Disconnects the machine from the bridge, so that the other machines cannot reach it. */
-    void unplug(int host) throws IOException, InterruptedException {
+    public void unplug(int host) throws IOException, InterruptedException {
         ip("-n", prefix + "0", "link", "set", "p" + host, "down");
     }
 
-    void plugIn(int host) throws IOException, InterruptedException {
+    public void plugIn(int host) throws IOException, InterruptedException {
         ip("-n", prefix + "0", "link", "set", "p" + host, "up");
     }
 

@@ -122,16 +122,15 @@ abstract class MoveCases {
         hosts.in(2, "killed", "head -c 50M /dev/urandom > large");
         SlotVolumesRequest move = SlotVolumesRequest.newBuilder().setServiceId(task.getServiceId()).setSlot(1)
                 .setNodeId(cluster.on(3).id().orElseThrow()).build();
-        for (int victim : List.of(3, 1, 2)) {
+        for (int victim : List.of(3, 2)) {
             hosts.in(2, "killed", "touch hold");
             api().moveVolumes(move);
             await("the move is halfway", () -> victim != 2 ? operation(move).getStep() == VolumeOperation.Step.STOPPED
                     : hosts.in(3, "killed", "find .. -name large").contains(operation(move).getId()));
             cluster.whileStopped(victim, () -> {
                 hosts.in(2, "killed", "rm hold");
-                if (victim != 1) {
-                    await("the move ends", () -> !operation(move).getError().isEmpty());
-                }
+                hosts.awaitOutput("status", "killed.1: move, waiting: node n" + victim + " does not answer");
+                hosts.osmia("volume return killed.1");
             });
 
             await("the move has failed", () -> !operation(move).getError().isEmpty());
@@ -139,7 +138,12 @@ abstract class MoveCases {
             assertThat(hosts.in(3, "killed", "ls -A")).isEmpty();
             awaitNextAnswer();
         }
-        hosts.osmia("volume move killed.1 n3");
+        hosts.in(2, "killed", "touch hold");
+        api().moveVolumes(move);
+        await("the task is stopping", () -> operation(move).getStep() == VolumeOperation.Step.STOPPED);
+        cluster.whileStopped(1, () -> hosts.in(2, "killed", "rm hold"));
+        await("the next leader ends the move", () -> operation(move).getStep() == VolumeOperation.Step.ENDED);
+        assertThat(operation(move).getError()).isEmpty();
         assertThat(hosts.in(3, "killed", "md5sum large; cat ends count"))
                 .startsWith(hosts.in(2, "killed", "md5sum large; cat ends count"));
         awaitNextAnswer();
