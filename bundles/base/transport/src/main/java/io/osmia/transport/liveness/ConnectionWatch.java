@@ -1,9 +1,5 @@
 package io.osmia.transport.liveness;
 
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.Proxy;
-import java.net.Socket;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +21,7 @@ public final class ConnectionWatch {
     private static final Duration QUIET = Duration.ofSeconds(2);
     private static final Duration PING_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration PROBE_PAUSE = Duration.ofMillis(500);
-    private static final int PROBE_MILLIS = 3_000;
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
     /** The watched connection. Its methods are called on its event loop. */
     public interface Connection {
@@ -101,7 +97,7 @@ public final class ConnectionWatch {
         long readBefore = lastRead;
         // A virtual thread could wait behind those that hang on a disk.
         Executor thread = Thread.ofPlatform().daemon().name("connection-probe")::start;
-        CompletableFuture.supplyAsync(this::answersOnNewConnection, thread).thenAcceptAsync(answers -> {
+        CompletableFuture.supplyAsync(() -> PortProbe.isAnswered(server, PROBE_TIMEOUT), thread).thenAcceptAsync(answers -> {
             if (lastRead == readBefore && !stopped) {
                 probed(answers);
             }
@@ -116,21 +112,6 @@ public final class ConnectionWatch {
             connection.abort();
         } else {
             after(PROBE_PAUSE, this::probe);
-        }
-    }
-
-    /** The kernel accepts a connection for a frozen process too, but only the process closes one that its client has ended. */
-    private boolean answersOnNewConnection() {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(server, PROBE_MILLIS);
-            socket.setSoTimeout(PROBE_MILLIS);
-            socket.shutdownOutput();
-            socket.getInputStream().read();
-            return true;
-        } catch (ConnectException refused) {
-            return true; // the machine is there, and the process has gone
-        } catch (IOException silent) {
-            return false;
         }
     }
 

@@ -246,12 +246,13 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         return remote.nodeId().isEmpty() ? "the manager" : "manager " + remote.nodeId();
     }
 
-    private void failed(Remote remote, SessionEndedException e) {
+    private void failed(Remote remote, SessionEndedException e) throws InterruptedException {
         failures++;
         if (failures % REUSES == 0) {
             spares.clear();
         } else if (e.timedOut()) {
             spares.doubtAllButOne();
+            spares.closeNextIfDead();
         }
         @Nullable String distrust = e.distrust();
         if (distrust != null && !everRegistered && remote.nodeId().isEmpty()) {

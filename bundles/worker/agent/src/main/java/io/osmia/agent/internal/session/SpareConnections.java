@@ -10,6 +10,9 @@ import io.osmia.loops.RunningTime;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Remotes.Remote;
+import io.osmia.text.HostPort;
+import io.osmia.transport.liveness.PortProbe;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +38,7 @@ public final class SpareConnections implements AutoCloseable {
     private static final int COUNT = 2;
 
     private static final Duration PROBE = Duration.ofSeconds(20);
+    private static final Duration QUICK_ANSWER = Duration.ofMillis(750);
 
     public record Spare(Remote remote, ManagedChannel channel) {
         public boolean isConnected() {
@@ -140,12 +147,42 @@ public final class SpareConnections implements AutoCloseable {
         in(State.UNTRIED).stream().skip(1).forEach(this::probe);
     }
 
-    /** Each manager answers this call without the leader. An error is an answer, too. */
+    /**
+     * After a timeout: closes the next connection if it is silent while its manager answers on a new one. A firewall that restarts forgets
+     * all connections, and an attempt on a second dead one would use up this node's grace. Waits for up to 3 s.
+     */
+    void closeNextIfDead() throws InterruptedException {
+        Optional<Spare> next;
+        synchronized (this) {
+            next = in(State.UNTRIED).stream().filter(Spare::isConnected).findFirst();
+        }
+        if (next.isPresent() && isDead(next.get())) {
+            synchronized (this) {
+                closeIf(next.get()::equals);
+            }
+        }
+    }
+
+    private static boolean isDead(Spare spare) throws InterruptedException {
+        CountDownLatch answer = new CountDownLatch(1);
+        checkHealth(spare, _ -> answer.countDown());
+        if (answer.await(QUICK_ANSWER.toMillis(), TimeUnit.MILLISECONDS)) {
+            return false;
+        }
+        HostPort manager = HostPort.parse(spare.remote().address());
+        return PortProbe.isAnswered(new InetSocketAddress(manager.host(), manager.port()), QUICK_ANSWER)
+                && !answer.await(QUICK_ANSWER.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     private void probe(Spare spare) {
         idle.put(spare, State.PROBED);
+        checkHealth(spare, end -> probed(spare, end));
+    }
+
+    /** Each manager answers this call without the leader. An error is an answer, too. */
+    private static void checkHealth(Spare spare, Consumer<Status> ended) {
         HealthGrpc.newStub(spare.channel()).withDeadlineAfter(RunningTime.stretch(PROBE)).check(
-                HealthCheckRequest.getDefaultInstance(),
-                new ResponseObserver<HealthCheckRequest, HealthCheckResponse>(_ -> {}, end -> probed(spare, end)));
+                HealthCheckRequest.getDefaultInstance(), new ResponseObserver<HealthCheckRequest, HealthCheckResponse>(_ -> {}, ended));
     }
 
     private synchronized void probed(Spare spare, Status end) {
