@@ -11,7 +11,6 @@ import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.peers.Namespace;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

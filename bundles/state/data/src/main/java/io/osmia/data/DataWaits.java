@@ -50,10 +50,11 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
                                 .formatted(slot.getOperation().getKind().name().toLowerCase(Locale.ROOT),
                                         DataSlots.name(view, slot.getServiceId(), slot.getSlot()))));
             }
-            // A start elsewhere without the data would end the move (rule 4.9.18).
+            // A start elsewhere without the data would end the move. For a source that is down, the policy decides (rule 4.9.18).
             VolumeOperation move = slot.getOperation();
             if (move.getStep() == Step.COPYING && !move.getResumableIn().isEmpty()
-                    && DataNodes.isAway(view, move.getSourceNodeId())) {
+                    && DataNodes.isAway(view, move.getSourceNodeId())
+                    && !DataNodes.isDown(view, move.getSourceNodeId())) {
                 return Optional.of(
                         everywhere("it waits for the move of its volumes from %s; 'osmia volume return %s' cancels that"
                                 .formatted(DataNodes.name(view, move.getSourceNodeId()),

@@ -11,7 +11,7 @@ enum PlacementRule {
 
     /** The task waits while a command has stopped its slot. */
     STOPPED_SLOT,
-    /** The task waits while a move, backup or restore has stopped its slot or the tasks on its homes, or the source of a move is away. */
+    /** The task waits while a move, backup or restore has stopped its slot or the tasks on its homes, or the source of a move is drained or paused. */
     OPERATION,
     /** The task waits if a restore of one of its homes has broken off. */
     UNFINISHED_RESTORE,

@@ -97,11 +97,12 @@ public final class ConnectionWatch {
         long readBefore = lastRead;
         // A virtual thread could wait behind those that hang on a disk.
         Executor thread = Thread.ofPlatform().daemon().name("connection-probe")::start;
-        CompletableFuture.supplyAsync(() -> PortProbe.isAnswered(server, PROBE_TIMEOUT), thread).thenAcceptAsync(answers -> {
-            if (lastRead == readBefore && !stopped) {
-                probed(answers);
-            }
-        }, loop);
+        CompletableFuture.supplyAsync(() -> PortProbe.isAnswered(server, PROBE_TIMEOUT), thread)
+                .thenAcceptAsync(answers -> {
+                    if (lastRead == readBefore && !stopped) {
+                        probed(answers);
+                    }
+                }, loop);
     }
 
     private void probed(boolean answers) {

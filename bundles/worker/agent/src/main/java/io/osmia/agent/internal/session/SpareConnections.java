@@ -182,7 +182,8 @@ public final class SpareConnections implements AutoCloseable {
     /** Each manager answers this call without the leader. An error is an answer, too. */
     private static void checkHealth(Spare spare, Consumer<Status> ended) {
         HealthGrpc.newStub(spare.channel()).withDeadlineAfter(RunningTime.stretch(PROBE)).check(
-                HealthCheckRequest.getDefaultInstance(), new ResponseObserver<HealthCheckRequest, HealthCheckResponse>(_ -> {}, ended));
+                HealthCheckRequest.getDefaultInstance(),
+                new ResponseObserver<HealthCheckRequest, HealthCheckResponse>(_ -> {}, ended));
     }
 
     private synchronized void probed(Spare spare, Status end) {
