@@ -49,6 +49,11 @@ public class NodeCall<I, O> implements StreamObserver<I> {
     /** Called when the call accepts messages again after it was full. */
     protected void ready() {}
 
+    /** Ends this call, because its node has made another one. */
+    protected void displaced() {
+        end(Status.ABORTED.withDescription("the node has called again"));
+    }
+
     /** Called once, without a lock; the status is CANCELLED if the node has left. */
     protected void ended(Status why) {}
 

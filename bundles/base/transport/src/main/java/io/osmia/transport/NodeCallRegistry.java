@@ -26,9 +26,13 @@ public final class NodeCallRegistry<C extends NodeCall<?, ?>> {
             displaced = isClosed() ? call : calls.put(call.nodeId(), call);
             notifyAll();
         }
-        if (displaced != null) {
-            displaced.end(
-                    closed instanceof Status why ? why : Status.ABORTED.withDescription("the node has called again"));
+        if (displaced == null) {
+            return call;
+        }
+        if (closed instanceof Status why) {
+            displaced.end(why);
+        } else {
+            displaced.displaced();
         }
         return call;
     }

@@ -31,6 +31,9 @@ public final class Rendezvous<I, O> {
     /** Interval of the check for a node that is down: a machine that loses power closes no connection. */
     private static final Duration CHECK = Duration.ofSeconds(2);
 
+    /** How long a connection may take to recover after its node has made a new one. TCP needs as long as the outage took. */
+    private static final Duration RECOVERY = Duration.ofSeconds(15);
+
     /** @param start the first message for the node */
     public record Destination<I>(String nodeId, I start) {}
 
@@ -57,7 +60,7 @@ public final class Rendezvous<I, O> {
         if (!CallerCheck.known(observer)) {
             return;
         }
-        String nodeId = nodes.add(new NodeCall<>(observer)).nodeId();
+        String nodeId = nodes.add(new Attendance(observer)).nodeId();
         bridges.forEach((id, bridge) -> {
             if (bridge.nodeId().equals(nodeId) && !bridge.isAnswered()) {
                 announce(nodeId, id);
@@ -141,5 +144,32 @@ public final class Rendezvous<I, O> {
     public void close(Status why) {
         List.copyOf(bridges.values()).forEach(bridge -> bridge.end(why));
         nodes.close(why);
+    }
+
+    /** A node cancels this call before it makes the next. If that never arrives, its connection is dead, with all calls on it. */
+    private final class Attendance extends NodeCall<Void, WaitingExec> {
+        private volatile List<Bridge<I, O>> onFormerConnection = List.of();
+
+        Attendance(StreamObserver<WaitingExec> orders) {
+            super(orders);
+        }
+
+        @Override
+        protected void displaced() {
+            onFormerConnection = bridges.values().stream()
+                    .filter(bridge -> bridge.nodeId().equals(nodeId()) && bridge.isAnswered()).toList();
+            if (onFormerConnection.isEmpty()) {
+                super.displaced();
+            } else {
+                CompletableFuture.delayedExecutor(RECOVERY.toMillis(), TimeUnit.MILLISECONDS).execute(super::displaced);
+            }
+        }
+
+        @Override
+        protected void ended(Status why) {
+            if (why.getCode() == Status.Code.ABORTED) {
+                onFormerConnection.forEach(Bridge::nodeLost);
+            }
+        }
     }
 }
