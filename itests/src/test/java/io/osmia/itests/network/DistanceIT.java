@@ -23,16 +23,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A cluster whose machines are far apart, with a firewall between them that forgets. Any two of them have a round trip of 150 ms with
- * jitter, and lose 2 % of the packets in each direction. The worker n4 is behind a NAT that forgets too.
- */
+/** A cluster whose machines are far apart, with jitter, loss, and a firewall between them that forgets. */
 @LongTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
@@ -46,7 +42,7 @@ class DistanceIT {
             ip link set a$n master near$n
             ip link set b$n master br0
             vde_switch --daemon --hub --tap a$n --sock $wire </dev/null >$wire.log 2>&1
-            setsid -f sh -c "tail -f /dev/null | wirefilter -v $wire:tap://b$n -d 37+5 -l 1" </dev/null >>$wire.log 2>&1
+            setsid -f sh -c "tail -f /dev/null | wirefilter -v $wire:tap://b$n -d $delay+5 -l $loss" </dev/null >>$wire.log 2>&1
             """;
 
     private static final String SERVER =
@@ -63,8 +59,8 @@ class DistanceIT {
     private Hosts hosts;
     private ForgetfulFirewall firewall;
 
-    @BeforeEach
-    void start() throws Exception {
+    /** The figures are those between any two machines; the loss is that of each direction. */
+    private void start(int roundTripMillis, double lossPercent) throws Exception {
         Wanted.command("wirefilter", "vde-wirefilter");
         Wanted.command("vde_switch", "vde-switch");
         cluster = new HostCluster(dir, 4).listeningEverywhere().withoutPodman(1, 2, 3, 4);
@@ -74,7 +70,8 @@ class DistanceIT {
         hosts.onBridge("echo 0 >/proc/sys/net/bridge/bridge-nf-call-iptables");
         for (int host = 1; host <= 4; host++) {
             cluster.withoutDocker(host);
-            hosts.onBridge("n=" + host + " wire=" + dir.resolve("w" + host) + "\n" + WIRE);
+            hosts.onBridge("n=%s wire=%s delay=%s loss=%s\n".formatted(host, dir.resolve("w" + host),
+                    roundTripMillis / 4, lossPercent / 2) + WIRE);
         }
         hosts.sh(hosts.client(), "ip addr add 203.0.113.254/24 dev eth0");
         for (int host = 1; host <= 3; host++) {
@@ -93,8 +90,19 @@ class DistanceIT {
     }
 
     @Test
+    void aLossyLinkCausesNoElectionAndLosesNoWrite() throws Exception {
+        start(300, 5);
+        for (int host = 2; host <= 3; host++) {
+            join(cluster.tokens().getManager());
+            cluster.awaitJoined(host);
+        }
+        assertWritesWithoutElection(120);
+    }
+
+    @Test
     void forgottenConnectionsCostNoTaskAlsoBehindNatAndThroughWireGuard() throws Exception {
         Wanted.command("wg", "wireguard-tools");
+        start(150, 2);
         NatRouter.add(hosts, 4, 1500, "--random-fully");
         NatRouter.sh(hosts, 4, """
                 iptables -A FORWARD -m conntrack --ctstate INVALID -j DROP
@@ -110,16 +118,11 @@ class DistanceIT {
         cluster.osmia("cluster", "update", "--wireguard");
         Task home = cluster.task("home", 4, SERVER, "--publish", "8080:80");
         awaitAnswersThroughEachManager();
-        long term = cluster.manager().managerStatus().getTerm();
 
         // After two of these the worker has its spare connections.
         firewall.awaitExpiry();
         firewall.awaitExpiry();
-        for (int write = 0; write < 30; write++) {
-            assertThat(cluster.on(1 + write % 3).cli("node", "update", "--label-add", "write=" + write, "n4").err())
-                    .isEmpty();
-        }
-        assertThat(cluster.manager().managerStatus().getTerm()).as("the term").isEqualTo(term);
+        assertWritesWithoutElection(30);
         String doctor = cluster.doctor(1).out();
         System.out.println(doctor);
         assertThat(doctor).containsPattern("203.0.113.2: round trip 1[2-7]\\d.\\d ms, \\d+.\\d % of")
@@ -145,6 +148,7 @@ class DistanceIT {
 
     @Test
     void aJoinContinuesItsSnapshotAfterAnOutageAndStatusShowsTheProgress() throws Exception {
+        start(150, 2);
         storeSnapshot();
         hosts.onBridge("tc qdisc add dev p2 root tbf rate 3mbit burst 16k latency 200ms");
         join(cluster.tokens().getManager());
@@ -166,6 +170,15 @@ class DistanceIT {
         assertThat(received).as("bytes with all headers").isLessThan(SECRETS * SECRET_BYTES * 13L / 10);
         await("the same state",
                 () -> cluster.on(2).managerStatus().getDigest().equals(cluster.on(1).managerStatus().getDigest()));
+    }
+
+    private void assertWritesWithoutElection(int count) {
+        long term = cluster.manager().managerStatus().getTerm();
+        for (int write = 0; write < count; write++) {
+            assertThat(cluster.on(1 + write % 3).cli("node", "update", "--label-add", "write=" + write, "n1").err())
+                    .isEmpty();
+        }
+        assertThat(cluster.manager().managerStatus().getTerm()).as("the term").isEqualTo(term);
     }
 
     private void storeSnapshot() {
