@@ -5,6 +5,7 @@ import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
 import io.osmia.settings.convergence.ConvergenceRules;
+import io.osmia.transport.liveness.DeadConnection;
 import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.WatchConvergenceRequest;
@@ -101,6 +102,10 @@ public final class ConvergenceWatch implements AutoCloseable {
         } catch (TimeoutException e) {
             return false;
         } catch (StatusException e) {
+            if (DeadConnection.caused(e.getStatus())) {
+                open();
+                return true;
+            }
             throw e.getStatus().asRuntimeException(e.getTrailers());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -113,7 +113,7 @@ public final class ServiceHandle {
             case LogGap.Reported(String reason) -> reason;
             case LogGap.NodeDown(String node) -> "node " + node + " is not available";
             case LogGap.NoTimestamps _ -> "plain processes print without times";
-            case LogGap.Reconnected _ -> "lines were printed while the leader changed";
+            case LogGap.Reconnected _ -> "lines were printed while the leader changed or the connection was replaced";
             case LogGap.OnOtherNodes other -> other.tasks().size() + " tasks ran on other nodes";
         };
     }

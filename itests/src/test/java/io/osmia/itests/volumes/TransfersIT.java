@@ -74,7 +74,7 @@ class TransfersIT {
         hosts.start();
         createData(2, "--label osmia.volumes=stay ");
         transfer(3, 1, "volume move db.1 n3", () -> {
-            assertThat(hosts.osmia("status")).containsPattern("db.1: move, copying \\([12]\\d of 31 MiB\\)");
+            assertThat(hosts.osmia("status")).containsPattern("db.1: move, copying \\([12]\\d.\\d of 30.0 MiB\\)");
             assertThat(hosts.in(3, "db", "ls -A")).isEmpty();
             cut(3, SHORT, 1);
         });

@@ -9,12 +9,13 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.osmia.transport.liveness.DeadConnection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Sends calls to one of several managers, and changes to the next when a call finds that one unavailable. gRPC's own balancing
- * would stay with a manager that is connected but cut off from the others. The failed call is not repeated here.
+ * would stay with a manager that is connected but cut off from the others. The failed call is not repeated here, except for a {@link RepeatedRead}.
  */
 final class FailoverChannel extends Channel {
 
@@ -28,6 +29,12 @@ final class FailoverChannel extends Channel {
 
     @Override
     public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
+        return method.getType() == MethodDescriptor.MethodType.UNARY
+                ? new RepeatedRead<>(method, () -> attempt(method, options))
+                : attempt(method, options);
+    }
+
+    private <Q, A> ClientCall<Q, A> attempt(MethodDescriptor<Q, A> method, CallOptions options) {
         int used = current.get();
         return new SimpleForwardingClientCall<>(managers.get(used).newCall(method, options)) {
             @Override
@@ -35,7 +42,7 @@ final class FailoverChannel extends Channel {
                 super.start(new SimpleForwardingClientCallListener<>(listener) {
                     @Override
                     public void onClose(Status status, Metadata trailers) {
-                        if (status.getCode() == Status.Code.UNAVAILABLE
+                        if ((status.getCode() == Status.Code.UNAVAILABLE && !DeadConnection.caused(status))
                                 || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
                             leave(used);
                         }

@@ -2,6 +2,8 @@ package io.osmia.transport.liveness;
 
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -23,6 +25,9 @@ public final class ConnectionWatch {
     private static final Duration PROBE_PAUSE = Duration.ofMillis(500);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
+    /** A congested link gets this many times as long as its recent answers took. */
+    private static final int SLOW_ANSWERS = 8;
+
     /** The watched connection. Its methods are called on its event loop. */
     public interface Connection {
 
@@ -32,8 +37,12 @@ public final class ConnectionWatch {
         /** Gives later calls a new connection, if that is possible while this one is open. */
         void bypass();
 
-        /** Closes the socket at once, and drops the data that it has not delivered. */
-        void abort();
+        /**
+         * Closes the socket at once, and drops the data that it has not delivered.
+         *
+         * @param serverAnswers whether a new connection has worked
+         */
+        void abort(boolean serverAnswers);
     }
 
     private final Connection connection;
@@ -43,6 +52,8 @@ public final class ConnectionWatch {
 
     private long lastRead = System.nanoTime();
     private boolean awaitsAnswer;
+    /** The longest wait for the answer to a ping. It shrinks with each quicker one. */
+    private Duration slowAnswer = Duration.ZERO;
     private long bytesSincePing;
     private boolean stopped;
     private @Nullable Future<?> step;
@@ -58,11 +69,12 @@ public final class ConnectionWatch {
 
     /** Any data from the server count as an answer. */
     public void received() {
-        lastRead = System.nanoTime();
         if (awaitsAnswer) {
             awaitsAnswer = false;
+            slowAnswer = Collections.max(List.of(silence().minus(QUIET), slowAnswer.multipliedBy(3).dividedBy(4)));
             after(QUIET, this::pingIfQuiet);
         }
+        lastRead = System.nanoTime();
     }
 
     public void written(int bytes) {
@@ -107,10 +119,10 @@ public final class ConnectionWatch {
 
     private void probed(boolean answers) {
         if (answers) {
-            after(use.graceAfter(silence()), connection::abort);
+            after(use.graceAfter(silence().plus(slowAnswer.multipliedBy(SLOW_ANSWERS))), () -> connection.abort(true));
             connection.bypass();
         } else if (silence().compareTo(use.longestOutage()) >= 0) {
-            connection.abort();
+            connection.abort(false);
         } else {
             after(PROBE_PAUSE, this::probe);
         }

@@ -1,6 +1,7 @@
 package io.osmia.transport.liveness;
 
 import static io.osmia.transport.liveness.ConnectionWatch.BYTES_PER_PING;
+import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
@@ -10,6 +11,8 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Settings;
 
 /**
@@ -82,9 +85,25 @@ final class Http2Pings extends ChannelDuplexHandler implements ConnectionWatch.C
     }
 
     @Override
-    public void abort() {
+    public void abort(boolean serverAnswers) {
+        failCalls(serverAnswers ? DeadConnection.status()
+                : Status.UNAVAILABLE.withDescription("the manager has stopped answering"));
         http2.channel().config().setOption(ChannelOption.SO_LINGER, 0);
         // HTTP/2 and TLS would first wait for their last messages.
         http2.pipeline().firstContext().close();
+    }
+
+    /** Otherwise the calls would get one of several statuses of gRPC, which name no cause. */
+    private void failCalls(Status status) {
+        Http2ConnectionHandler handler = (Http2ConnectionHandler) http2.handler();
+        try {
+            handler.connection().forEachActiveStream(stream -> {
+                handler.onError(http2, false,
+                        Http2Exception.streamError(stream.id(), Http2Error.CANCEL, status.asException(), "no answer"));
+                return true;
+            });
+        } catch (Http2Exception e) {
+            handler.onError(http2, false, e);
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 
 /** Shows at a terminal how far a long transfer has come. A short one prints nothing. For one thread. */
 public final class TransferMeter {
@@ -26,7 +27,11 @@ public final class TransferMeter {
 
     /** @param total 0 if it is unknown */
     public static String amount(long bytes, long total) {
-        return Math.ceilDiv(bytes, 1 << 20) + (total == 0 ? "" : " of " + Math.ceilDiv(total, 1 << 20)) + " MiB";
+        return mebibytes(bytes) + (total == 0 ? "" : " of " + mebibytes(total)) + " MiB";
+    }
+
+    private static String mebibytes(long bytes) {
+        return String.format(Locale.ROOT, "%.1f", bytes / (double) (1 << 20));
     }
 
     /** @param total 0 if it is unknown */

@@ -3,6 +3,8 @@ package io.osmia.shell.internal.events;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.connect.ManagerAddress;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -10,7 +12,11 @@ import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.text.VisibleText;
+import io.osmia.transport.liveness.DeadConnection;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.ListChangesRequest;
+import io.osmia.wire.osmia.OverviewsGrpc;
 import io.osmia.wire.swarmkit.Version;
 import io.osmia.wire.swarmkit.WatchActionKind;
 import io.osmia.wire.swarmkit.WatchMessage;
@@ -72,7 +78,7 @@ public final class EventsCommand extends SessionCommand {
         // The context ends the call, because in a shell of the node the connection outlives the command.
         try (Context.CancellableContext call = Context.current().withCancellation()) {
             call.call(() -> {
-                follow(request.build());
+                followAcrossConnections(request);
                 return this;
             });
         } catch (StatusRuntimeException e) {
@@ -97,6 +103,34 @@ public final class EventsCommand extends SessionCommand {
                             .asRuntimeException();
             default -> e;
         };
+    }
+
+    private void followAcrossConnections(WatchRequest.Builder request) {
+        long start = since == null ? presentVersion() : since;
+        while (true) {
+            try {
+                follow(request.build());
+                return;
+            } catch (StatusRuntimeException e) {
+                long position = Math.max(start, last);
+                if (!DeadConnection.caused(e.getStatus()) || position == 0) {
+                    throw e;
+                }
+                request.getResumeFromBuilder().setIndex(position);
+            }
+        }
+    }
+
+    /** A watch tells a version only with a change. 0 for a local node, and for a manager that does not tell it. */
+    private long presentVersion() {
+        if (!session.isInUsersFolder() || !(session.address() instanceof ManagerAddress.Remote)) {
+            return 0;
+        }
+        ListChangesRequest.Builder few = ListChangesRequest.newBuilder();
+        few.getWatchBuilder().addEntriesBuilder().setKind("node").setAction(WatchActionKind.WATCH_ACTION_REMOVE);
+        return ExpectedStatus.emptyOn(() -> OverviewsGrpc.newBlockingStub(session.client().channel())
+                .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT).listChanges(few.build()).getVersion().getIndex(),
+                Status.Code.UNIMPLEMENTED, Status.Code.PERMISSION_DENIED, Status.Code.UNAVAILABLE).orElse(0L);
     }
 
     private void follow(WatchRequest request) {

@@ -117,7 +117,8 @@ public final class LogOutput implements LogListener {
             case LogGap.NodeDown(String node) -> missing("node " + printer.nodes().get(node) + " is not available");
             case LogGap.NoTimestamps() ->
                 missing("the output of osmia/host tasks has no timestamps; give --tail N instead of --since");
-            case LogGap.Reconnected() -> missing("lines without a time that were printed while the leader changed");
+            case LogGap.Reconnected() -> missing(
+                    "lines without a time that were printed while the leader changed or the connection was replaced");
             case LogGap.OnOtherNodes(List<Task> tasks) -> {
                 onOtherNodes.addAll(tasks);
                 warnIfFollowing(notShown(tasks));

@@ -83,7 +83,7 @@ final class Http2Pings extends ChannelDuplexHandler implements ConnectionWatch.C
     }
 
     @Override
-    public void abort() {
+    public void abort(boolean serverAnswers) {
         LOG.info("raft: a connection to {} does not answer, and is replaced", http2.channel().remoteAddress());
         http2.channel().config().setOption(ChannelOption.SO_LINGER, 0);
         // HTTP/2 and TLS would first wait for their last messages.
