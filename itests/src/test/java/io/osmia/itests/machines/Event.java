@@ -65,7 +65,8 @@ enum Event {
     QUIET_SPELL(Target.LEADER) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
-            Site.throughout(Duration.ofSeconds(90), () -> cluster.clients.assertNoRequestFailed(cluster.machines));
+            Site.throughout(Duration.ofSeconds(90), () -> assertThat(cluster.clients.failures()).isZero());
+            cluster.clients.assertNoRequestFailed(cluster.machines);
             assertThat(cluster.site.sh("conntrack -L -p tcp --dport 4243")).as("the firewall's table")
                     .contains("ESTABLISHED");
             for (Machine each : cluster.machines) {
