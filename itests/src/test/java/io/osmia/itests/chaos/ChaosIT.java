@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,12 @@ class ChaosIT {
             plans.add(Plan.of(random));
         }
         play(plans);
+    }
+
+    @Test
+    @LongTest
+    void theLeaderCommitsEntriesWhoseAcknowledgementsWereLost() throws Exception {
+        play(Collections.nCopies(3, new Plan(Situation.STEADY, Set.of(), Blow.REPLIES_LOST, false)));
     }
 
     private void play(List<Plan> plans) throws Exception {

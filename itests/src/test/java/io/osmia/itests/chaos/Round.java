@@ -61,7 +61,9 @@ final class Round {
         /** Any one connection to a port of the machine passes nothing any more. This is never mended. */
         CONNECTION_FORGOTTEN,
         /** The same for all connections of the cluster. */
-        ALL_FORGOTTEN
+        ALL_FORGOTTEN,
+        /** The followers get the entries, and their acknowledgements are lost with the connections. */
+        REPLIES_LOST
     }
 
     /** @param atLeader whether the blow falls on the leader, and not on the slow machine that the situation is about */
@@ -210,6 +212,7 @@ final class Round {
             case CABLE_PULLED -> cut(victim, Fate.HOLD, silence);
             case NOTHING_GETS_IN -> hold(victim.incoming, silence);
             case NOTHING_GETS_OUT -> hold(victim.outgoing, silence);
+            case REPLIES_LOST -> loseReplies(time);
             case CONNECTION_FORGOTTEN -> forgetOne(victim);
             case ALL_FORGOTTEN -> chaos.cluster.proxies().forEach(proxy -> proxy.links().forEach(Link::forget));
         }
@@ -240,6 +243,13 @@ final class Round {
         chaos.cluster.cut(victim.node, how);
         pass(time);
         chaos.cluster.heal(victim.node);
+    }
+
+    private void loseReplies(Duration time) {
+        List<Machine> followers = chaos.members().stream().filter(member -> member != leader).toList();
+        followers.forEach(follower -> follower.outgoing.hold());
+        pass(time);
+        followers.forEach(follower -> chaos.cluster.raftProxy(follower.node).links().forEach(Link::end));
     }
 
     /** A worker has no port, so the connection is then one to any manager. */

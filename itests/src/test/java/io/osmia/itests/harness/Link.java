@@ -136,7 +136,7 @@ public final class Link {
         }
     }
 
-    void end() {
+    public void end() {
         lock.lock();
         try {
             fate = Fate.CLOSE;

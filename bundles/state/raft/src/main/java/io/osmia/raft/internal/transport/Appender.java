@@ -19,10 +19,16 @@ final class Appender extends GrpcLogAppender {
     /** After this time without another entry or chunk, probes no longer keep a join going. */
     private static final Duration NO_PROGRESS = Duration.ofMinutes(2);
 
+    /** Ratis removes a pending request a moment before it counts the reply. */
+    private static final Duration REPLY_LOST = Duration.ofSeconds(1);
+
     private final SnapshotSender snapshots = new SnapshotSender(this);
 
     /** Whether the present round began with a snapshot. Only the sender's thread uses this field. */
     private boolean neededSnapshot;
+
+    /** The last time at which no acknowledgement was missing. Only the sender's thread uses this field. */
+    private long accountedAt = System.nanoTime();
 
     private volatile boolean answersProbes;
 
@@ -64,7 +70,26 @@ final class Appender extends GrpcLogAppender {
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
+        repeatAfterLostReply();
         return super.newAppendEntriesRequest(callId, heartbeat || neededSnapshot);
+    }
+
+    /**
+     * Sends the last entry again if its acknowledgement was lost with a connection. The reply to a heartbeat acknowledges nothing, and the
+     * proposer appends no further entry before a commit, so the leader would wait for ever.
+     */
+    private void repeatAfterLostReply() {
+        FollowerInfo follower = getFollower();
+        long lastSent = follower.getNextIndex() - 1;
+        boolean missing = !hasPendingDataRequests() && lastSent > follower.getMatchIndex()
+                && lastSent > getRaftLog().getLastCommittedIndex() && lastSent == getRaftLog().getNextIndex() - 1;
+        long now = System.nanoTime();
+        if (!missing) {
+            accountedAt = now;
+        } else if (now - accountedAt >= REPLY_LOST.toNanos()) {
+            accountedAt = now;
+            follower.setNextIndex(lastSent);
+        }
     }
 
     void tellCommit() {
