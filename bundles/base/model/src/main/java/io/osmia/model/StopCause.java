@@ -22,6 +22,7 @@ public enum StopCause {
     PREEMPTION("a task with a higher priority", Limit.BOTH, Waiver.NONE),
     REMOVAL("scaling down, or a removal"),
     CANCELLED("an update or a drain that no longer needs it"),
+    DISCARDED("the end of its set in a canary or blue-green update"),
     RUN_ENDED("the end of its job's run"),
     DATA_REPLACED("a restore or release, or another change of its volumes"),
     UNSUITABLE("a node or volume that no longer suits it"),

@@ -78,7 +78,8 @@ public enum TaskCondition {
         return switch (this) {
             case READY, STANDBY -> Availability.AVAILABLE;
             case UNCONFIRMED -> Availability.UNCERTAIN;
-            case WAITING, STARTING, UNREADY, KEPT, KEPT_IDLE, LOST, EVICTED, WITHDRAWN, STOPPING, ENDED -> Availability.UNAVAILABLE;
+            case WAITING, STARTING, UNREADY, KEPT, KEPT_IDLE, LOST, EVICTED, WITHDRAWN, STOPPING, ENDED ->
+                Availability.UNAVAILABLE;
         };
     }
 

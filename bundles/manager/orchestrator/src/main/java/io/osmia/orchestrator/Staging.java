@@ -1,14 +1,15 @@
 package io.osmia.orchestrator;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+import io.osmia.data.TaskConditions;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.EndpointSpecs;
 import io.osmia.settings.MaxUnavailable;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -95,14 +96,14 @@ public final class Staging {
     /** Whether the set that stands by has a ready task, and as many as the gate demands of the service (rule 3.19). */
     private static boolean canTakeTraffic(View view, StagedUpdate update) {
         List<Task> ready = view.find(Table.TASKS, By.service(update.getServiceId())).stream()
-                .filter(task -> TaskFacts.isWanted(task) && TaskReadiness.passes(task)
+                .filter(task -> ConditionRules.reported(task).isUp()
                         && TaskRole.of(update, task) == TaskRole.STANDBY)
                 .toList();
         if (view.get(Table.SERVICES, update.getServiceId()) instanceof Service service
                 && ServiceSettings.MAX_UNAVAILABLE.find(service.getSpec())
                         .orElse(null) instanceof MaxUnavailable most) {
             long replicas = service.getSpec().getReplicated().getReplicas();
-            return ready.stream().filter(task -> TaskStates.serves(view, task)).count() >= Math.max(1,
+            return ready.stream().filter(task -> TaskConditions.of(view, task).isWorking()).count() >= Math.max(1,
                     replicas - most.of(replicas));
         }
         return !ready.isEmpty();

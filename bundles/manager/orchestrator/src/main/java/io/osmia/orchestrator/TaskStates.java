@@ -1,14 +1,14 @@
 package io.osmia.orchestrator;
 
-import io.osmia.model.Displacement;
 import io.osmia.model.Rejections;
+import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
 import io.osmia.model.VolumeWait;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.OneShots;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Interruptions;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
@@ -30,9 +30,11 @@ public final class TaskStates {
     public static final Comparator<Task> BY_CREATION =
             Comparator.comparing(TaskStates::created).thenComparing(Task::getId);
 
-    /** Orders ready tasks after the others, and then by creation. */
-    public static final Comparator<Task> BY_READINESS =
-            Comparator.comparing(TaskReadiness::passes).thenComparing(BY_CREATION);
+    /** Orders the tasks that were last reported as up after the others. */
+    public static final Comparator<Task> BY_UP = Comparator.comparing(task -> ConditionRules.reported(task).isUp());
+
+    /** As {@link #BY_UP}, and then by creation. */
+    public static final Comparator<Task> BY_READINESS = BY_UP.thenComparing(BY_CREATION);
 
     private TaskStates() {}
 
@@ -57,22 +59,12 @@ public final class TaskStates {
 
     /** Whether the end of the task counts against {@code max_attempts} (rule 3.4.2). Reboots would otherwise use them up. */
     public static boolean spendsAttempt(Task task) {
-        return endedByItself(task) && !Interruptions.is(task.getStatus()) && !Displacement.isVictim(task);
+        return StopCause.of(task).filter(StopCause::spendsAttempt).isPresent();
     }
 
     /** Whether the end of the task counts against its version in an update (rule 3.6.9). */
     public static boolean failsUpdate(Task task) {
         return spendsAttempt(task) && !OneShots.hasSucceeded(task);
-    }
-
-    /** Whether the task runs, is meant to, and its node is not DOWN. */
-    public static boolean serves(View view, Task task) {
-        return runnable(task) && task.getStatus().getState() == TaskState.RUNNING && !unreachable(view, task);
-    }
-
-    /** Whether the task {@link #serves}, and passes its readiness probe or has none. */
-    public static boolean isReady(View view, Task task) {
-        return serves(view, task) && TaskReadiness.passes(task);
     }
 
     /** Whether the task has not ended, and has yet to run or to pass its readiness probe. */

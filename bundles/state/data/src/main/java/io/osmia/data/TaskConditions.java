@@ -21,7 +21,8 @@ public final class TaskConditions {
     private record Stored(View view, Task task) implements ConditionRules.Surroundings {
         @Override
         public NodeStatus.State nodeState() {
-            return view.get(Table.NODES, task.getNodeId()) instanceof Node node ? node.getStatus().getState() : NodeStatus.State.DOWN;
+            return view.get(Table.NODES, task.getNodeId()) instanceof Node node ? node.getStatus().getState()
+                    : NodeStatus.State.DOWN;
         }
 
         @Override

@@ -3,11 +3,11 @@ package io.osmia.simulation;
 import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.data.DataScheduling;
+import io.osmia.data.StopAllowances;
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
-import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.NodeLossPolicy;
@@ -116,7 +116,8 @@ final class AvailabilityRules {
     }
 
     private static void stopped(View view, Service service, Task task, boolean live) {
-        boolean moved = live && TaskReadiness.passes(task) && !new ServiceStops(view, service.getId()).isAllowed(task)
+        boolean moved = live && TaskReadiness.passes(task)
+                && !StopAllowances.TERMS.get(view, service.getId()).getAllowedTaskIdsList().contains(task.getId())
                 && (isDrained(view, task) || Rebalance.moves(service, task))
                 && !Rules.isOnDownNode(task, view)
                 && task.getSpec().getRestart().getCondition() != RestartPolicy.RestartCondition.NONE;

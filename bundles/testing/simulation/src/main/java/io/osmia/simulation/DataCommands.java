@@ -6,7 +6,7 @@ import io.osmia.data.DataNodes;
 import io.osmia.data.DataSlots;
 import io.osmia.data.ReportedVolumes;
 import io.osmia.localdata.internal.DataGroup;
-import io.osmia.localdata.internal.OperationGate;
+import io.osmia.localdata.internal.OperationStops;
 import io.osmia.localdata.internal.SlotControl;
 import io.osmia.localdata.internal.SlotEdits;
 import io.osmia.localdata.internal.SlotRelease;
@@ -220,10 +220,10 @@ final class DataCommands {
             targets.forEach((slot, target) -> begun.add(new SlotEdits(tx, slot).begin(operation.clone()
                     .setId(cluster.ids().next()).setNodeId(target).setLeadership(cluster.term())
                     .setBackupTime(Times.of(backupTimes.getOrDefault(name(slot.read(tx)), Instant.EPOCH))))));
-            new OperationGate(tx).admit(begun);
+            new OperationStops(tx).admit(begun);
             return begun;
         });
-        later(run, () -> stop(run, new OperationGate(cluster.view()).turns(run), GATE_ATTEMPTS));
+        later(run, () -> stop(run, new OperationStops(cluster.view()).turns(run), GATE_ATTEMPTS));
     }
 
     /** Lets time pass while an operation waits at the gate, which it may do until its time limit. */

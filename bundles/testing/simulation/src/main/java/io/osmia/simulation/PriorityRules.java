@@ -6,6 +6,7 @@ import io.osmia.data.StopGate;
 import io.osmia.model.Displacement;
 import io.osmia.model.HostPorts;
 import io.osmia.model.Rejections;
+import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.Priority;
@@ -120,7 +121,7 @@ final class PriorityRules {
     private static boolean isProtected(View view, Task task) {
         DataUse data = DataUse.of(view, task);
         List<Task> together = on(task.getNodeId(), view.find(Table.TASKS, By.service(task.getServiceId())));
-        return (data.binds() && !data.stays()) || StopGate.veto(view, together, StopGate.Origin.UNATTENDED).isPresent();
+        return (data.binds() && !data.stays()) || StopGate.veto(view, StopCause.PREEMPTION, together).isPresent();
     }
 
     private static boolean suitsAny(SimulatedCluster cluster, View view, Task task, List<Task> others) {

@@ -2,10 +2,10 @@ package io.osmia.simulation;
 
 import io.osmia.data.DataScheduling;
 import io.osmia.data.DataSlots;
+import io.osmia.data.StopAllowances;
 import io.osmia.model.Displacement;
 import io.osmia.model.Rebalance;
 import io.osmia.model.TaskRole;
-import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.ServiceSettings;
@@ -41,7 +41,7 @@ final class StopRules {
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Task task && change.former() instanceof Task former && Rules.wanted(former)
                     && task.getDesiredState() == TaskState.SHUTDOWN) {
-                StopTerms terms = ServiceStops.TERMS.get(before, task.getServiceId());
+                StopTerms terms = StopAllowances.TERMS.get(before, task.getServiceId());
                 if (!terms.getAllowedTaskIdsList().contains(task.getId())) {
                     stopped(commit, former, terms.getUnattended() && isUpdated(before, task));
                 }

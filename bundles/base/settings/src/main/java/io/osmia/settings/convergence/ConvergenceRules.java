@@ -2,11 +2,11 @@ package io.osmia.settings.convergence;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.OneShots;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;
@@ -193,7 +193,7 @@ public final class ConvergenceRules {
     }
 
     private static boolean runs(Task task) {
-        return task.getDesiredState() == TaskState.RUNNING && TaskReadiness.passes(task);
+        return task.getDesiredState() == TaskState.RUNNING && ConditionRules.reported(task).isUp();
     }
 
     private static List<Task> select(List<Task> tasks, Predicate<Task> test) {

@@ -13,11 +13,11 @@ import io.osmia.control.internal.rules.TeamRules;
 import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.data.DataScheduling;
+import io.osmia.data.StopAllowances;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
-import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.StackHistory;
 import io.osmia.orchestrator.Staging;
@@ -222,7 +222,7 @@ public final class ServiceCalls {
         TeamQuotas.check(tx, stored, formerStaging, updated);
         SpecHistory.add(tx, stored, updated.getSpec(), history.author());
         if (!Revision.sameTasks(stored.getSpec(), updated.getSpec())) {
-            ServiceStops.TERMS.remove(tx, stored.getId());
+            StopAllowances.TERMS.remove(tx, stored.getId());
         }
         withEachWrite.accept(tx);
         return updated;
@@ -292,7 +292,7 @@ public final class ServiceCalls {
             tx.delete(Table.SERVICES, stored.getId());
             SpecHistory.remove(tx, stored.getId());
             STAGED_UPDATE.remove(tx, stored.getId());
-            ServiceStops.TERMS.remove(tx, stored.getId());
+            StopAllowances.TERMS.remove(tx, stored.getId());
             withEachWrite.accept(tx);
             return stored;
         });

@@ -1,9 +1,11 @@
 package io.osmia.control.calls;
 
 import io.osmia.control.Refusal;
-import io.osmia.data.DataNodes;
 import io.osmia.data.DataScheduling;
+import io.osmia.data.StopAllowances;
 import io.osmia.data.StopGate;
+import io.osmia.data.TaskConditions;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.Staging;
@@ -12,7 +14,6 @@ import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -64,7 +65,7 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
                 byService.computeIfAbsent(service.getId(), _ -> new ArrayList<>()).add(task.getId());
             }
         }
-        byService.forEach((serviceId, ids) -> ServiceStops.allow(tx, serviceId, ids));
+        byService.forEach((serviceId, ids) -> StopAllowances.allow(tx, serviceId, ids));
         return AllowStopsResponse.newBuilder().addAllTaskIds(byService.values().stream().flatMap(List::stream).toList())
                 .build();
     }
@@ -88,19 +89,18 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
     static Optional<String> warning(View before, Service former, ServiceSpec spec) {
         boolean startsFirst =
                 spec.getUpdate().getOrder() == UpdateConfig.UpdateOrder.START_FIRST || StagingLabels.isBlueGreen(spec);
-        if (!StopGate.limits(spec, StopGate.Origin.UNATTENDED) || !Staging.differ(former.getSpec(), spec)
+        if (!StopGate.limits(spec, StopCause.Limit.BOTH) || !Staging.differ(former.getSpec(), spec)
                 || (startsFirst && !DataScheduling.writers(before, spec).stopsFirst())) {
             return Optional.empty();
         }
         List<Task> first = before.find(Table.TASKS, By.service(former.getId())).stream()
-                .filter(task -> TaskFacts.isWanted(task) && TaskReadiness.passes(task)
-                        && !DataNodes.isDown(before, task.getNodeId()))
+                .filter(task -> TaskConditions.of(before, task).isUp())
                 .limit(1).toList();
-        if (StopGate.limits(spec, StopGate.Origin.COMMAND)) {
-            return StopGate.veto(before, first, StopGate.Origin.COMMAND)
+        if (StopGate.limits(spec, StopCause.Limit.MAXIMUM)) {
+            return StopGate.shortfall(before, StopCause.Limit.MAXIMUM, first)
                     .map(veto -> veto + "; ready tasks wait for their update, unless you give --allow-unavailable");
         }
-        return StopGate.veto(before, first, StopGate.Origin.UNATTENDED)
+        return StopGate.shortfall(before, StopCause.Limit.BOTH, first)
                 .map(veto -> veto
                         + "; an update by a command stops tasks nevertheless, unless you set osmia.max-unavailable");
     }

@@ -1,6 +1,8 @@
 package io.osmia.control.calls;
 
+import io.osmia.data.StopGate;
 import io.osmia.model.ContainerTasks;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.By;
@@ -75,7 +77,7 @@ public final class TaskCalls {
     public RemoveTaskResponse remove(RemoveTaskRequest request) {
         store.write(tx -> {
             Task stored = StoreAccess.existing(tx, Table.TASKS, request.getTaskId());
-            tx.delete(Table.TASKS, stored.getId());
+            StopGate.pass(tx, StopCause.REMOVAL, List.of(stored), permit -> permit.delete(stored));
             return stored;
         });
         return RemoveTaskResponse.getDefaultInstance();

@@ -1,7 +1,7 @@
 package io.osmia.deployments.internal;
 
 import io.osmia.model.TaskFacts;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ConditionRules;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -25,7 +25,7 @@ final class LostNodes {
                 continue;
             }
             if (node.getStatus().getState() == NodeStatus.State.READY) {
-                if (TaskFacts.isAlive(task) && !TaskReadiness.passes(task)
+                if (TaskFacts.isAlive(task) && !ConditionRules.reported(task).isUp()
                         && task.getStatus().getState() != TaskState.READY) {
                     return Optional.empty();
                 }

@@ -1,8 +1,8 @@
 package io.osmia.deployments.internal;
 
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.settings.UpdateTimes;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -89,7 +89,7 @@ final class UpdateDeadlines {
     /** Empty unless the task is starting, or fails its readiness probe, in an update that has a deadline. */
     private Optional<Duration> limit(View view, Task task) {
         if (task.getStatus().getStateValue() < TaskState.STARTING_VALUE || !TaskFacts.isAlive(task)
-                || TaskReadiness.passes(task)
+                || ConditionRules.reported(task).isUp()
                 || !(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service)
                 || !isUpdating(service)) {
             return Optional.empty();

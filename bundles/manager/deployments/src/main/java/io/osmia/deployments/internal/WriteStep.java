@@ -4,7 +4,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.Admission;
-import io.osmia.orchestrator.ServiceStops;
+import io.osmia.data.StopAllowances;
 import io.osmia.settings.ServiceWrites;
 import io.osmia.store.StoreException;
 import io.osmia.store.Tx;
@@ -43,7 +43,7 @@ record WriteStep(DeploymentParts parts, StoredDeployment stored) {
                     DeploymentRecords.WRITES.remove(tx, next.getKey());
                     if (stored.getDeployment().getUnattended()) {
                         Specs.service(tx, ServiceWrites.name(next.getValue()))
-                                .ifPresent(service -> ServiceStops.markUnattended(tx, service));
+                                .ifPresent(service -> StopAllowances.markUnattended(tx, service));
                     }
                     if (rollsBack()) {
                         Rollback.explain(tx, next.getValue());

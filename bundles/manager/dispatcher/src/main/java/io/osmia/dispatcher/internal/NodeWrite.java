@@ -4,6 +4,7 @@ import io.osmia.data.StopGate;
 import io.osmia.model.MassSilence;
 import io.osmia.model.NodeCondition;
 import io.osmia.model.NodeMachine;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -85,7 +86,7 @@ record NodeWrite(
         for (Task task : tx.find(Table.TASKS, By.node(nodeId))) {
             if (TaskFacts.isRunning(task) && !Unconfirmed.is(task.getStatus())
                     && tx.get(Table.SERVICES, task.getServiceId()) instanceof Service service
-                    && StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED)) {
+                    && StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)) {
                 tx.update(Table.TASKS, task.toBuilder().setStatus(Unconfirmed.set(task.getStatus(), true)).build());
             }
         }

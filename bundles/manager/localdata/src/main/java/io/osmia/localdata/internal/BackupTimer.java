@@ -161,7 +161,7 @@ final class BackupTimer {
     }
 
     private boolean passesGate(VolumeSlot slot) {
-        Optional<String> veto = new OperationGate(views.get()).vetoOfUnattendedBackup(slot);
+        Optional<String> veto = new OperationStops(views.get()).vetoOfUnattendedBackup(slot);
         veto.ifPresent(reason -> waits.note(slot, reason));
         if (veto.isEmpty() || !isDue(slot)) { // a review may have ended the wait meanwhile
             waits.end(slot);

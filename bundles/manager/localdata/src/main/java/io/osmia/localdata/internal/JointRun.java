@@ -28,7 +28,7 @@ record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
             List<BackupRun> backups = runs.stream().map(run -> new BackupRun(orders, run)).toList();
             backups.forEach(BackupRun::prepare);
             backups.forEach(backup -> backup.dump(duringCommand));
-            for (List<SlotVolumes> turn : new OperationGate(orders.access().view()).turns(begun(runs))) {
+            for (List<SlotVolumes> turn : new OperationStops(orders.access().view()).turns(begun(runs))) {
                 List<BackupRun> saving =
                         backups.stream().filter(backup -> turn.contains(backup.run().begun())).toList();
                 List<OperationRun> stopping = saving.stream().filter(BackupRun::stopsTask).map(BackupRun::run).toList();

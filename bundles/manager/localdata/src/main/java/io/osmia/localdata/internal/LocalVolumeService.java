@@ -160,7 +160,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
 
     @Override
     public Optional<String> veto(SlotVolumes slot) {
-        return new OperationGate(access.store().view()).vetoOfUnattendedBackup(VolumeSlot.of(slot));
+        return new OperationStops(access.store().view()).vetoOfUnattendedBackup(VolumeSlot.of(slot));
     }
 
     private List<Problem> delays() {
@@ -369,7 +369,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                 }
                 begun.add(new SlotEdits(tx, slot).begin(operation));
             });
-            return new OperationGate(tx).admit(begun);
+            return new OperationStops(tx).admit(begun);
         }).forEach(warnings);
         return begun;
     }

@@ -1,7 +1,7 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.data.DataScheduling;
-import io.osmia.model.TaskFacts;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -46,7 +46,7 @@ final class RejoinTimer {
             return Optional.empty();
         }
         String home = slot.read(view).getNodeId();
-        return slot.tasks(view, task -> TaskFacts.isWanted(task) && TaskReadiness.passes(task)
+        return slot.tasks(view, task -> ConditionRules.reported(task).isUp()
                 && task.getNodeId().equals(home) && !DataScheduling.isEvicted(view, task)).stream().findFirst();
     }
 

@@ -3,7 +3,9 @@ package io.osmia.localdata.internal;
 import io.osmia.control.Refusal;
 import io.osmia.data.DataScheduling;
 import io.osmia.data.DataUse;
+import io.osmia.data.StopGate;
 import io.osmia.model.Rejections;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -69,8 +71,10 @@ public record SlotControl(Tx tx, VolumeSlot slot) {
 
     /** Has the tasks replaced, if the gate allows it. Unlike a release, it gives up no task on a lost node, which may still write. */
     private Optional<String> evict(List<Task> tasks, boolean allowUnavailable) {
-        Optional<String> warning = allowUnavailable ? Optional.empty() : new OperationGate(tx).admitStop(tasks);
-        slot.change(tx, stored -> stored.addAllEvictedTaskIds(tasks.stream().map(Task::getId).toList()));
+        Optional<String> warning = allowUnavailable ? Optional.empty() : new OperationStops(tx).warning(tasks);
+        StopGate.pass(tx, StopCause.SLOT_COMMAND, tasks, allowUnavailable,
+                permit -> permit.evict(slot.serviceId(), slot.number(), tasks, _ -> false))
+                .ifPresent(OperationStops::refuse);
         return warning;
     }
 }

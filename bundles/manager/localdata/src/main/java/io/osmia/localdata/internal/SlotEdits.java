@@ -6,8 +6,11 @@ import io.osmia.data.DataNodes;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataSlots;
 import io.osmia.data.DataUse;
+import io.osmia.data.StopGate;
+import io.osmia.data.StopPermit;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.Table;
@@ -137,19 +140,21 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
      * @return the gate's veto. An unattended backup is dropped then, and does not count as an attempt
      */
     public static Optional<String> stop(Tx tx, List<SlotVolumes> together) {
+        if (together.isEmpty()) {
+            return Optional.empty();
+        }
         together.forEach(begun -> requireUnderWay(tx, begun));
-        Optional<String> veto = new OperationGate(tx).veto(together);
-        for (SlotVolumes begun : together) {
-            if (veto.isEmpty()) {
-                new SlotEdits(tx, VolumeSlot.of(begun)).stopTasks(begun);
-            } else if (begun.getOperation().getUnattended()) {
-                VolumeSlot.of(begun).change(tx, SlotVolumes.Builder::clearOperation);
-            }
+        VolumeOperation operation = together.getFirst().getOperation();
+        Optional<String> veto = StopGate.pass(tx, OperationStops.cause(operation),
+                new OperationStops(tx).tasks(together), operation.getAllowUnavailable(),
+                permit -> together.forEach(begun -> new SlotEdits(tx, VolumeSlot.of(begun)).stopTasks(permit, begun)));
+        if (veto.isPresent() && operation.getUnattended()) {
+            together.forEach(begun -> VolumeSlot.of(begun).change(tx, SlotVolumes.Builder::clearOperation));
         }
         return veto;
     }
 
-    private void stopTasks(SlotVolumes begun) {
+    private void stopTasks(StopPermit permit, SlotVolumes begun) {
         Kind kind = begun.getOperation().getKind();
         List<Task> mounting = DataGroup.of(tx, begun).tasksAgainst(kind);
         slot.requireNone(tx,
@@ -163,7 +168,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                     other.tasks(tx, one -> TaskFacts.isAlive(one) && (kind == Kind.BACKUP || Rejections.isOnNode(one)));
             other.refuseIf(tx, alive.size() > 1, "has two tasks; try again when its update has ended");
         }
-        evict(new OperationGate(tx).stoppedBy(begun));
+        evict(permit, new OperationStops(tx).stoppedBy(begun).toList());
         goTo(Step.STOPPED);
     }
 
@@ -322,17 +327,16 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         return true;
     }
 
-    /** Asks the orchestrator to replace those of the tasks that have a node, and to give up those whose node is lost. */
+    /** Has tasks replaced whose data are no longer the current ones. */
     void evict(Stream<Task> tasks) {
-        List<Task> placed = tasks.filter(Rejections::isOnNode).distinct().toList();
-        DataSlots.change(tx, slot.serviceId(), slot.number(), stored -> {
-            for (Task task : placed) {
-                stored.addEvictedTaskIds(task.getId());
-                if (isLost(task)) {
-                    stored.addLostTaskIds(task.getId());
-                }
-            }
-        });
+        List<Task> outdated = tasks.toList();
+        StopGate.pass(tx, StopCause.DATA_REPLACED, outdated, permit -> evict(permit, outdated));
+    }
+
+    /** Asks the orchestrator to replace those of the tasks that have a node, and to give up those whose node is lost. */
+    private void evict(StopPermit permit, List<Task> tasks) {
+        permit.evict(slot.serviceId(), slot.number(), tasks.stream().filter(Rejections::isOnNode).distinct().toList(),
+                this::isLost);
     }
 
     boolean isLost(Task task) {

@@ -3,6 +3,7 @@ package io.osmia.localdata.internal;
 import io.osmia.api.notification.Problem;
 import io.osmia.data.DataScheduling;
 import io.osmia.data.StopGate;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -21,7 +22,7 @@ public record SlotGaps(View view) {
 
     public List<Problem> all() {
         return view.find(Table.SERVICES, By.ALL).stream()
-                .filter(service -> StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED)
+                .filter(service -> StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)
                         && DataScheduling.hasIdentities(view, service))
                 .flatMap(service -> problem(service).stream()).toList();
     }

@@ -4,6 +4,7 @@ import io.osmia.api.notification.Problem;
 import io.osmia.data.DataNodes;
 import io.osmia.data.StopGate;
 import io.osmia.loops.Ticker;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.settings.ProbeLabels;
@@ -89,7 +90,7 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
     }
 
     Optional<Concern> blocked() {
-        if (!StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED)
+        if (!StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)
                 || !Ticker.hasPassed(facts.patience(), facts.index().service(service.getId()).lastChange(service),
                         facts.now())) {
             return Optional.empty();

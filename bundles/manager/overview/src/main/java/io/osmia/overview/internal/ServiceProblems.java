@@ -7,6 +7,7 @@ import io.osmia.data.PinnedTasks;
 import io.osmia.data.StopGate;
 import io.osmia.loops.Ticker;
 import io.osmia.model.GoDuration;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.settings.ProbeLabels;
@@ -151,7 +152,7 @@ final class ServiceProblems {
         return isUpdating() || census.isShort() || !tasks.starting.isEmpty() || !tasks.stopping.isEmpty()
                 || loops.latest() != null || Schedule.isPeriodic(service.getSpec())
                 || !ProbeLabels.roles(service.getSpec().getTask()).isEmpty()
-                || !tasks.unready.isEmpty() || (StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED)
+                || !tasks.unready.isEmpty() || (StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)
                         && !facts.index().lost(service).isEmpty());
     }
 

@@ -6,8 +6,8 @@ import io.osmia.data.PinnedTasks;
 import io.osmia.model.Displacement;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.StagingLabels;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
@@ -205,7 +205,7 @@ final class ServiceTrace {
     ServicePlan.Builder summary(View end, PendingReasons reasons) {
         List<Task> live = end.find(Table.TASKS, By.service(id)).stream().filter(TaskFacts::isAlive).toList();
         List<Task> pending = live.stream().map(task -> PinnedTasks.asCounted(end, task))
-                .filter(task -> !TaskReadiness.passes(task)).toList();
+                .filter(task -> !ConditionRules.reported(task).isUp()).toList();
         long wanted = wanted(end, live);
         boolean awaitsPromotion =
                 end.get(Table.SERVICES, id) instanceof Service service && StagingLabels.awaitsPromotion(service);

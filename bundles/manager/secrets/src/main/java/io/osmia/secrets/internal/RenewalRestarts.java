@@ -1,9 +1,9 @@
 package io.osmia.secrets.internal;
 
+import io.osmia.data.StopAllowances;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.Revision;
-import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.RenewalAction;
@@ -143,7 +143,7 @@ final class RenewalRestarts implements Reconciler {
             Service changed = Revision.of(tx, service, spec.build(), service.getMeta().getVersion(),
                     new DirtyCheck((_, _) -> true));
             Staging.updated(tx, service, changed);
-            ServiceStops.markUnattended(tx, changed);
+            StopAllowances.markUnattended(tx, changed);
             SpecHistory.add(tx, service, changed.getSpec(), "secret " + secret.getSpec().getAnnotations().getName());
             tx.update(Table.SERVICES, changed);
         }

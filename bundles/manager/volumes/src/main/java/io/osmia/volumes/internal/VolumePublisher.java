@@ -1,6 +1,8 @@
 package io.osmia.volumes.internal;
 
+import io.osmia.data.StopGate;
 import io.osmia.model.Rejections;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -145,10 +147,8 @@ public final class VolumePublisher implements Reconciler {
             @Nullable Task task = tx.get(Table.TASKS, taskId);
             if (task != null && TaskFacts.isWanted(task)
                     && task.getStatus().getStateValue() < TaskState.COMPLETE_VALUE) {
-                tx.update(
-                        Table.TASKS,
-                        Rejections.reject(
-                                task, Rejections.BY_VOLUMES, "attached to volume which is being drained", tx.now()));
+                StopGate.pass(tx, StopCause.UNSUITABLE, List.of(task), permit -> permit.reject(task,
+                        Rejections.BY_VOLUMES, "attached to volume which is being drained"));
             }
         }
 

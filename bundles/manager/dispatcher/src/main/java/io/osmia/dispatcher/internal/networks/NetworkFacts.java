@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.data.PinnedTasks;
+import io.osmia.data.TaskConditions;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
@@ -28,6 +29,7 @@ import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.RoleAddresses;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;
@@ -288,9 +290,10 @@ public final class NetworkFacts {
                         .build());
     }
 
-    /** Whether nodes send new connections to the task. */
+    /** Whether nodes send new connections to the task. {@link #inRole} limits that to the name of a preview for one on standby. */
     public static boolean serves(View view, Task task) {
-        return TaskReadiness.passes(task) && !leaves(view, task);
+        TaskCondition condition = TaskConditions.of(view, task);
+        return condition.getsTraffic() || condition == TaskCondition.STANDBY;
     }
 
     /** Under Compose a server can be reached before it is healthy, and may need a client to become so. */

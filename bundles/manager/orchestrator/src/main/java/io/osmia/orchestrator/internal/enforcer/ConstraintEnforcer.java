@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.internal.enforcer;
 
 import io.osmia.model.ContainerTasks;
-import io.osmia.model.Displacement;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
@@ -95,7 +95,7 @@ public final class ConstraintEnforcer implements Reconciler {
     private void enforce(View view, Node node, Node former, List<Edit> edits) {
         RemainingResources remaining = new RemainingResources(node);
         for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
-            if (!holdsResources(task) || Displacement.isVictim(task)) {
+            if (!holdsResources(task) || StopCause.PREEMPTION.explains(task)) {
                 continue; // the room of a victim belongs to another task already
             }
             if (ContainerTasks.is(task)) {

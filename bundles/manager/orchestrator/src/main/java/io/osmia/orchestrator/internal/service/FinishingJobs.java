@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
+import io.osmia.data.TaskConditions;
 import io.osmia.model.DrainDeadline;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.store.Table;
@@ -33,7 +34,7 @@ final class FinishingJobs {
     /** Whether the task runs on a drained node. It is stopped at its deadline, so diffs can leave it alone. */
     static boolean isFinishing(View view, Task task) {
         return view.get(Table.NODES, task.getNodeId()) instanceof Node node && TaskStates.drained(node)
-                && TaskStates.serves(view, task);
+                && TaskConditions.of(view, task).isWorking();
     }
 
     /** Whether the task may run on. Sets its deadline if so. */

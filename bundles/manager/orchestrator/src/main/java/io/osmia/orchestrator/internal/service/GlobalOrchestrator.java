@@ -1,8 +1,10 @@
 package io.osmia.orchestrator.internal.service;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
+import io.osmia.orchestrator.internal.task.StopCauses;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.roles.Ids;
@@ -15,7 +17,6 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,13 +46,13 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
         Node node = view.get(Table.NODES, nodeId);
         if (node == null) {
             return tasksOn(view, nodeId)
-                    .map(t -> TaskEdits.delete(t.getId()))
+                    .map(t -> TaskEdits.delete(t.getId(), StopCause.NODE_LOST))
                     .toList();
         }
         if (TaskStates.invalid(node)) {
             return tasksOn(view, nodeId)
                     .filter(task -> TaskStates.runnable(task) && !lost.keeps(view, task, now))
-                    .map(GlobalOrchestrator::shutDown)
+                    .map(task -> shutDown(view, task))
                     .toList();
         }
         return TaskStates.paused(node) ? List.of() : reconcile(view, node, now);
@@ -90,10 +91,10 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
             return List.of();
         }
         boolean stays = GlobalDiff.mayHave(view.get(Table.NODES, task.getNodeId()), service, placement);
-        return stays ? restarts.restart(view, service, task, now) : List.of(shutDown(task));
+        return stays ? restarts.restart(view, service, task, now) : List.of(shutDown(view, task));
     }
 
-    private static Edit shutDown(Task task) {
-        return TaskEdits.desire(task.getId(), TaskState.SHUTDOWN);
+    private static Edit shutDown(View view, Task task) {
+        return TaskEdits.shutDown(task.getId(), StopCauses.ofLoss(view, task));
     }
 }

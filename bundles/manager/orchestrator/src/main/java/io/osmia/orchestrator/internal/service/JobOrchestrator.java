@@ -1,10 +1,12 @@
 package io.osmia.orchestrator.internal.service;
 
 import io.osmia.model.Rejections;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
+import io.osmia.orchestrator.internal.task.StopCauses;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.periodic.PeriodicJob;
@@ -120,7 +122,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
         for (Task task : there) {
             Service service = view.get(Table.SERVICES, task.getServiceId());
             if (node == null && service != null && service.getSpec().hasGlobalJob()) {
-                edits.add(TaskEdits.delete(task.getId()));
+                edits.add(TaskEdits.delete(task.getId(), StopCause.NODE_LOST));
             } else if (!Rejections.isOver(task)) {
                 mark(task);
                 mark(task.getServiceId());
@@ -159,7 +161,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
                 || GlobalDiff.mayHave(view.get(Table.NODES, task.getNodeId()), service, placement);
         return stays && PeriodicJob.isRunning(view, service)
                 ? restarts.restart(view, service, task, now)
-                : List.of(TaskEdits.desire(task.getId(), TaskState.SHUTDOWN));
+                : List.of(TaskEdits.shutDown(task.getId(), StopCauses.ofLoss(view, task)));
     }
 
     private static Edit endRun(String serviceId, long iteration, JobRun.Result result) {

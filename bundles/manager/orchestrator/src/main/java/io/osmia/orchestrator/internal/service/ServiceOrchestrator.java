@@ -1,10 +1,9 @@
 package io.osmia.orchestrator.internal.service;
 
-import io.osmia.data.StopGate;
-import io.osmia.model.Displacement;
+import io.osmia.data.StopAllowances;
 import io.osmia.model.Rebalance;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.DirtyCheck;
-import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.Evictions;
@@ -12,11 +11,13 @@ import io.osmia.orchestrator.internal.start.LostNodes;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.start.StartOrder;
 import io.osmia.orchestrator.internal.start.TaskStarts;
+import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
 import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
+import io.osmia.orchestrator.internal.task.StopCauses;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
@@ -167,7 +168,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
                 case Service service -> serviceTouched(change, service, commit.after(), now);
                 case Task task -> taskTouched(change.kind(), task, commit.after(), now);
                 case Node node -> nodeTouched(change.kind(), node, commit.after(), now);
-                case Resource resource -> ServiceStops.TERMS.key(resource).ifPresent(drains::touched);
+                case Resource resource -> StopAllowances.TERMS.key(resource).ifPresent(drains::touched);
                 default -> {}
             }
         }
@@ -223,7 +224,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         if (service == null || !owned) {
             return;
         }
-        if (Displacement.isVictim(task)) {
+        if (StopCause.PREEMPTION.explains(task)) {
             known.add(service.getId()); // a plan begins with only the services that it changes
             mark(service.getId()); // an update may have lost its new task
         }
@@ -336,7 +337,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
             Service service = view.get(Table.SERVICES, task.getServiceId());
             if (service == null) {
                 // The task may still run, so it keeps its reservations, ports and volumes until its node reports the end.
-                edits.add(TaskEdits.desire(task.getId(), TaskState.REMOVE));
+                edits.add(TaskEdits.remove(task.getId(), StopCause.REMOVAL));
             } else if (services.contains(task.getServiceId()) && TaskStates.runnable(task)) {
                 adopt(view, service, task, now);
             }
@@ -384,7 +385,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         }
         // Only a ready task on a drained node can have to wait here.
         List<Edit> edits = new ArrayList<>();
-        stops.attempt(view, StopGate.Origin.COMMAND, List.of(task),
+        stops.attempt(view, StopCause.DRAIN, List.of(task),
                 () -> taskEnded(set.view(), set.service(), task, now), edits);
         return edits;
     }
@@ -466,10 +467,13 @@ public abstract class ServiceOrchestrator implements Reconciler {
                 edits.add(TaskEdits.create(many ? TaskFactory.withoutAllocation(task, service) : task));
             }
         }
-        diff.shutDown().stream()
-                .filter(id -> !lost.keeps(view, view.get(Table.TASKS, id), now))
-                .forEach(id -> edits.add(TaskEdits.desire(id, TaskState.SHUTDOWN)));
-        diff.remove().forEach(id -> edits.add(TaskEdits.desire(id, TaskState.REMOVE)));
+        for (String id : diff.shutDown()) {
+            if (view.get(Table.TASKS, id) instanceof Task task && !lost.keeps(view, task, now)) {
+                edits.add(TaskEdits.shutDown(id, StopCauses.ofSurplus(view, task)));
+            }
+        }
+        StopCause ofRemoval = service != null && Jobs.is(service) ? StopCause.RUN_ENDED : StopCause.REMOVAL;
+        diff.remove().forEach(id -> edits.add(TaskEdits.remove(id, ofRemoval)));
         diff.reap().forEach(id -> edits.add(TaskEdits.reap(id)));
         return edits;
     }

@@ -3,7 +3,8 @@ package io.osmia.orchestrator.internal.service;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import com.google.protobuf.Timestamp;
 import io.osmia.data.DataScheduling;
-import io.osmia.data.StopGate;
+import io.osmia.data.TaskConditions;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.TaskStates;
@@ -19,7 +20,6 @@ import io.osmia.orchestrator.internal.update.UpdateRules;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -110,7 +110,8 @@ final class StagedUpdates {
             slot.stream()
                     .filter(task -> TaskRole.of(update, task) == TaskRole.DISCARDED)
                     .filter(task -> task.getDesiredStateValue() < end.getNumber())
-                    .forEach(task -> edits.add(TaskEdits.desire(task.getId(), end)));
+                    .forEach(task -> edits.add(stays ? TaskEdits.shutDown(task.getId(), StopCause.DISCARDED)
+                            : TaskEdits.remove(task.getId(), StopCause.DISCARDED)));
         }
         return edits;
     }
@@ -164,10 +165,10 @@ final class StagedUpdates {
         List<Edit> edits = orchestrator.edits(set.view(), set.service(), diff.step(0), now);
         // No rolling update runs that would end the second task of an abandoned move or start-first update.
         for (Slot slot : diff.keep()) {
-            List<Task> running = slot.tasks().stream().filter(task -> TaskStates.serves(set.view(), task))
+            List<Task> running = slot.tasks().stream().filter(task -> TaskConditions.of(set.view(), task).isWorking())
                     .sorted(TaskStates.BY_CREATION).toList();
-            if (running.size() > 1 && TaskReadiness.isAsReady(running.getLast(), running.getFirst())) {
-                orchestrator.stops.retire(set.view(), StopGate.Origin.COMMAND, List.of(running.getFirst()),
+            if (running.size() > 1 && TaskStates.BY_UP.compare(running.getLast(), running.getFirst()) >= 0) {
+                orchestrator.stops.retire(set.view(), StopCause.UPDATE, List.of(running.getFirst()),
                         running.getLast(), edits);
             }
         }
@@ -177,7 +178,7 @@ final class StagedUpdates {
     /** Whether each slot of the set has a ready task. Slots that are stopped, or wait for a lost or paused node, do not count. */
     private boolean runs(TaskSet set, TaskDiff diff, Instant now) {
         View view = set.view();
-        Predicate<Slot> serves = slot -> slot.tasks().stream().anyMatch(task -> TaskStates.isReady(view, task));
+        Predicate<Slot> serves = slot -> slot.tasks().stream().anyMatch(task -> TaskConditions.of(view, task).isUp());
         return diff.create().isEmpty()
                 && (diff.keep().isEmpty() || diff.keep().stream().anyMatch(serves))
                 && diff.keep().stream().allMatch(slot -> serves.test(slot)

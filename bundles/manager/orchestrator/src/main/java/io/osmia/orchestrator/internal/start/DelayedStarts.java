@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal.start;
 
 import io.osmia.orchestrator.TaskStates;
-import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.StopGracePeriod;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.settings.StopDelay;
@@ -109,7 +108,7 @@ public final class DelayedStarts {
                 cancel(id);
             } else if (isDue(view, task, start, now)) {
                 cancel(id);
-                edits.add(TaskEdits.desire(id, Jobs.goal(task)));
+                edits.add(TaskEdits.start(id));
             }
         }
         return edits;

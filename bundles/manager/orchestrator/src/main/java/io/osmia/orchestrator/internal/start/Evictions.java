@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.internal.start;
 
 import io.osmia.data.DataScheduling;
-import io.osmia.model.Displacement;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
@@ -53,7 +53,7 @@ public final class Evictions {
             case Cluster _ -> view.find(Table.SERVICES, By.ALL).forEach(service -> touched(view, service));
             case Service service when NamedVolumes.anyMounted(service.getSpec().getTask()) ->
                 view.find(Table.TASKS, By.service(service.getId())).forEach(task -> touched(view, task));
-            case Task task when Displacement.isVictim(task) && TaskFacts.isAlive(task) -> due.add(task.getId());
+            case Task task when StopCause.PREEMPTION.explains(task) && TaskFacts.isAlive(task) -> due.add(task.getId());
             case Task task when DataScheduling.hasStaleClaim(view, task) -> due.add(task.getId());
             default -> {}
         }
@@ -88,13 +88,13 @@ public final class Evictions {
         SlotKey key = SlotKey.of(service, old);
         List<Task> wanted = SlotTasks.wanted(view, key).stream().sorted(TaskStates.BY_CREATION).toList();
         boolean replaced = wanted.stream().anyMatch(other -> TaskFacts.isRunning(other)
-                && (Displacement.isVictim(old) || !other.getNodeId().equals(old.getNodeId()))
+                && (StopCause.PREEMPTION.explains(old) || !other.getNodeId().equals(old.getNodeId()))
                 && !DataScheduling.isEvicted(view, other));
         if (Jobs.is(service) || replaced || !wanted.getFirst().getId().equals(old.getId())) {
-            return TaskEdits.desire(old.getId(), TaskState.SHUTDOWN);
+            return TaskEdits.shutDown(old.getId(), StopCause.DATA_REPLACED);
         }
         Task replacement = tasks.make(view, versions.inPlaceOf(view, service, old), key, TaskState.READY);
         starts.add(replacement, SlotTasks.alive(view, key), Duration.ZERO, now);
-        return TaskEdits.replace(wanted.stream().map(Task::getId).toList(), replacement);
+        return TaskEdits.replace(wanted, replacement, StopCause.DATA_REPLACED);
     }
 }

@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.internal.start;
 
-import io.osmia.model.Displacement;
 import io.osmia.model.ServiceDefaults;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.Slot;
@@ -35,7 +35,7 @@ public final class RestartRules {
 
     private static boolean conditionMet(Service service, Task task) {
         boolean complete = task.getStatus().getState() == TaskState.COMPLETE;
-        if (Displacement.isVictim(task) && !complete && !OneOffJobs.is(task.getSpec())) {
+        if (StopCause.PREEMPTION.explains(task) && !complete && !OneOffJobs.is(task.getSpec())) {
             return true; // rule 4.7.6
         }
         if (!task.getSpec().hasRestart()) {

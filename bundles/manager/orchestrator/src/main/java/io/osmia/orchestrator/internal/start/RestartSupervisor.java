@@ -6,6 +6,7 @@ import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
+import io.osmia.orchestrator.internal.task.StopCauses;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.settings.NodeLossPolicy;
@@ -62,7 +63,7 @@ public final class RestartSupervisor {
                 .toList();
         if (!rules.wants(service, old) || (successors.isEmpty() && isReplaced(view, old))
                 || hasLostPredecessor(view, service, old)) {
-            return List.of(TaskEdits.desire(old.getId(), TaskState.SHUTDOWN));
+            return List.of(TaskEdits.shutDown(old.getId(), StopCauses.ofLoss(view, old)));
         }
         SlotKey key = SlotKey.of(service, old);
         Task replacement = tasks.make(view, versions.inPlaceOf(view, service, old), key, TaskState.READY);
@@ -77,8 +78,8 @@ public final class RestartSupervisor {
         }
         starts.add(replacement, before(view, service, old), delay(view, old), now);
         // A successor may never be able to start, so the version that ran comes back first (rule 3.6.8).
-        return List.of(TaskEdits.replace(Stream.concat(Stream.of(old), successors.stream()).map(Task::getId).toList(),
-                replacement));
+        return List.of(TaskEdits.replace(Stream.concat(Stream.of(old), successors.stream()).toList(), replacement,
+                StopCauses.ofLoss(view, old)));
     }
 
     /** Whether the task is a successor whose predecessor needs a restart too. Two replacements would both run in the slot. */

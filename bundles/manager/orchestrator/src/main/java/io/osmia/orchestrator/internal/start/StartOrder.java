@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.data.TaskConditions;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.SlotTasks;
@@ -63,8 +64,9 @@ public final class StartOrder {
         ServiceSpec spec = dependency.getSpec();
         boolean ready = (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0)
                 || view.find(Table.TASKS, By.service(dependency.getId())).stream()
-                        .anyMatch(task -> TaskStates.isReady(view, task) || hasDoneItsWork(spec.getTask(), task)
-                                || (startSuffices && (TaskStates.serves(view, task) || isStarting(view, task))));
+                        .anyMatch(task -> TaskConditions.of(view, task).isUp() || hasDoneItsWork(spec.getTask(), task)
+                                || (startSuffices
+                                        && (TaskConditions.of(view, task).isWorking() || isStarting(view, task))));
         return ready ? Optional.empty()
                 : Optional.of(ServiceSettings.READY.isSet(spec) ? "has no ready task" : "has no running task");
     }
@@ -90,7 +92,8 @@ public final class StartOrder {
                 complete++;
             } else {
                 open |= run.stream()
-                        .anyMatch(task -> !TaskStates.onInvalidNode(view, task) || TaskStates.serves(view, task));
+                        .anyMatch(task -> !TaskStates.onInvalidNode(view, task)
+                                || TaskConditions.of(view, task).isWorking());
             }
         }
         return job.getSpec().hasGlobalJob()

@@ -1,6 +1,8 @@
 package io.osmia.orchestrator.internal.start;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+import io.osmia.data.TaskConditions;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.TaskStates;
@@ -54,7 +56,7 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
         }
         List<Task> serving = Jobs.is(service) ? List.of()
                 : view.find(Table.TASKS, By.service(service.getId())).stream()
-                        .filter(task -> TaskStates.serves(view, task)).toList();
+                        .filter(task -> TaskConditions.of(view, task).isWorking()).toList();
         Predicate<Service> runs = version -> serving.stream().anyMatch(task -> !check.dirty(view, version, task));
         boolean usualRuns = runs.test(usual);
         boolean formerRuns = !usualRuns && service.hasPreviousSpec()
@@ -107,7 +109,7 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
         for (Task task : held) {
             if (Jobs.is(service) ? !Jobs.current(service, task)
                     : (!staged || reason.isEmpty()) && check.dirty(view, version, task)) {
-                edits.add(TaskEdits.delete(task.getId()));
+                edits.add(TaskEdits.delete(task.getId(), StopCause.CANCELLED));
             } else if (!reason.equals(task.getStatus().getErr()) || reason.isEmpty()) {
                 edits.add(TaskEdits.hold(task.getId(), reason));
                 if (reason.isEmpty()) {

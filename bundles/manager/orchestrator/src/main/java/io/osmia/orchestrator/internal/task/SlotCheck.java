@@ -5,13 +5,11 @@ import io.osmia.model.Rebalance;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.TaskStates;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,7 +41,7 @@ public final class SlotCheck {
                 .toList();
         return clean.stream()
                 .filter(t -> TaskStates.desires(t, TaskState.RUNNING))
-                .max(Comparator.comparing(TaskReadiness::passes).thenComparing(TaskFacts::isRunning))
+                .max(TaskStates.BY_UP.thenComparing(TaskFacts::isRunning))
                 .or(() -> clean.stream().findFirst());
     }
 }

@@ -1,14 +1,21 @@
 package io.osmia.orchestrator.internal.task;
 
+import io.osmia.data.StopGate;
+import io.osmia.data.StopPermit;
 import io.osmia.model.Rejections;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.settings.Dependencies;
 import io.osmia.store.Table;
+import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** The changes that orchestrators make to tasks. Timestamps are those of the transaction that applies the edit. */
 public final class TaskEdits {
@@ -26,12 +33,30 @@ public final class TaskEdits {
         });
     }
 
-    /** Raises the desired state; never lowers it (rule 2.2). */
-    public static Edit desire(String taskId, TaskState state) {
-        return Edit.of("desired state of task", taskId, tx -> {
-            Task task = tx.get(Table.TASKS, taskId);
-            if (task != null && task.getDesiredState().getNumber() < state.getNumber()) {
-                tx.update(Table.TASKS, task.toBuilder().setDesiredState(state).build());
+    /** Tells a prepared task to start. The desired state never goes back (rule 2.2). */
+    public static Edit start(String taskId) {
+        return Edit.of("start of task", taskId, tx -> {
+            if (tx.get(Table.TASKS, taskId) instanceof Task task
+                    && task.getDesiredStateValue() < Jobs.goal(task).getNumber()) {
+                tx.update(Table.TASKS, task.toBuilder().setDesiredState(Jobs.goal(task)).build());
+            }
+        });
+    }
+
+    /** Stops a task, and keeps it as history. */
+    public static Edit shutDown(String taskId, StopCause cause) {
+        return stop(taskId, cause, StopPermit::shutDown);
+    }
+
+    /** Stops a task, and has it deleted after its end. */
+    public static Edit remove(String taskId, StopCause cause) {
+        return stop(taskId, cause, StopPermit::remove);
+    }
+
+    private static Edit stop(String taskId, StopCause cause, BiConsumer<StopPermit, Task> write) {
+        return Edit.of("stop of task", taskId, tx -> {
+            if (tx.get(Table.TASKS, taskId) instanceof Task task) {
+                StopGate.pass(tx, cause, List.of(task), permit -> write.accept(permit, task));
             }
         });
     }
@@ -53,38 +78,31 @@ public final class TaskEdits {
      * Stops replaced tasks: their desired state becomes SHUTDOWN, and they get the grace period of the successor if
      * that is longer.
      */
-    public static Edit retire(List<String> olds, Task successor) {
-        return Edit.of("end of the tasks before task", successor.getId(), tx -> {
-            for (String id : olds) {
-                Task old = tx.get(Table.TASKS, id);
-                if (old != null && old.getDesiredState().getNumber() < TaskState.SHUTDOWN_VALUE) {
-                    Task.Builder retired = StopGracePeriod.extended(old, successor).toBuilder();
-                    tx.update(Table.TASKS, retired.setDesiredState(TaskState.SHUTDOWN).build());
-                }
-            }
-        });
+    public static Edit retire(List<Task> olds, Task successor, StopCause cause) {
+        return Edit.of("end of the tasks before task", successor.getId(), tx -> retire(tx, olds, successor, cause));
+    }
+
+    /** Returns the veto of the gate. */
+    private static Optional<String> retire(Tx tx, List<Task> olds, Task successor, StopCause cause) {
+        List<Task> stored = olds.stream().flatMap(old -> Stream.ofNullable(tx.get(Table.TASKS, old.getId()))).toList();
+        return StopGate.pass(tx, cause, stored,
+                permit -> stored.forEach(old -> permit.shutDown(StopGracePeriod.extended(old, successor))));
     }
 
     /** Replaces tasks by a new one, stop first: they are retired as it is created (rules 3.4.1, 3.6.5). */
-    public static Edit replace(List<String> olds, Task replacement) {
+    public static Edit replace(List<Task> olds, Task replacement, StopCause cause) {
         return Edit.of("replacement by task", replacement.getId(), tx -> {
-            retire(olds, replacement).apply(tx);
-            create(replacement).apply(tx);
+            if (retire(tx, olds, replacement, cause).isEmpty()) {
+                create(replacement).apply(tx);
+            }
         });
     }
 
     /** Rejects a task that its node no longer suits, unless it has ended (rules 2.3, 3.9). */
     public static Edit reject(String taskId) {
-        return Edit.of("rejection of task", taskId, tx -> {
-            Task task = tx.get(Table.TASKS, taskId);
-            if (task != null && !TaskStates.dead(task)) {
-                tx.update(
-                        Table.TASKS,
-                        Rejections.reject(
-                                task,
-                                Rejections.BY_CONSTRAINTS,
-                                "assigned node no longer meets constraints",
-                                tx.now()));
+        return stop(taskId, StopCause.UNSUITABLE, (permit, task) -> {
+            if (!TaskStates.dead(task)) {
+                permit.reject(task, Rejections.BY_CONSTRAINTS, "assigned node no longer meets constraints");
             }
         });
     }
@@ -100,12 +118,8 @@ public final class TaskEdits {
     }
 
     /** Deletes a task even if it may still run on a node. */
-    public static Edit delete(String taskId) {
-        return Edit.of("removal of task", taskId, tx -> {
-            if (tx.get(Table.TASKS, taskId) != null) {
-                tx.delete(Table.TASKS, taskId);
-            }
-        });
+    public static Edit delete(String taskId, StopCause cause) {
+        return stop(taskId, cause, StopPermit::delete);
     }
 
     /** Deletes a task, unless it may still run on a node. */

@@ -1,8 +1,9 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.data.DataScheduling;
-import io.osmia.data.StopGate;
-import io.osmia.orchestrator.ServiceStops;
+import io.osmia.data.StopAllowances;
+import io.osmia.data.TaskConditions;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.RestartRules;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
@@ -13,7 +14,7 @@ import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskSet;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ConditionRules;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -57,7 +58,7 @@ public final class Drains {
     public boolean leaves(View view, Service service, Task task) {
         return view.get(Table.NODES, task.getNodeId()) instanceof Node node
                 && TaskStates.drained(node)
-                && TaskStates.serves(view, task)
+                && TaskConditions.of(view, task).isWorking()
                 && DataScheduling.writers(view, service.getSpec()).minRunning().isPresent()
                 && rules.wants(service, task);
     }
@@ -95,8 +96,9 @@ public final class Drains {
         List<Edit> edits = new ArrayList<>();
         List<Task> waiting = new ArrayList<>();
         Collection<List<Task>> slots = SlotTasks.of(view, service).values();
-        long spare = slots.stream().filter(slot -> slot.stream().anyMatch(t -> TaskStates.isReady(view, t))).count()
-                - DataScheduling.writers(view, service.getSpec()).minRunning().orElse(0);
+        long spare =
+                slots.stream().filter(slot -> slot.stream().anyMatch(t -> TaskConditions.of(view, t).isUp())).count()
+                        - DataScheduling.writers(view, service.getSpec()).minRunning().orElse(0);
         long moving = 0;
         for (List<Task> slot : slots) {
             List<Task> leaving = slot.stream()
@@ -118,13 +120,13 @@ public final class Drains {
                 }
                 continue;
             }
-            boolean isSpare = hasNoNode(next) && (!TaskReadiness.passes(old) || spare-- > 0
-                    || new ServiceStops(view, service.getId()).isAllowed(old));
+            boolean isSpare = hasNoNode(next) && (!ConditionRules.reported(old).isUp() || spare-- > 0
+                    || StopAllowances.cover(view, List.of(old)));
             boolean isReplaced =
-                    TaskStates.serves(view, next) && TaskReadiness.isAsReady(next, old);
+                    TaskConditions.of(view, next).isWorking() && TaskStates.BY_UP.compare(next, old) >= 0;
             // As for an unattended stop, the gate judges the minimum when a slot loses its only ready task.
-            StopGate.Origin origin = isSpare ? StopGate.Origin.UNATTENDED : StopGate.Origin.COMMAND;
-            if (!(isReplaced || isSpare) || !stops.retire(view, origin, List.of(old), next, edits)) {
+            StopCause cause = isSpare ? StopCause.DRAIN_WITHOUT_ROOM : StopCause.DRAIN;
+            if (!(isReplaced || isSpare) || !stops.retire(view, cause, List.of(old), next, edits)) {
                 moving++;
                 renew(view, service, next).ifPresent(edits::add);
             }
@@ -152,7 +154,8 @@ public final class Drains {
     private Optional<Edit> renew(View view, Service service, Task next) {
         return TaskStates.isStarting(next)
                 && check.dirty(view, versions.inPlaceOf(view, service, next), next)
-                        ? Optional.of(TaskEdits.replace(List.of(next.getId()), replacement(view, service, next)))
+                        ? Optional.of(
+                                TaskEdits.replace(List.of(next), replacement(view, service, next), StopCause.CANCELLED))
                         : Optional.empty();
     }
 

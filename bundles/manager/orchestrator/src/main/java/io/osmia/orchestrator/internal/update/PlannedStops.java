@@ -1,6 +1,8 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.data.StopGate;
+import io.osmia.data.TaskConditions;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.TaskEdits;
@@ -22,8 +24,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Passes the stops of an orchestrator through the gate (rule 3.19): once for its decision, and once more in the transaction, since
- * another loop may stop a task in between. Services that wait are reviewed when the answer may have changed.
+ * Remembers the planned stops of an orchestrator's decision, and the services that wait at the gate (rule 3.19). The gate can still refuse a
+ * stop in its transaction, since another loop may stop a task in between. Waiting services are reviewed when the answer may have changed.
  */
 public final class PlannedStops {
 
@@ -37,14 +39,14 @@ public final class PlannedStops {
     }
 
     /** Why these tasks of one service may not stop together with those of the present decision. */
-    Optional<String> veto(View view, StopGate.Origin origin, List<Task> tasks) {
-        if (tasks.stream().noneMatch(task -> TaskStates.isReady(view, task))) {
+    Optional<String> veto(View view, StopCause cause, List<Task> tasks) {
+        if (tasks.stream().noneMatch(task -> TaskConditions.of(view, task).isUp())) {
             return Optional.empty();
         }
         String serviceId = tasks.getFirst().getServiceId();
         List<Task> together = new ArrayList<>(decided.getOrDefault(serviceId, List.of()));
         together.addAll(tasks);
-        Optional<String> veto = new ServiceStops(view, serviceId).veto(together, origin);
+        Optional<String> veto = StopGate.veto(view, cause, together);
         veto.ifPresent(_ -> waiting.add(serviceId));
         return veto;
     }
@@ -54,35 +56,27 @@ public final class PlannedStops {
      *
      * @return false if the tasks have to wait; {@code stop} is not called then
      */
-    public boolean attempt(View view, StopGate.Origin origin, List<Task> tasks, Supplier<List<Edit>> stop,
+    public boolean attempt(View view, StopCause cause, List<Task> tasks, Supplier<List<Edit>> stop,
             List<Edit> edits) {
-        if (tasks.isEmpty() || !new ServiceStops(view, tasks.getFirst().getServiceId()).isLimited(origin)) {
+        if (tasks.isEmpty() || !new ServiceStops(view, tasks.getFirst().getServiceId()).isLimited(cause)) {
             edits.addAll(stop.get());
             return true;
         }
-        if (veto(view, origin, tasks).isPresent()) {
+        if (veto(view, cause, tasks).isPresent()) {
             return false;
         }
         List<Edit> steps = stop.get();
         if (!steps.isEmpty()) {
             decided.computeIfAbsent(tasks.getFirst().getServiceId(), _ -> new ArrayList<>()).addAll(tasks);
-            edits.add(guarded(origin, tasks, steps));
+            edits.addAll(steps);
         }
         return true;
     }
 
     /** As {@link #attempt}, for tasks that a successor in their slot replaces. */
-    public boolean retire(View view, StopGate.Origin origin, List<Task> olds, Task successor, List<Edit> edits) {
-        return olds.isEmpty() || attempt(view, origin, olds,
-                () -> List.of(TaskEdits.retire(olds.stream().map(Task::getId).toList(), successor)), edits);
-    }
-
-    private static Edit guarded(StopGate.Origin origin, List<Task> tasks, List<Edit> steps) {
-        return Edit.of("planned stop of task", tasks.getFirst().getId(), tx -> {
-            if (new ServiceStops(tx, tasks.getFirst().getServiceId()).veto(stored(tx, tasks), origin).isEmpty()) {
-                steps.forEach(step -> step.apply(tx));
-            }
-        });
+    public boolean retire(View view, StopCause cause, List<Task> olds, Task successor, List<Edit> edits) {
+        return olds.isEmpty() || attempt(view, cause, olds,
+                () -> List.of(TaskEdits.retire(olds, successor, cause)), edits);
     }
 
     private static List<Task> stored(View view, List<Task> tasks) {

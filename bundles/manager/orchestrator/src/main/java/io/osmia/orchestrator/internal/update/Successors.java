@@ -1,6 +1,8 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.data.TaskConditions;
 import io.osmia.model.ExecutorNeed;
+import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.Staging;
@@ -9,7 +11,7 @@ import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.TaskEdits;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ConditionRules;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -52,7 +54,8 @@ public final class Successors {
         ExecutorNeed need = ExecutorNeed.of(service.getSpec().getTask());
         return need.generic() || need.hostProcess()
                 ? Optional.empty()
-                : slot.tasks().stream().filter(task -> TaskStates.serves(view, task)).max(TaskStates.BY_READINESS);
+                : slot.tasks().stream().filter(task -> TaskConditions.of(view, task).isWorking())
+                        .max(TaskStates.BY_READINESS);
     }
 
     /** Whether the only task of the slot after a cancelled successor is on its way to RUNNING, without a problem so far. */
@@ -70,7 +73,7 @@ public final class Successors {
 
     /** Whether the task has come so far that an old task beside it has to stop. */
     public static boolean endsOldTask(View view, Task task) {
-        return (TaskStates.runnable(task) && TaskReadiness.passes(task))
+        return ConditionRules.reported(task).isUp()
                 || (TaskStates.isBesidePredecessor(view, task) && TaskStates.canTakeOver(task));
     }
 
@@ -103,7 +106,7 @@ public final class Successors {
                 && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
                 && (isLost(view, task) || !isExpected(view, service, task, now))) {
             review.accept(service.getId());
-            return List.of(TaskEdits.desire(taskId, TaskState.SHUTDOWN));
+            return List.of(TaskEdits.shutDown(taskId, StopCause.CANCELLED));
         }
         return List.of();
     }

@@ -1,8 +1,8 @@
 package io.osmia.orchestrator.internal.update;
 
-import io.osmia.data.StopGate;
+import io.osmia.data.TaskConditions;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.Revision;
-import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
@@ -69,7 +69,7 @@ public final class Updates {
         if (dirty.isEmpty() && !takesOver) {
             return settle(service, state);
         }
-        RollingUpdate update = new RollingUpdate(service, dirty, check, tasks, restarts, holds);
+        RollingUpdate update = new RollingUpdate(service, dirty, new UpdateParts(check, tasks, restarts, holds));
         if (current != null) {
             update.inherit(view, current);
         }
@@ -96,8 +96,8 @@ public final class Updates {
                         .filter(task -> check.dirty(view, service, task) && !holds.lost().keeps(view, task, now))
                         .toList();
                 check.clean(view, service, slot)
-                        .filter(task -> TaskStates.isReady(view, task))
-                        .ifPresent(task -> holds.stops().retire(view, StopGate.Origin.COMMAND, former, task, edits));
+                        .filter(task -> TaskConditions.of(view, task).isUp())
+                        .ifPresent(task -> holds.stops().retire(view, StopCause.UPDATE, former, task, edits));
             }
         }
         return edits;

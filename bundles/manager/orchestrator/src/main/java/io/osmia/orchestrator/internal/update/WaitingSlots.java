@@ -1,9 +1,10 @@
 package io.osmia.orchestrator.internal.update;
 
-import io.osmia.orchestrator.TaskStates;
+import io.osmia.data.TaskConditions;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -76,7 +77,7 @@ final class WaitingSlots {
     private SlotKey leastImportant(View view) {
         SortedMap<String, Integer> holders = new TreeMap<>();
         roles(view.find(Table.TASKS, By.service(all.first().service())).stream()
-                .filter(task -> TaskStates.serves(view, task)).toList())
+                .filter(task -> TaskConditions.of(view, task).isWorking()).toList())
                 .forEach(role -> holders.merge(role, 1, Integer::sum));
         List<String> rarestLast = holders.entrySet().stream().sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey).toList().reversed();
@@ -90,6 +91,6 @@ final class WaitingSlots {
     }
 
     private static boolean hasReadyTask(View view, SlotKey key) {
-        return SlotTasks.wanted(view, key).stream().anyMatch(TaskReadiness::passes);
+        return SlotTasks.wanted(view, key).stream().anyMatch(task -> ConditionRules.reported(task).isUp());
     }
 }

@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.internal.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.data.StopGate;
+import io.osmia.model.StopCause;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.settings.ServiceSettings;
@@ -65,7 +65,7 @@ class PlannedStopsTest {
     void aStopIsRefusedInItsTransactionIfAnotherLoopWasFaster() {
         assertThat(decideStop("db1")).isTrue();
         Task former = task("db2");
-        Reconciliation.write(store, 0, List.of(TaskEdits.desire("db2", TaskState.SHUTDOWN)));
+        Reconciliation.write(store, 0, List.of(TaskEdits.shutDown("db2", StopCause.UPDATE)));
 
         Reconciliation.write(store, 0, edits);
 
@@ -86,8 +86,8 @@ class PlannedStopsTest {
     }
 
     private boolean decideStop(String id) {
-        return stops.attempt(store.view(), StopGate.Origin.COMMAND, List.of(task(id)),
-                () -> List.of(TaskEdits.desire(id, TaskState.SHUTDOWN)), edits);
+        return stops.attempt(store.view(), StopCause.UPDATE, List.of(task(id)),
+                () -> List.of(TaskEdits.shutDown(id, StopCause.UPDATE)), edits);
     }
 
     private Task task(String id) {

@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal.preemption;
 
 import io.osmia.data.StopGate;
 import io.osmia.model.Displacement;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.settings.Priority;
@@ -11,6 +12,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The tasks that have to end so that another one fits on their node.
@@ -23,7 +25,7 @@ import java.util.List;
 public record Room(NodeState freed, List<Task> victims, List<Task> stopping, int priority) {
 
     static boolean isStopping(Task task) {
-        return !TaskFacts.isAlive(task) || Displacement.isVictim(task);
+        return !TaskFacts.isAlive(task) || StopCause.PREEMPTION.explains(task);
     }
 
     /** The cheaper room has victims of a lower priority, fewer of them, fewer that run, or nothing to wait for. */
@@ -62,7 +64,6 @@ public record Room(NodeState freed, List<Task> victims, List<Task> stopping, int
             return false;
         }
         List<Task> awaited = new ArrayList<>(victims.size() + stopping.size());
-        boolean limited = false;
         for (Task victim : victims) {
             if (!(tx.get(Table.TASKS, victim.getId()) instanceof Task stored) || isStopping(stored)
                     || VictimRules.wouldLoseData(tx, stored)
@@ -70,13 +71,13 @@ public record Room(NodeState freed, List<Task> victims, List<Task> stopping, int
                     || Priority.of(service) >= Priority.of(own)) {
                 return false;
             }
-            limited |= StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED);
             awaited.add(stored);
         }
-        if (limited && StopGate.veto(tx, awaited, StopGate.Origin.UNATTENDED).isPresent()) {
+        Optional<String> veto = StopGate.pass(tx, StopCause.PREEMPTION, awaited,
+                permit -> awaited.forEach(victim -> permit.displace(victim, task)));
+        if (veto.isPresent()) {
             return false;
         }
-        awaited.forEach(victim -> tx.update(Table.TASKS, Displacement.givingWay(victim, task)));
         awaited.addAll(stopping);
         if (!awaited.isEmpty()) {
             Displacement.await(assigned, awaited);

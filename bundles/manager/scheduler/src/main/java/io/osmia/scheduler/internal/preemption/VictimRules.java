@@ -2,7 +2,8 @@ package io.osmia.scheduler.internal.preemption;
 
 import io.osmia.data.DataUse;
 import io.osmia.data.StopGate;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.model.StopCause;
+import io.osmia.settings.ConditionRules;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
@@ -23,7 +24,8 @@ final class VictimRules {
     private record Kind(String serviceId, long specVersion, boolean ready) {
 
         static Kind of(Task task) {
-            return new Kind(task.getServiceId(), task.getSpecVersion().getIndex(), TaskReadiness.passes(task));
+            return new Kind(task.getServiceId(), task.getSpecVersion().getIndex(),
+                    ConditionRules.reported(task).isUp());
         }
     }
 
@@ -89,7 +91,7 @@ final class VictimRules {
         List<Kind> kinds = together.stream().map(Kind::of).toList();
         if (!vetoes.containsKey(kinds)) {
             counted.stream().filter(sameService).forEach(together::add);
-            StopGate.veto(view, together, StopGate.Origin.UNATTENDED).ifPresent(veto -> vetoes.put(kinds, veto));
+            StopGate.veto(view, StopCause.PREEMPTION, together).ifPresent(veto -> vetoes.put(kinds, veto));
         }
         return Optional.ofNullable(vetoes.get(kinds));
     }
@@ -97,6 +99,6 @@ final class VictimRules {
     private boolean isLimited(Task task) {
         return limited.computeIfAbsent(task.getServiceId(),
                 id -> view.get(Table.SERVICES, id) instanceof Service service
-                        && StopGate.limits(service.getSpec(), StopGate.Origin.UNATTENDED));
+                        && StopGate.limits(service.getSpec(), StopCause.PREEMPTION.limit()));
     }
 }

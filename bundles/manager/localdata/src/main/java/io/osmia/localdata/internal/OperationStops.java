@@ -2,7 +2,7 @@ package io.osmia.localdata.internal;
 
 import io.osmia.control.Refusal;
 import io.osmia.data.StopGate;
-import io.osmia.data.StopGate.Origin;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Table;
@@ -19,43 +19,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Asks the {@link StopGate} for moves and backups (rule 4.9.16). A restore gives the data up anyway, and does not ask. */
-public record OperationGate(View view) {
+/** Which tasks the moves, backups and restores of slots stop, for which cause, and in which turns (rule 4.9.16). */
+public record OperationStops(View view) {
+    static StopCause cause(VolumeOperation operation) {
+        return switch (operation.getKind()) {
+            case MOVE -> StopCause.VOLUME_MOVE;
+            case BACKUP -> operation.getUnattended() ? StopCause.UNATTENDED_BACKUP : StopCause.BACKUP;
+            default -> StopCause.DATA_REPLACED;
+        };
+    }
 
     /** Why a scheduled or automatic backup of the slot may not begin now. */
     public Optional<String> vetoOfUnattendedBackup(VolumeSlot slot) {
-        return veto(List.of(slot.read(view).toBuilder()
-                .setOperation(VolumeOperation.newBuilder().setKind(Kind.BACKUP).setUnattended(true)).build()));
-    }
-
-    /** Why these operations of one run may not stop their tasks together now. */
-    Optional<String> veto(List<SlotVolumes> together) {
-        List<Task> tasks = judged(together);
-        if (together.stream().noneMatch(begun -> begun.getOperation().getUnattended())) {
-            return StopGate.veto(view, tasks, Origin.COMMAND);
-        }
-        // Replicas on one volume can only stop together, so their minimum could prevent every backup.
-        List<Task> alone = tasks.stream().filter(task -> tasks.stream()
-                .noneMatch(
-                        other -> other.getServiceId().equals(task.getServiceId()) && other.getSlot() != task.getSlot()))
-                .toList();
-        return StopGate.veto(view, alone, Origin.UNATTENDED).or(() -> StopGate.veto(view, tasks, Origin.COMMAND));
+        SlotVolumes planned =
+                slot.read(view).toBuilder().setOperation(VolumeOperation.newBuilder().setKind(Kind.BACKUP)).build();
+        return StopGate.veto(view, StopCause.UNATTENDED_BACKUP, tasks(List.of(planned)));
     }
 
     /** Refuses a command whose run would have to wait from its start. Returns its warnings. */
     public List<String> admit(List<SlotVolumes> run) {
-        if (run.getFirst().getOperation().getUnattended()) {
+        VolumeOperation operation = run.getFirst().getOperation();
+        if (operation.getUnattended() || !isLimited(operation)) {
             return List.of();
         }
-        return turns(run).stream().flatMap(turn -> admitStop(judged(turn)).stream()).distinct().toList();
+        List<String> warnings = new ArrayList<>();
+        for (List<SlotVolumes> turn : turns(run)) {
+            StopGate.veto(view, cause(operation), tasks(turn)).ifPresent(OperationStops::refuse);
+            warning(tasks(turn)).ifPresent(warnings::add);
+        }
+        return warnings.stream().distinct().toList();
     }
 
-    /** Refuses a command that may not stop these tasks now. Returns the warning if only osmia.min-running is against it. */
-    Optional<String> admitStop(List<Task> tasks) {
-        StopGate.veto(view, tasks, Origin.COMMAND).ifPresent(veto -> {
-            throw Refusal.precondition(veto + "; try again later, or give --allow-unavailable").exception();
-        });
-        return StopGate.veto(view, tasks, Origin.UNATTENDED)
+    static void refuse(String veto) {
+        throw Refusal.precondition(veto + "; try again later, or give --allow-unavailable").exception();
+    }
+
+    /** The warning for a command against which only osmia.min-running is. */
+    Optional<String> warning(List<Task> tasks) {
+        return StopGate.shortfall(view, StopCause.Limit.BOTH, tasks)
                 .map(veto -> veto + "; the command goes on, since only osmia.max-unavailable limits commands");
     }
 
@@ -76,25 +77,27 @@ public record OperationGate(View view) {
     }
 
     private List<String> limitedServices(SlotVolumes begun) {
-        if (!asks(begun)) {
+        if (!isLimited(begun.getOperation()) || isDump(begun)) {
             return List.of();
         }
         return Stream.concat(Stream.of(begun.getServiceId()), stoppedBy(begun).map(Task::getServiceId))
                 .filter(id -> view.get(Table.SERVICES, id) instanceof Service service
-                        && StopGate.limits(service.getSpec(), Origin.COMMAND))
+                        && StopGate.limits(service.getSpec(), StopCause.Limit.MAXIMUM))
                 .toList();
     }
 
-    private List<Task> judged(List<SlotVolumes> together) {
-        return together.stream().filter(this::asks).flatMap(this::stoppedBy).toList();
+    private static boolean isLimited(VolumeOperation operation) {
+        return !operation.getAllowUnavailable() && cause(operation).limit() != StopCause.Limit.NONE;
     }
 
-    private boolean asks(SlotVolumes begun) {
-        return !begun.getOperation().getAllowUnavailable() && switch (begun.getOperation().getKind()) {
-            case MOVE -> true;
-            case BACKUP -> ServiceSettings.BACKUP_COMMAND.of(VolumeSlot.of(begun).spec(view)).isBlank();
-            default -> false;
-        };
+    /** A backup command runs beside the task. */
+    private boolean isDump(SlotVolumes begun) {
+        return begun.getOperation().getKind() == Kind.BACKUP
+                && !ServiceSettings.BACKUP_COMMAND.of(VolumeSlot.of(begun).spec(view)).isBlank();
+    }
+
+    List<Task> tasks(List<SlotVolumes> together) {
+        return together.stream().filter(begun -> !isDump(begun)).flatMap(this::stoppedBy).toList();
     }
 
     /** The slot's tasks, and those of all others that use its data. */
