@@ -1,7 +1,7 @@
 package io.osmia.itests.bench;
 
 import io.osmia.itests.network.HostCluster;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ConditionRules;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -31,7 +31,8 @@ public final class ProbeBench {
             cluster.osmia("network", "create", "back");
             cluster.service("web", SERVER, "--replicas", "" + TASKS, "--network", "back", "--ready", "http://:80/");
             Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(2))
-                    .until(() -> cluster.running("web").stream().filter(TaskReadiness::passes).count() == TASKS);
+                    .until(() -> cluster.running("web").stream().filter(task -> ConditionRules.reported(task).isUp())
+                            .count() == TASKS);
             List<Task> before = cluster.running("web");
             Thread.sleep(Duration.ofSeconds(SECONDS)); // warms the compiler up
             List<Double> whole = new ArrayList<>();

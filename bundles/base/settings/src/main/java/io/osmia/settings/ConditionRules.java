@@ -71,7 +71,7 @@ public final class ConditionRules {
         if (Interruptions.isWithdrawn(task.getStatus()) || !around.isKept()) {
             return TaskCondition.LOST;
         }
-        return passesProbe(task) ? TaskCondition.KEPT : TaskCondition.KEPT_IDLE;
+        return passesProbe(task) && around.role().getsTraffic() ? TaskCondition.KEPT : TaskCondition.KEPT_IDLE;
     }
 
     private static TaskCondition running(Task task, Surroundings around, NodeStatus.State node) {

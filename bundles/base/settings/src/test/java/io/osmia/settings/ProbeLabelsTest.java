@@ -3,7 +3,6 @@ package io.osmia.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
-import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,7 @@ class ProbeLabelsTest {
     void anythingElseIsRefusedAndHasNoEffectWhereItIsStored(String text) {
         assertThat(problemWith("osmia.role.a", text)).startsWith("container label osmia.role.a=");
         assertThat(problemWith("osmia.ready", text)).startsWith("container label osmia.ready=");
-        assertThat(TaskReadiness.isProbed(Task.newBuilder().setSpec(spec.getTask()).build())).isFalse();
+        assertThat(ProbeLabels.readiness(spec.getTask())).isEmpty();
         assertThat(ProbeLabels.roles(spec.getTask())).isEmpty();
     }
 

@@ -89,8 +89,8 @@ public enum TaskCondition {
      */
     public boolean isUp() {
         return switch (this) {
-            case READY, STANDBY, UNCONFIRMED, EVICTED, WITHDRAWN -> true;
-            case WAITING, STARTING, UNREADY, KEPT, KEPT_IDLE, LOST, STOPPING, ENDED -> false;
+            case READY, STANDBY, UNCONFIRMED, EVICTED -> true;
+            case WAITING, STARTING, UNREADY, KEPT, KEPT_IDLE, LOST, WITHDRAWN, STOPPING, ENDED -> false;
         };
     }
 

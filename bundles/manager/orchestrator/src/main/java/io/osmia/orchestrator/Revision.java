@@ -5,9 +5,11 @@ import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.Autoscale;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.EndpointSpecs;
 import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
@@ -23,7 +25,6 @@ import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import io.osmia.wire.swarmkit.Version;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -31,8 +32,6 @@ import java.util.stream.Collectors;
  * paused is not kept. Changing only replicas or labels neither resumes a paused update nor replaces the kept spec.
  */
 public final class Revision {
-
-    private static final Set<TaskState> STARTED = Set.of(TaskState.RUNNING, TaskState.COMPLETE, TaskState.FAILED);
 
     private Revision() {}
 
@@ -87,7 +86,7 @@ public final class Revision {
                         task -> check.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()))));
         List<Task> own = byDirty.getOrDefault(false, List.of());
         if (own.stream()
-                .anyMatch(task -> STARTED.contains(task.getStatus().getState()) && !TaskStates.isStarting(task))) {
+                .anyMatch(Revision::hasRun)) {
             return false;
         }
         List<Task> outdated = byDirty.getOrDefault(true, List.of());
@@ -156,5 +155,14 @@ public final class Revision {
         ServiceSpec kept = Autoscale.bounded((former.hasTask() ? carried.setTask(former.getTask()) : carried).build());
         // The change may not suit the former settings, such as fewer replicas than their minimum.
         return ServiceSettings.TABLE.problem(kept).isEmpty() ? kept : former;
+    }
+
+    /** Only a probe can show that a RUNNING task has not come up. */
+    private static boolean hasRun(Task task) {
+        return switch (task.getStatus().getState()) {
+            case COMPLETE, FAILED -> true;
+            case RUNNING -> ConditionRules.reported(task).isUp() || ProbeLabels.readiness(task.getSpec()).isEmpty();
+            default -> false;
+        };
     }
 }

@@ -6,7 +6,6 @@ import io.osmia.data.StopGate;
 import io.osmia.data.TaskConditions;
 import io.osmia.model.Rebalance;
 import io.osmia.model.StopCause;
-import io.osmia.model.TaskFacts;
 import io.osmia.settings.ConditionRules;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
@@ -48,7 +47,7 @@ public record ServiceStops(View view, String serviceId) {
 
     /** Why the task stays on its node, if that is drained. */
     public Optional<String> drainVeto(Task task) {
-        return TaskFacts.isRunning(task) && view.get(Table.NODES, task.getNodeId()) instanceof Node node
+        return view.get(Table.NODES, task.getNodeId()) instanceof Node node
                 && TaskStates.drained(node)
                         ? StopGate.veto(view, StopCause.DRAIN, List.of(task))
                         : Optional.empty();
@@ -70,7 +69,7 @@ public record ServiceStops(View view, String serviceId) {
         }
         // A task without a current status may pass the gate itself, while it holds up all others.
         return present.stream().filter(task -> !isUpToDate.test(task) && ConditionRules.reported(task).isUp())
-                .max(Comparator.comparing(task -> TaskConditions.of(view, task) != TaskCondition.UNCONFIRMED))
+                .max(Comparator.comparing(task -> TaskConditions.of(view, task) == TaskCondition.READY))
                 .flatMap(task -> StopGate.veto(view, causeOfUpdate(), List.of(task)));
     }
 

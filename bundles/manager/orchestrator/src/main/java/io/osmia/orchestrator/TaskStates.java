@@ -6,7 +6,6 @@ import io.osmia.model.Succession;
 import io.osmia.model.VolumeWait;
 import io.osmia.settings.ConditionRules;
 import io.osmia.settings.OneShots;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
@@ -65,11 +64,6 @@ public final class TaskStates {
     /** Whether the end of the task counts against its version in an update (rule 3.6.9). */
     public static boolean failsUpdate(Task task) {
         return spendsAttempt(task) && !OneShots.hasSucceeded(task);
-    }
-
-    /** Whether the task has not ended, and has yet to run or to pass its readiness probe. */
-    public static boolean isStarting(Task task) {
-        return !dead(task) && !TaskReadiness.passes(task);
     }
 
     /** Whether the task is a successor whose predecessor has not been told to stop (rule 3.6.8). */

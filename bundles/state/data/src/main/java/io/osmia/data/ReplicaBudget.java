@@ -8,10 +8,7 @@ import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Interruptions;
 import io.osmia.wire.TaskCondition.Availability;
-import io.osmia.wire.Unconfirmed;
-import io.osmia.wire.Unobserved;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -129,18 +126,12 @@ final class ReplicaBudget {
         if (nodeState(task) != NodeStatus.State.READY) {
             return "is on " + DataNodes.name(view, task.getNodeId()) + ", which is " + nodeState(task);
         }
-        if (!hasCurrentStatus(view, task)) {
-            return "has no current status";
-        }
-        return TaskFacts.isRunning(task) && !DataScheduling.isEvicted(view, task)
-                && !Interruptions.isWithdrawn(task.getStatus()) ? "fails its readiness probe" : "does not run";
-    }
-
-    /** Whether the task's node is READY, observes the task, and has reported it in its present session. */
-    private static boolean hasCurrentStatus(View view, Task task) {
-        return view.get(Table.NODES, task.getNodeId()) instanceof Node node
-                && node.getStatus().getState() == NodeStatus.State.READY
-                && !Unconfirmed.is(task.getStatus()) && !Unobserved.is(task.getStatus());
+        return switch (TaskConditions.of(view, task)) {
+            case UNCONFIRMED, KEPT, KEPT_IDLE, LOST -> "has no current status";
+            case UNREADY -> "fails its readiness probe";
+            case WAITING, STARTING, EVICTED, WITHDRAWN, STOPPING, ENDED -> "does not run";
+            case READY, STANDBY -> "is ready";
+        };
     }
 
     private NodeStatus.State nodeState(Task task) {

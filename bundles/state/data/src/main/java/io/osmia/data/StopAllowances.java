@@ -1,7 +1,7 @@
 package io.osmia.data;
 
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -40,7 +40,7 @@ public final class StopAllowances {
 
     /** Whether a user has allowed each ready one of the tasks to stop. */
     public static boolean cover(View view, Collection<Task> tasks) {
-        return tasks.stream().filter(TaskReadiness::passes)
+        return tasks.stream().filter(task -> ConditionRules.reported(task).isUp())
                 .allMatch(task -> TERMS.get(view, task.getServiceId()).getAllowedTaskIdsList().contains(task.getId()));
     }
 }

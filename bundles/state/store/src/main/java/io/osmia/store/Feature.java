@@ -16,7 +16,6 @@ import io.osmia.settings.RouteLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
 import io.osmia.settings.StrategyWeight;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.node.OptionalBundle;
 import io.osmia.wire.Ipv6Visitors;
@@ -150,7 +149,7 @@ public record Feature(int level, String text) {
                 && !RenewalAction.of(task.getSpec()).restarts()) {
             used.add(of(ServiceSettings.ON_SECRET_RENEWAL.gate()));
         }
-        if (TaskReadiness.isProbed(task)) {
+        if (ProbeLabels.readiness(task.getSpec()).isPresent()) {
             used.add(of(ServiceSettings.READY.gate()));
         }
         if (!ProbeLabels.roles(task.getSpec()).isEmpty()) {

@@ -2,7 +2,7 @@ package io.osmia.simulation;
 
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.store.Table;
 import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.osmia.DataClaim;
@@ -89,8 +89,9 @@ final class Agent {
 
     /** A real agent repeats all statuses in a new session. For other tasks that matters only if the state differs; see {@link #apply}. */
     private boolean needsRepetition(Task task) {
-        return TaskReadiness.isProbed(task) || (cluster.view().get(Table.TASKS, task.getId()) instanceof Task stored
-                && Unconfirmed.is(stored.getStatus()));
+        return ProbeLabels.readiness(task.getSpec()).isPresent()
+                || (cluster.view().get(Table.TASKS, task.getId()) instanceof Task stored
+                        && Unconfirmed.is(stored.getStatus()));
     }
 
     void assigned(List<AssignmentChange> changes, boolean complete) {

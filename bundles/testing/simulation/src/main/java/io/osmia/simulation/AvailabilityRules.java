@@ -12,7 +12,6 @@ import io.osmia.orchestrator.Staging;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -116,7 +115,7 @@ final class AvailabilityRules {
     }
 
     private static void stopped(View view, Service service, Task task, boolean live) {
-        boolean moved = live && TaskReadiness.passes(task)
+        boolean moved = live && Rules.passesProbe(task)
                 && !StopAllowances.TERMS.get(view, service.getId()).getAllowedTaskIdsList().contains(task.getId())
                 && (isDrained(view, task) || Rebalance.moves(service, task))
                 && !Rules.isOnDownNode(task, view)

@@ -7,13 +7,14 @@ import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.internal.start.DelayedStarts;
 import io.osmia.scheduler.PlacementRules.Match;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
@@ -167,7 +168,7 @@ final class Rules {
     private void tell(Task former, Task task) {
         if (former.getStatus().getState() != task.getStatus().getState()
                 || former.getDesiredState() != task.getDesiredState()
-                || TaskReadiness.passes(former) != TaskReadiness.passes(task)) {
+                || passesProbe(former) != passesProbe(task)) {
             cluster.history().add("  %s", new Told(task));
         }
     }
@@ -384,7 +385,7 @@ final class Rules {
     private static boolean isReplaced(Task former, Task task, List<Task> tasks, View view) {
         return wanted(former)
                 && !wanted(task)
-                && TaskReadiness.passes(former)
+                && passesProbe(former)
                 && task.getStatus().getState() == TaskState.RUNNING
                 && isWell(view.get(Table.NODES, task.getNodeId())) && !DataScheduling.isEvicted(view, task)
                 && tasks.stream().anyMatch(other -> wanted(other)
@@ -396,5 +397,11 @@ final class Rules {
         return node != null
                 && node.getStatus().getState() == NodeStatus.State.READY
                 && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;
+    }
+
+    /** Reads the status itself, so that the invariants do not depend on the table that they check. */
+    static boolean passesProbe(Task task) {
+        return task.getStatus().getState() == TaskState.RUNNING
+                && (ProbeResults.isReady(task.getStatus()) || ProbeLabels.readiness(task.getSpec()).isEmpty());
     }
 }

@@ -6,7 +6,7 @@ import io.osmia.agent.internal.task.TaskMachine;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.model.DataClaims;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -180,7 +180,7 @@ final class SimulatedTask {
         workload = new Recovery.Running();
         MachineRules.started(cluster, machine, task);
         cluster.rules().data.started(cluster, machine, task);
-        if (TaskReadiness.isProbed(task)) {
+        if (ProbeLabels.readiness(task.getSpec()).isPresent()) {
             cluster.after(cluster.chance().millis(0, 10_000), () -> setReady(true));
         }
     }
@@ -203,7 +203,7 @@ final class SimulatedTask {
     }
 
     private TaskStatus withProbeResults(TaskStatus next) {
-        return next.getState() == TaskState.RUNNING && TaskReadiness.isProbed(task)
+        return next.getState() == TaskState.RUNNING && ProbeLabels.readiness(task.getSpec()).isPresent()
                 ? new ProbeResults(ready, roles).in(next.toBuilder().setErr(ready ? "" : "not ready").build())
                 : next;
     }

@@ -9,7 +9,6 @@ import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -102,7 +101,7 @@ final class StopRules {
     }
 
     private static boolean works(View view, Task task) {
-        return Rules.wanted(task) && TaskReadiness.passes(task) && stateOfNode(view, task) != NodeStatus.State.DOWN
+        return Rules.wanted(task) && Rules.passesProbe(task) && stateOfNode(view, task) != NodeStatus.State.DOWN
                 && StagingRules.role(view, task) == TaskRole.LIVE && !DataScheduling.isEvicted(view, task);
     }
 

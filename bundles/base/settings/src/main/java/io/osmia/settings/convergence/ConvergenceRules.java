@@ -93,7 +93,7 @@ public final class ConvergenceRules {
         // The tasks of a global service on an unavailable node are not updated, so nobody waits for them.
         List<Task> wanted =
                 select(tasks, task -> TaskFacts.isWanted(task) && (!global || available.contains(task.getNodeId())));
-        List<Task> waiting = select(wanted, task -> !runs(task) || !reasons.isUpToDate(task));
+        List<Task> waiting = select(wanted, task -> !ConditionRules.reported(task).isUp() || !reasons.isUpToDate(task));
         long desired = global ? desiredNodes(wanted) : service.getSpec().getReplicated().getReplicas();
         Set<String> succeeded = slots(select(tasks, task -> OneShots.hasSucceeded(task) && reasons.isUpToDate(task)
                 && task.getDesiredState() != TaskState.REMOVE));
@@ -190,10 +190,6 @@ public final class ConvergenceRules {
     /** In the global modes, the node takes the place of the slot. */
     private String slot(Task task) {
         return global ? task.getNodeId() : Long.toUnsignedString(task.getSlot());
-    }
-
-    private static boolean runs(Task task) {
-        return task.getDesiredState() == TaskState.RUNNING && ConditionRules.reported(task).isUp();
     }
 
     private static List<Task> select(List<Task> tasks, Predicate<Task> test) {

@@ -1,6 +1,5 @@
 package io.osmia.deployments.internal;
 
-import io.osmia.model.TaskFacts;
 import io.osmia.settings.ConditionRules;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.UpdateTimes;
@@ -14,7 +13,6 @@ import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
@@ -88,8 +86,12 @@ final class UpdateDeadlines {
 
     /** Empty unless the task is starting, or fails its readiness probe, in an update that has a deadline. */
     private Optional<Duration> limit(View view, Task task) {
-        if (task.getStatus().getStateValue() < TaskState.STARTING_VALUE || !TaskFacts.isAlive(task)
-                || ConditionRules.reported(task).isUp()
+        boolean isComingUp = switch (ConditionRules.reported(task)) {
+            case STARTING, UNREADY -> true;
+            case WAITING, READY, STANDBY, UNCONFIRMED, KEPT, KEPT_IDLE, LOST, EVICTED, WITHDRAWN, STOPPING, ENDED ->
+                false;
+        };
+        if (!isComingUp
                 || !(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service)
                 || !isUpdating(service)) {
             return Optional.empty();

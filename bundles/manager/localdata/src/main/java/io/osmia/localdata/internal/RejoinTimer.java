@@ -1,10 +1,10 @@
 package io.osmia.localdata.internal;
 
-import io.osmia.data.DataScheduling;
-import io.osmia.settings.ConditionRules;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.data.TaskConditions;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.TaskCondition.Availability;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class RejoinTimer {
             return Optional.empty();
         }
         Instant steady = known != null && known.taskId.equals(task.getId()) ? known.steady : now.plus(STEADY);
-        if (!TaskReadiness.isProbed(task) && now.isBefore(steady)) {
+        if (ProbeLabels.readiness(task.getSpec()).isEmpty() && now.isBefore(steady)) {
             running.put(slot, new Running(task.getId(), steady));
             return Optional.empty();
         }
@@ -46,8 +46,11 @@ final class RejoinTimer {
             return Optional.empty();
         }
         String home = slot.read(view).getNodeId();
-        return slot.tasks(view, task -> ConditionRules.reported(task).isUp()
-                && task.getNodeId().equals(home) && !DataScheduling.isEvicted(view, task)).stream().findFirst();
+        return slot
+                .tasks(view,
+                        task -> task.getNodeId().equals(home)
+                                && TaskConditions.of(view, task).availability() != Availability.UNAVAILABLE)
+                .stream().findFirst();
     }
 
     List<VolumeSlot> due(Instant now) {

@@ -2,7 +2,7 @@ package io.osmia.plans.internal;
 
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
@@ -119,7 +119,8 @@ final class HealthyNodes implements Reconciler {
         public void apply(Tx tx) {
             if (tx.get(Table.TASKS, taskId) instanceof Task task && isUp(tx, task.getNodeId())) {
                 next(task).ifPresent(state -> tx.update(Table.TASKS, task.toBuilder()
-                        .setStatus(new ProbeResults(TaskReadiness.isProbed(task), List.of()).in(task.getStatus())
+                        .setStatus(new ProbeResults(ProbeLabels.readiness(task.getSpec()).isPresent(), List.of())
+                                .in(task.getStatus())
                                 .toBuilder().setState(state).setTimestamp(tx.now())
                                 .setAppliedAt(tx.now()))
                         .build()));

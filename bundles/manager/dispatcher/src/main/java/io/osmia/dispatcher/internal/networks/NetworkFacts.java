@@ -1,7 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
-import io.osmia.data.PinnedTasks;
 import io.osmia.data.TaskConditions;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
@@ -11,10 +10,10 @@ import io.osmia.model.TaskRole;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.settings.PortRoles;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
@@ -23,7 +22,6 @@ import io.osmia.templates.TaskData;
 import io.osmia.templates.Template;
 import io.osmia.templates.TemplateException;
 import io.osmia.wire.HttpRoute;
-import io.osmia.wire.Interruptions;
 import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
@@ -236,6 +234,7 @@ public final class NetworkFacts {
             return Optional.empty();
         }
         Node node = view.get(Table.NODES, task.getNodeId());
+        boolean leaves = TaskConditions.of(view, task).yieldsName();
         DNSConfig dns = TaskNetworking.dns(task);
         return address(network, task.getNetworksList())
                 .map(address -> NetworkEndpoint.newBuilder()
@@ -246,9 +245,9 @@ public final class NetworkFacts {
                         .setAddress(address)
                         .setServing(serves(view, task))
                         .setFallback(isFallback(task))
-                        .addAllRoles(isDown(node) && leaves(view, task) ? List.of()
+                        .addAllRoles(isDown(node) && leaves ? List.of()
                                 : ProbeResults.of(task.getStatus()).roles())
-                        .setLeaving(leaves(view, task))
+                        .setLeaving(leaves)
                         .setName(task.getServiceId().isEmpty() ? task.getAnnotations().getName()
                                 : data(task, Node.getDefaultInstance()).task().name())
                         .setHostname(node == null ? "" : hostname(task, node))
@@ -298,14 +297,8 @@ public final class NetworkFacts {
 
     /** Under Compose a server can be reached before it is healthy, and may need a client to become so. */
     private static boolean isFallback(Task task) {
-        return task.getStatus().getState() == TaskState.STARTING && !TaskReadiness.isProbed(task)
+        return task.getStatus().getState() == TaskState.STARTING && ProbeLabels.readiness(task.getSpec()).isEmpty()
                 && task.getServiceAnnotations().containsLabels(ServiceSettings.COMPOSE.key());
-    }
-
-    static boolean leaves(View view, Task task) {
-        return task.getDesiredState().getNumber() > TaskState.COMPLETE_VALUE
-                || Interruptions.isWithdrawn(task.getStatus())
-                || (isDown(view.get(Table.NODES, task.getNodeId())) && !PinnedTasks.isKept(view, task));
     }
 
     private static String hostname(Task task, Node node) {

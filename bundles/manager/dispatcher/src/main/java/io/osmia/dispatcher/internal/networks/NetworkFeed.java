@@ -3,6 +3,7 @@ package io.osmia.dispatcher.internal.networks;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.grpc.Status;
 import io.osmia.data.PinnedTasks;
+import io.osmia.data.TaskConditions;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.dispatcher.internal.networks.NetworkFacts.Key;
 import io.osmia.settings.StagingLabels;
@@ -143,7 +144,7 @@ final class NetworkFeed implements Reactor {
         for (String id : List.copyOf(onDownNodes.keySet())) {
             if (!(view.get(Table.TASKS, id) instanceof Task task) || !PinnedTasks.isCandidate(view, task)) {
                 onDownNodes.remove(id);
-            } else if (NetworkFacts.leaves(view, task) != onDownNodes.getOrDefault(id, false)) {
+            } else if (TaskConditions.of(view, task).yieldsName() != onDownNodes.getOrDefault(id, false)) {
                 changed(task);
             }
         }
@@ -152,7 +153,7 @@ final class NetworkFeed implements Reactor {
 
     private void changed(Task task) {
         if (PinnedTasks.isCandidate(view, task)) {
-            onDownNodes.put(task.getId(), NetworkFacts.leaves(view, task));
+            onDownNodes.put(task.getId(), TaskConditions.of(view, task).yieldsName());
         }
         NetworkFacts.networks(task).forEach(network -> changed(new Key(network, Table.TASKS, task.getId())));
     }

@@ -9,6 +9,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -64,16 +65,14 @@ public final class StartOrder {
         ServiceSpec spec = dependency.getSpec();
         boolean ready = (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0)
                 || view.find(Table.TASKS, By.service(dependency.getId())).stream()
-                        .anyMatch(task -> TaskConditions.of(view, task).isUp() || hasDoneItsWork(spec.getTask(), task)
-                                || (startSuffices
-                                        && (TaskConditions.of(view, task).isWorking() || isStarting(view, task))));
+                        .anyMatch(task -> satisfies(TaskConditions.of(view, task), startSuffices)
+                                || hasDoneItsWork(spec.getTask(), task));
         return ready ? Optional.empty()
                 : Optional.of(ServiceSettings.READY.isSet(spec) ? "has no ready task" : "has no running task");
     }
 
-    private static boolean isStarting(View view, Task task) {
-        return task.getStatus().getState() == TaskState.STARTING && TaskStates.runnable(task)
-                && !TaskStates.onInvalidNode(view, task);
+    private static boolean satisfies(TaskCondition condition, boolean startSuffices) {
+        return startSuffices ? condition.isWorking() || condition == TaskCondition.STARTING : condition.isUp();
     }
 
     /** Whether the task has the spec, has ended well, and is not restarted. */

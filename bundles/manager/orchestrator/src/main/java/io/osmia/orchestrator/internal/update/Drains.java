@@ -152,7 +152,7 @@ public final class Drains {
 
     /** Replaces an outdated replacement, since updates skip its slot and the new spec may be the one that can run. */
     private Optional<Edit> renew(View view, Service service, Task next) {
-        return TaskStates.isStarting(next)
+        return !TaskStates.dead(next) && !ConditionRules.reported(next).isUp()
                 && check.dirty(view, versions.inPlaceOf(view, service, next), next)
                         ? Optional.of(
                                 TaskEdits.replace(List.of(next), replacement(view, service, next), StopCause.CANCELLED))

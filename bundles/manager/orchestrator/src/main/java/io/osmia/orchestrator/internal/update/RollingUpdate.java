@@ -9,10 +9,10 @@ import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.update.SlotSteps.Round;
 import io.osmia.settings.ConditionRules;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -237,8 +237,8 @@ final class RollingUpdate {
     /** New tasks may need a quorum to get ready. So they do not hold up the slots that were unready before the update (rule 3.19.4). */
     private boolean mayTakeSlot(View view) {
         return !waiting.isEmpty() && (belowParallelism(view) || (busy.values().stream()
-                .allMatch(work -> view.get(Table.TASKS, work.task()) instanceof Task task && SlotSteps.runs(task)
-                        && !TaskReadiness.passes(task))
+                .allMatch(work -> view.get(Table.TASKS, work.task()) instanceof Task task
+                        && ConditionRules.reported(task) == TaskCondition.UNREADY)
                 && waiting.firstIdle(view).isPresent()));
     }
 

@@ -88,7 +88,8 @@ final class SlotSteps {
                     : others(slot.tasks(), clean);
         }
         // With start-first one task runs on. That of an intermediate version would be a third task in the slot.
-        return slot.tasks().stream().filter(task -> startsFirst && runs(task)).max(TaskStates.BY_READINESS)
+        return slot.tasks().stream().filter(task -> startsFirst && ConditionRules.reported(task).isWorking())
+                .max(TaskStates.BY_READINESS)
                 .map(kept -> others(slot.tasks(), kept)).orElse(slot.tasks());
     }
 
@@ -144,7 +145,7 @@ final class SlotSteps {
         if (task != null && isCancelled(task) && Successors.isPredecessorRestarting(SlotTasks.tasks(view, key), task)) {
             return work; // otherwise the restarted task would be replaced at once, as one that does not run
         }
-        if (task != null && TaskStates.isStarting(task)) {
+        if (task != null && !TaskStates.dead(task) && !ConditionRules.reported(task).isUp()) {
             if (TaskStates.isBesidePredecessor(view, task)) {
                 takeOver(new Slot(key, SlotTasks.wanted(view, key)), task);
             } else if (canNoLongerStartFirst(task) && !holds.isMoving(view, service, key)) {
@@ -158,7 +159,7 @@ final class SlotSteps {
             return awaitSuccessor(key, work);
         }
         // a task that is being moved from its node already has a successor, which must not be stopped
-        if (task != null && runs(task) && TaskStates.runnable(task)) {
+        if (task != null && ConditionRules.reported(task).isUp()) {
             retireOthers(key, task);
         }
         return new SlotProgress(work.task(), now);
@@ -181,7 +182,8 @@ final class SlotSteps {
 
     /** If its data have begun to count meanwhile, the node holds a prepared task back until the old one stops (rule 4.9.6). */
     private boolean canNoLongerStartFirst(Task task) {
-        return TaskStates.desires(task, TaskState.RUNNING) && TaskStates.canTakeOver(task) && !runs(task)
+        return TaskStates.desires(task, TaskState.RUNNING) && TaskStates.canTakeOver(task)
+                && !ConditionRules.reported(task).isWorking()
                 && DataScheduling.writers(view, service.getSpec()).stopsFirst();
     }
 
@@ -232,10 +234,6 @@ final class SlotSteps {
     static boolean isCancelled(Task task) {
         return !Succession.predecessorId(task).isEmpty() && !TaskStates.runnable(task)
                 && !TaskStates.endedByItself(task);
-    }
-
-    static boolean runs(Task task) {
-        return task.getStatus().getState() == TaskState.RUNNING;
     }
 
     static List<Task> others(List<Task> tasks, Task task) {

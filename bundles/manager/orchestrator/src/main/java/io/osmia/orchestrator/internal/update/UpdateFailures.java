@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.orchestrator.TaskStates;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ConditionRules;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import java.time.Instant;
@@ -47,7 +47,7 @@ final class UpdateFailures {
         if (since == null) {
             return;
         }
-        if (TaskReadiness.passes(task) && since.equals(NOT_YET)) {
+        if (ConditionRules.reported(task).isUp() && since.equals(NOT_YET)) {
             watched.put(task.getId(), now);
         } else if (TaskStates.dead(task)) {
             watched.remove(task.getId());

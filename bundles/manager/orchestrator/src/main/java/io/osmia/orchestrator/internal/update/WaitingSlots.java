@@ -5,7 +5,6 @@ import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.settings.ConditionRules;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -32,7 +31,7 @@ final class WaitingSlots {
     /** Returns false if the slot waits already. */
     boolean add(Slot slot) {
         boolean added = all.add(slot.key());
-        if (added && slot.tasks().stream().noneMatch(TaskReadiness::passes)) {
+        if (added && slot.tasks().stream().noneMatch(task -> ConditionRules.reported(task).isUp())) {
             idle.add(slot.key());
         }
         return added;
