@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
 import io.osmia.data.DataScheduling;
-import io.osmia.data.PinnedTasks;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.RestartRules;
 import io.osmia.orchestrator.internal.task.Slot;
@@ -58,7 +57,7 @@ public final class ReplicatedDiff {
      */
     private TaskDiff shrink(int wanted) {
         List<Slot> order = DataScheduling.hasIdentities(view, service) ? live
-                : ScaleDown.order(live, task -> PinnedTasks.isKept(view, task));
+                : ScaleDown.order(view, live);
         clearDead();
         for (Slot slot : order.subList(wanted, order.size()).reversed()) {
             SlotTasks.tasks(view, slot.key()).forEach(this::remove);

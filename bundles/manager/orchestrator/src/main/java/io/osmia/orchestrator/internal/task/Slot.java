@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal.task;
 
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
 
 /** One replica of a service with its current tasks, ordered by id. It has several during a replacement (rule 3.1.1). */
@@ -9,10 +8,6 @@ public record Slot(SlotKey key, List<Task> tasks) {
 
     public Slot {
         tasks = List.copyOf(tasks);
-    }
-
-    public boolean running() {
-        return tasks.stream().anyMatch(t -> t.getStatus().getState() == TaskState.RUNNING);
     }
 
     /** The node of the only task; empty when there is none or no single task. */
