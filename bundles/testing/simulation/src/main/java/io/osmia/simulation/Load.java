@@ -1,7 +1,9 @@
 package io.osmia.simulation;
 
 import io.osmia.dispatcher.internal.usage.MachineLoads;
+import io.osmia.model.TaskFacts;
 import io.osmia.roles.ClusterUsage;
+import io.osmia.store.Table;
 import io.osmia.wire.osmia.MachineLoad;
 import io.osmia.wire.osmia.TaskUsage;
 import io.osmia.wire.osmia.UsageReport;
@@ -83,6 +85,8 @@ final class Load implements ClusterUsage {
     }
 
     private boolean getsTraffic(Task task) {
-        return StagingRules.role(cluster.view(), task).getsTraffic();
+        boolean isUnready = cluster.view().get(Table.TASKS, task.getId()) instanceof Task stored
+                && TaskFacts.isRunning(stored) && !Rules.passesProbe(stored);
+        return StagingRules.role(cluster.view(), task).getsTraffic() && !isUnready;
     }
 }

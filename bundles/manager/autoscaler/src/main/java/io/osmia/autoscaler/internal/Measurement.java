@@ -20,13 +20,15 @@ public record Measurement(Autoscale.Target target, String unit, Reading reading)
             return present;
         }
         long wanted = (long) Math.ceil(needed - EPSILON);
-        // Tasks above their target may be at their limit, so the true load may need the replicas that do not run yet.
+        // Tasks above their target may be at their limit, so the true load may need the replicas that are not up.
         boolean mayShrink = reading.isComplete() && average(probe) <= target.perTask();
-        return mayShrink ? wanted : Math.max(wanted, present);
+        // While all tasks fail their probe, no load reaches them.
+        boolean isOutage = probe.serving() == 0 && !probe.running().isEmpty();
+        return mayShrink && !isOutage ? wanted : Math.max(wanted, present);
     }
 
     private double average(Probe probe) {
-        return reading.load() / Math.max(1, probe.running().size());
+        return reading.load() / Math.max(1, probe.serving());
     }
 
     /** The average of a task and its target, such as {@code cpu 112 % of 70 %}, and the gap of the reading. */

@@ -1,5 +1,6 @@
 package io.osmia.autoscaler.internal;
 
+import io.osmia.data.TaskConditions;
 import io.osmia.model.GoDuration;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
@@ -42,7 +43,7 @@ final class ServiceScaler {
     private final Autoscale settings;
     private Instant due;
     private @Nullable Probe open;
-    private Set<String> lastRunning = Set.of();
+    private Set<String> lastServing = Set.of();
     private @Nullable Trend trend;
 
     /** Read by other threads. */
@@ -77,10 +78,11 @@ final class ServiceScaler {
                 .filter(task -> TaskRole.of(staged, task).getsTraffic())
                 .filter(task -> TaskFacts.isWanted(task) && !task.getNodeId().isEmpty())
                 .toList();
-        Set<String> running = tasks.stream().filter(TaskFacts::isRunning).map(Task::getId).collect(Collectors.toSet());
-        Probe probe = new Probe(service, settings, tasks, !running.equals(lastRunning));
+        Set<String> serving = tasks.stream().filter(task -> TaskConditions.of(view, task).isUp()).map(Task::getId)
+                .collect(Collectors.toSet());
+        Probe probe = new Probe(service, settings, tasks, serving.size(), !serving.equals(lastServing));
         open = probe;
-        lastRunning = running;
+        lastServing = serving;
         due = nextPeriod(now);
         return probe;
     }
