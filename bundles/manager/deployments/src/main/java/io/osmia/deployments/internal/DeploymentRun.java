@@ -174,7 +174,8 @@ final class DeploymentRun {
         deployment().setFailure(failure).clearReason().clearPromotable();
         Collection<ServiceWrite> undo = records.writes(parts.view(), DeploymentRecords.Queue.UNDO).values();
         boolean takesBack = !undo.isEmpty() && deployment().getChangesLeft() < deployment().getChangesCount();
-        if (takesBack || failure.getCause() == Cause.CRASHED) {
+        boolean failsObservation = deployment().getState() == State.OBSERVING && failure.getCause() != Cause.CANCELLED;
+        if (takesBack || failsObservation) {
             parts.write(tx -> new StackHistory(deployment().getAuthor(), deployment().getId()).markFailed(tx,
                     deployment().getStack()));
         }

@@ -1,14 +1,17 @@
 package io.osmia.deployments.internal;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.data.TaskConditions;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.model.TaskFacts;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.queries.ServiceView;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.UpdateTimes;
 import io.osmia.settings.convergence.UpdateVerdict;
 import io.osmia.settings.convergence.WaitingTasks;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.Times;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.Deployment;
@@ -36,6 +39,9 @@ final class ServiceJudge {
 
     /** Timers rest under a leader of an older release. A version that has run for days then must not be taken back for one crash. */
     private static final Duration LONGEST_PAUSE = Duration.ofHours(6);
+
+    /** How long tasks may fail their readiness probe during the observation. */
+    private static final Duration LONGEST_UNREADY = Duration.ofMinutes(2);
 
     private final StoredDeployment stored;
     private final ServiceProgress.Builder progress;
@@ -65,7 +71,7 @@ final class ServiceJudge {
         }
         List<Task> crashed = crashed(ended);
         if (stored.getDeployment().getState() == Deployment.State.OBSERVING) {
-            return observe(crashed, Times.of(now));
+            return observe(crashed, passed, Times.of(now));
         }
         if (!crashed.isEmpty()) {
             progress.clearReady(); // other services are still starting, and it may need them
@@ -75,7 +81,7 @@ final class ServiceJudge {
         }
         return switch (UpdateVerdict.of(state, unchanged(passed), stableFor(), true)) {
             case READY -> {
-                progress.setReady(now);
+                progress.setReady(now).clearWaited();
                 yield Finding.DONE;
             }
             case PROMOTABLE -> {
@@ -107,20 +113,37 @@ final class ServiceJudge {
         return Duration.ofMillis(progress.getUnchanged());
     }
 
-    private Finding observe(List<Task> crashed, Instant now) {
+    private Finding observe(List<Task> crashed, long passed, Instant now) {
         boolean outdated =
                 Times.of(stored.getDeployment().getReady()).plus(times.observation()).plus(LONGEST_PAUSE).isBefore(now);
-        if (outdated || stored.getElapsed() >= times.observation().toMillis()) {
+        boolean wasUnready = progress.getWaited() > 0;
+        if (outdated || (stored.getElapsed() >= times.observation().toMillis() && !wasUnready)) {
             return Finding.DONE;
         }
-        float slots = crashed.stream().map(task -> TaskFacts.name(task, service)).distinct().count();
-        if (slots / Math.max(1, state.getDesired()) <= service.getSpec().getUpdate().getMaxFailureRatio()
-                || crashed.isEmpty()) {
-            return Finding.BUSY;
+        if (areTooMany(crashed)) {
+            return failedTask(Cause.CRASHED, crashed.getFirst(), "has ended");
         }
-        Task task = crashed.getFirst();
-        return new Finding.Failed(Cause.CRASHED, progress.getName(), task.getId(),
-                "task " + TaskFacts.name(task, service) + " has ended during the observation"
+        List<Task> unready = turnedUnready();
+        progress.setWaited(areTooMany(unready) ? progress.getWaited() + passed : 0);
+        return progress.getWaited() < LONGEST_UNREADY.toMillis() ? Finding.BUSY
+                : failedTask(Cause.NOT_READY, unready.getFirst(), "was unready for " + Lines.of(LONGEST_UNREADY));
+    }
+
+    /** Tasks that scaling has added since the service was ready may still be warming up. */
+    private List<Task> turnedUnready() {
+        return tasks.counted().stream().filter(task -> TaskConditions.of(tasks.view(), task) == TaskCondition.UNREADY
+                && !TaskStates.created(task).isAfter(Times.of(progress.getReady()))).toList();
+    }
+
+    private boolean areTooMany(List<Task> failed) {
+        float slots = failed.stream().map(task -> TaskFacts.name(task, service)).distinct().count();
+        return !failed.isEmpty()
+                && slots / Math.max(1, state.getDesired()) > service.getSpec().getUpdate().getMaxFailureRatio();
+    }
+
+    private Finding failedTask(Cause cause, Task task, String what) {
+        return new Finding.Failed(cause, progress.getName(), task.getId(),
+                "task " + TaskFacts.name(task, service) + " " + what + " during the observation"
                         + suffix(task.getStatus().getErr()));
     }
 
