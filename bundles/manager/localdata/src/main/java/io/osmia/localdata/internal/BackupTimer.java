@@ -1,11 +1,13 @@
 package io.osmia.localdata.internal;
 
+import io.osmia.data.TaskConditions;
 import io.osmia.model.TaskFacts;
 import io.osmia.roles.Clock;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.BackupOrigin;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.TaskCondition.Availability;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation.Step;
@@ -121,18 +123,20 @@ final class BackupTimer {
     }
 
     private void backUpAndAwaitTask(VolumeSlot slot, Runnable duringCommand) {
-        boolean wasUp = !lacksRunningTask(slot);
+        boolean wasUp = !isUnavailable(slot);
         backUp.accept(slot, duringCommand);
         Instant limit = clock.now().plus(RESTART);
-        while (wasUp && lacksRunningTask(slot) && clock.now().isBefore(limit)
+        while (wasUp && isUnavailable(slot) && clock.now().isBefore(limit)
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(TICK.toNanos());
         }
     }
 
-    private boolean lacksRunningTask(VolumeSlot slot) {
-        List<Task> wanted = slot.tasks(views.get(), TaskFacts::isWanted);
-        return !wanted.isEmpty() && wanted.stream().noneMatch(TaskFacts::isRunning);
+    private boolean isUnavailable(VolumeSlot slot) {
+        View view = views.get();
+        List<Task> wanted = slot.tasks(view, TaskFacts::isWanted);
+        return !wanted.isEmpty() && wanted.stream()
+                .allMatch(task -> TaskConditions.of(view, task).availability() == Availability.UNAVAILABLE);
     }
 
     /** Starts a backup. The latch opens when the next one may begin. */

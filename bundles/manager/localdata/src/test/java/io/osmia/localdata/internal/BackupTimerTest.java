@@ -26,6 +26,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class BackupTimerTest {
 
@@ -34,12 +36,16 @@ class BackupTimerTest {
     private final LocalStore store = new LocalStore(() -> CREATED);
     private final List<String> events = new ArrayList<>();
 
-    @Test
-    void theNextReplicaIsSavedOnlyWhenTheFormerOneRunsAgain() {
+    @ParameterizedTest
+    @EnumSource(names = {"STARTING", "RUNNING"})
+    void theNextReplicaIsSavedOnlyWhenTheFormerOneIsReadyAgain(TaskState unready) {
         List<VolumeSlot> slots = createService("db");
         View running = store.view();
-        slots.forEach(slot -> store.update(1, tx -> tx.update(Table.TASKS, slot.sample(tx).toBuilder()
-                .setStatus(TaskStatus.newBuilder().setState(TaskState.STARTING)).build())));
+        for (VolumeSlot slot : slots) {
+            Task.Builder task = slot.sample(running).toBuilder().setStatus(TaskStatus.newBuilder().setState(unready));
+            task.getSpecBuilder().getContainerBuilder().putLabels("osmia.ready", "tcp://:80");
+            store.update(1, tx -> tx.update(Table.TASKS, task.build()));
+        }
 
         // After a backup, the task is seen starting once.
         new BackupTimer(() -> CREATED.plus(Duration.ofDays(1)), Runnable::run, () -> {
