@@ -14,14 +14,14 @@ public enum StopCause {
     ROLLBACK("a rollback", Limit.MAXIMUM, Waiver.ALLOWED_TASKS),
     REBALANCE("a rebalance", Limit.MAXIMUM, Waiver.ALLOWED_TASKS),
     DRAIN("the drain of its node", Limit.MAXIMUM, Waiver.ALLOWED_TASKS),
-    DRAIN_WITHOUT_ROOM("the drain of its node, before its replacement had a node", Limit.BOTH, Waiver.ALLOWED_TASKS),
+    DRAIN_WITHOUT_ROOM("the drain of its node, before its replacement had a node", Limit.STRICT, Waiver.ALLOWED_TASKS),
     SLOT_COMMAND("a restart or stop of its slot", Limit.MAXIMUM, Waiver.FLAG),
     VOLUME_MOVE("a move of its volumes", Limit.MAXIMUM, Waiver.FLAG),
     BACKUP("a backup", Limit.MAXIMUM, Waiver.FLAG),
     UNATTENDED_BACKUP("a scheduled or automatic backup", Limit.BOTH_FOR_ONE_SLOT, Waiver.NONE),
     PREEMPTION("a task with a higher priority", Limit.BOTH, Waiver.NONE),
     REMOVAL("scaling down, or a removal"),
-    CANCELLED("an update or a drain that no longer needs it"),
+    CANCELLED("a change that has made it needless"),
     DISCARDED("the end of its set in a canary or blue-green update"),
     RUN_ENDED("the end of its job's run"),
     DATA_REPLACED("a restore or release, or another change of its volumes"),
@@ -39,7 +39,9 @@ public enum StopCause {
         /** Also {@code osmia.min-running}. One replica may always go, or a service with 100% would never be saved or updated. */
         BOTH,
         /** As {@link #BOTH}, but without the minimum for several slots: replicas on one volume can only stop together. */
-        BOTH_FOR_ONE_SLOT
+        BOTH_FOR_ONE_SLOT,
+        /** Both labels without an exception, and the minimum that start-first implies. The replica might stay away for long (rule 3.14). */
+        STRICT
     }
 
     /** How a user can override the gate. */

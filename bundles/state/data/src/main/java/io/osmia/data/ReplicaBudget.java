@@ -13,6 +13,7 @@ import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,28 +34,37 @@ final class ReplicaBudget {
 
     private final View view;
     private final Service service;
-    private final long wantedReplicas;
+    private final Limit limit;
+    private final List<Task> stopping;
 
-    /** The wanted tasks by slot, without the second set of a staged update, which a rollback may discard at any time. */
+    /** The set that is counted. A rollback may discard the second set of a staged update at any time, so only a drain spares that one. */
+    private final TaskRole set;
+    private final ServiceSpec specOfSet;
+
+    /** The wanted tasks of the set by slot. */
     private final SortedMap<Long, List<Task>> slots = new TreeMap<>();
 
-    ReplicaBudget(View view, Service service) {
+    /** @param stopping tasks of the service; not empty */
+    ReplicaBudget(View view, Service service, Limit limit, List<Task> stopping) {
         this.view = view;
         this.service = service;
+        this.limit = limit;
+        this.stopping = stopping;
         StagedUpdate staged = RecordKind.STAGED_UPDATE.get(view, service.getId());
+        this.set = limit == Limit.STRICT ? TaskRole.of(staged, stopping.getLast()) : TaskRole.LIVE;
         boolean unpromoted =
                 staged.getPhase() == StagedUpdate.Phase.CANARY || staged.getPhase() == StagedUpdate.Phase.PREVIEW;
-        this.wantedReplicas =
-                (unpromoted ? service.getPreviousSpec() : service.getSpec()).getReplicated().getReplicas();
+        boolean isOldSet = set == (unpromoted ? TaskRole.LIVE : TaskRole.STANDBY);
+        this.specOfSet = isOldSet ? service.getPreviousSpec() : service.getSpec();
         for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
-            if (TaskFacts.isWanted(task) && TaskRole.of(staged, task) == TaskRole.LIVE) {
+            if (TaskFacts.isWanted(task) && TaskRole.of(staged, task) == set) {
                 slots.computeIfAbsent(task.getSlot(), _ -> new ArrayList<>()).add(task);
             }
         }
     }
 
-    /** Why too few slots would be ready without these tasks of the service. */
-    Optional<String> shortfall(Limit limit, List<Task> stopping) {
+    /** Why too few slots would be ready without the stopping tasks. */
+    Optional<String> shortfall() {
         Set<String> ids = new TreeSet<>(stopping.stream().map(Task::getId).toList());
         long remaining = 0;
         long stopped = 0;
@@ -71,7 +81,7 @@ final class ReplicaBudget {
                 missing.add(slot.getKey());
             }
         }
-        long required = required(limit, stopping);
+        long required = required();
         if (stopped == 0 || remaining >= required) {
             return Optional.empty();
         }
@@ -85,10 +95,10 @@ final class ReplicaBudget {
 
     /** Surplus slots count until they are removed: they may be the ones that are ready. */
     private long replicas() {
-        return Math.max(wantedReplicas, slots.size());
+        return Math.max(specOfSet.getReplicated().getReplicas(), slots.size());
     }
 
-    private long required(Limit limit, List<Task> stopping) {
+    private long required() {
         long replicas = replicas();
         long byMaximum = ServiceSettings.MAX_UNAVAILABLE.find(service.getSpec())
                 .map(most -> replicas - most.of(replicas)).orElse(0L);
@@ -100,6 +110,8 @@ final class ReplicaBudget {
             case MAXIMUM -> byMaximum;
             case BOTH -> byBoth;
             case BOTH_FOR_ONE_SLOT -> stopping.stream().map(Task::getSlot).distinct().count() == 1 ? byBoth : byMaximum;
+            case STRICT -> Math.max(set == TaskRole.LIVE ? byBoth : 0,
+                    DataScheduling.writers(view, specOfSet).minRunning().orElse(0));
         };
     }
 

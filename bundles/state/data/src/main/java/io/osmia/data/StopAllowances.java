@@ -39,7 +39,7 @@ public final class StopAllowances {
     }
 
     /** Whether a user has allowed each ready one of the tasks to stop. */
-    public static boolean cover(View view, Collection<Task> tasks) {
+    static boolean cover(View view, Collection<Task> tasks) {
         return tasks.stream().filter(task -> ConditionRules.reported(task).isUp())
                 .allMatch(task -> TERMS.get(view, task.getServiceId()).getAllowedTaskIdsList().contains(task.getId()));
     }

@@ -67,7 +67,7 @@ public final class StopGate {
         return view.get(Table.SERVICES, tasks.getFirst().getServiceId()) instanceof Service service
                 && limits(service.getSpec(), limit)
                 && tasks.stream().anyMatch(task -> ConditionRules.reported(task).isUp())
-                        ? new ReplicaBudget(view, service).shortfall(limit, tasks)
+                        ? new ReplicaBudget(view, service, limit, tasks).shortfall()
                         : Optional.empty();
     }
 
@@ -75,6 +75,7 @@ public final class StopGate {
     public static boolean limits(ServiceSpec spec, Limit limit) {
         return switch (limit) {
             case NONE -> false;
+            case STRICT -> true;
             case MAXIMUM -> ServiceSettings.MAX_UNAVAILABLE.find(spec).isPresent();
             case BOTH, BOTH_FOR_ONE_SLOT ->
                 limits(spec, Limit.MAXIMUM) || ServiceSettings.MIN_RUNNING.find(spec).isPresent();

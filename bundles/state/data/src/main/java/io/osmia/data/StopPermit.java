@@ -3,6 +3,7 @@ package io.osmia.data;
 import io.osmia.model.Displacement;
 import io.osmia.model.Rejections;
 import io.osmia.model.StopCause;
+import io.osmia.model.TaskFacts;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.swarmkit.Task;
@@ -51,6 +52,11 @@ public final class StopPermit {
         DataSlots.change(tx, serviceId, slot,
                 stored -> stored.addAllEvictedTaskIds(tasks.stream().map(Task::getId).toList())
                         .addAllLostTaskIds(tasks.stream().filter(isGivenUp).map(Task::getId).toList()));
+        for (Task task : tasks) {
+            if (tx.get(Table.TASKS, task.getId()) instanceof Task stored && lacksCause(stored)) {
+                write(stored, stored);
+            }
+        }
     }
 
     /** @param message one of the constants of {@link Rejections} */
@@ -64,6 +70,11 @@ public final class StopPermit {
     }
 
     private void write(Task before, Task stopped) {
-        tx.update(Table.TASKS, stopped);
+        tx.update(Table.TASKS, lacksCause(before) ? cause.notedIn(stopped) : stopped);
+    }
+
+    /** The first cause stays: the orchestrator's stop of an evicted or failed task only follows from it. */
+    private static boolean lacksCause(Task task) {
+        return TaskFacts.isAlive(task) && StopCause.of(task).isEmpty();
     }
 }

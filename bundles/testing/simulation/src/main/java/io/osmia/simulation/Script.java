@@ -7,6 +7,7 @@ import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.localdata.internal.SlotGaps;
 import io.osmia.model.DataClaims;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.settings.ServiceSettings;
@@ -96,6 +97,7 @@ public final class Script {
      * show problems                    after the command alerts: the problems with their failed tasks and effects
      * show traffic                     the tasks that the leader lets nodes connect to
      * show preemptions                 the tasks that have given way since the last such command
+     * show stops                       the causes of the stored tasks that were stopped or have ended
      * show history                     the revisions of all services
      * show                             all tasks that are wanted; show all: the ended ones too; show nodes: nodes and their load
      * </pre>
@@ -261,6 +263,9 @@ public final class Script {
             case "show traffic" -> cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> NetworkFacts.serves(cluster.view(), task)).map(this::line).sorted().toList();
             case "show preemptions" -> cluster.rules().priorities.takePreemptions();
+            case "show stops" -> cluster.view().find(Table.TASKS, By.ALL).stream()
+                    .flatMap(task -> StopCause.of(task).map(cause -> Rules.slot(task) + ": " + cause.text()).stream())
+                    .toList();
             case "show nodes" -> nodes();
             case "show scaling" -> scaling();
             case "show alerts" -> Objects.requireNonNull(problems, "no command 'alerts'").takeAlerts();

@@ -90,11 +90,13 @@ public final class Evictions {
         boolean replaced = wanted.stream().anyMatch(other -> TaskFacts.isRunning(other)
                 && (StopCause.PREEMPTION.explains(old) || !other.getNodeId().equals(old.getNodeId()))
                 && !DataScheduling.isEvicted(view, other));
+        // An evicted task has passed the gate, and keeps that cause. Only one with a stale claim has none yet.
+        StopCause cause = StopCause.of(old).isPresent() ? StopCause.CANCELLED : StopCause.DATA_REPLACED;
         if (Jobs.is(service) || replaced || !wanted.getFirst().getId().equals(old.getId())) {
-            return TaskEdits.shutDown(old.getId(), StopCause.DATA_REPLACED);
+            return TaskEdits.shutDown(old.getId(), cause);
         }
         Task replacement = tasks.make(view, versions.inPlaceOf(view, service, old), key, TaskState.READY);
         starts.add(replacement, SlotTasks.alive(view, key), Duration.ZERO, now);
-        return TaskEdits.replace(wanted, replacement, StopCause.DATA_REPLACED);
+        return TaskEdits.replace(wanted, replacement, cause);
     }
 }

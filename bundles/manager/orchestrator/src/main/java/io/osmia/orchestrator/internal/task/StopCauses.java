@@ -14,7 +14,7 @@ public final class StopCauses {
     /** For a task that has ended, or may not stay on its node. */
     public static StopCause ofLoss(View view, Task task) {
         if (TaskStates.dead(task)) {
-            return StopCause.of(task).orElse(StopCause.INTERRUPTION);
+            return StopCause.CANCELLED; // it has a cause already, so only the successors that stop with it get this one
         }
         if (!(view.get(Table.NODES, task.getNodeId()) instanceof Node node) || TaskStates.down(node)) {
             return StopCause.NODE_LOST;

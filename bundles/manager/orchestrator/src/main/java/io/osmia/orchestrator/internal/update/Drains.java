@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.data.DataScheduling;
-import io.osmia.data.StopAllowances;
 import io.osmia.data.TaskConditions;
 import io.osmia.model.StopCause;
 import io.osmia.orchestrator.TaskStates;
@@ -23,7 +22,6 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -95,12 +93,8 @@ public final class Drains {
     private List<Edit> move(View view, Service service) {
         List<Edit> edits = new ArrayList<>();
         List<Task> waiting = new ArrayList<>();
-        Collection<List<Task>> slots = SlotTasks.of(view, service).values();
-        long spare =
-                slots.stream().filter(slot -> slot.stream().anyMatch(t -> TaskConditions.of(view, t).isUp())).count()
-                        - DataScheduling.writers(view, service.getSpec()).minRunning().orElse(0);
         long moving = 0;
-        for (List<Task> slot : slots) {
+        for (List<Task> slot : SlotTasks.of(view, service).values()) {
             List<Task> leaving = slot.stream()
                     .filter(task -> leaves(view, service, task))
                     .sorted(TaskStates.BY_CREATION)
@@ -120,13 +114,9 @@ public final class Drains {
                 }
                 continue;
             }
-            boolean isSpare = hasNoNode(next) && (!ConditionRules.reported(old).isUp() || spare-- > 0
-                    || StopAllowances.cover(view, List.of(old)));
-            boolean isReplaced =
-                    TaskConditions.of(view, next).isWorking() && TaskStates.BY_UP.compare(next, old) >= 0;
-            // As for an unattended stop, the gate judges the minimum when a slot loses its only ready task.
-            StopCause cause = isSpare ? StopCause.DRAIN_WITHOUT_ROOM : StopCause.DRAIN;
-            if (!(isReplaced || isSpare) || !stops.retire(view, cause, List.of(old), next, edits)) {
+            Optional<StopCause> cause = causeToStop(view, old, next);
+            boolean isRetired = cause.isPresent() && stops.retire(view, cause.get(), List.of(old), next, edits);
+            if (!isRetired) {
                 moving++;
                 renew(view, service, next).ifPresent(edits::add);
             }
@@ -138,8 +128,13 @@ public final class Drains {
         return edits;
     }
 
-    private static boolean hasNoNode(Task task) {
-        return task.getStatus().getState() == TaskState.PENDING && !task.getStatus().getErr().isEmpty();
+    /** Empty while the old task waits for its replacement. */
+    private static Optional<StopCause> causeToStop(View view, Task old, Task next) {
+        if (TaskConditions.of(view, next).isWorking() && TaskStates.BY_UP.compare(next, old) >= 0) {
+            return Optional.of(StopCause.DRAIN);
+        }
+        boolean hasNoNode = next.getStatus().getState() == TaskState.PENDING && !next.getStatus().getErr().isEmpty();
+        return hasNoNode ? Optional.of(StopCause.DRAIN_WITHOUT_ROOM) : Optional.empty();
     }
 
     /** Whether a replacement has failed and the restart policy allows no further attempt with that spec. */
