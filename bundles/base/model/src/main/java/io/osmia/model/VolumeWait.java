@@ -5,7 +5,7 @@ import io.osmia.wire.UndeclaredField;
 import io.osmia.wire.swarmkit.TaskStatus;
 
 /**
- * The scheduler's mark on a pending task that would get a node if other tasks gave up their cluster volumes (rule 3.6.8).
+ * Marks a task that waits until others give up a volume: a pending one for a cluster volume (rule 3.6.8), a starting one for local data (rule 4.9.7).
  */
 public final class VolumeWait {
 

@@ -98,6 +98,11 @@ public final class KnownTexts {
         return status.getMessage().equals("silent together with many other nodes");
     }
 
+    /** Agents up to release 1.2.0 do not write {@link UndeclaredField#VOLUME_WAIT}. */
+    public static boolean awaitsOtherWriter(TaskStatus status) {
+        return status.getErr().contains("if several writers are fine, set the label osmia.volumes.writers=several");
+    }
+
     static UpdateCode update(String message) {
         return switch (message) {
             case "rebalance in progress" -> UpdateCode.REBALANCING;
@@ -105,6 +110,7 @@ public final class KnownTexts {
             case String _ when message.startsWith("waiting for promotion") -> UpdateCode.PROMOTABLE;
             case String _ when message.startsWith("waiting for service") -> UpdateCode.AWAITING_DEPENDENCY;
             case String _ when message.startsWith("rebalance stopped") -> UpdateCode.REBALANCE_STOPPED;
+            case String _ when message.contains(" was not ready within ") -> UpdateCode.DEADLINE_PASSED;
             default -> UpdateCode.PLAIN_UPDATE;
         };
     }

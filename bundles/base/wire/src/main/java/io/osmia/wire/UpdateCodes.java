@@ -28,8 +28,14 @@ public final class UpdateCodes {
 
     public static UpdateCode of(UpdateStatus status) {
         UpdateCode code = stored(status);
-        return code == UpdateCode.REBALANCE_STOPPED || status.getState() == UpdateState.UPDATING ? code
+        boolean explainsEnd = code == UpdateCode.REBALANCE_STOPPED || code == UpdateCode.DEADLINE_PASSED;
+        return explainsEnd || status.getState() == UpdateState.UPDATING ? code
                 : UpdateCode.PLAIN_UPDATE;
+    }
+
+    /** Whether the update has failed with this task. SwarmKit has no field for that: the id stands anywhere in the message. */
+    public static boolean blames(UpdateStatus status, String taskId) {
+        return status.getMessage().contains(taskId);
     }
 
     private static UpdateCode stored(UpdateStatus status) {

@@ -2,12 +2,14 @@ package io.osmia.data;
 
 import io.osmia.model.DataClaims;
 import io.osmia.model.Displacement;
+import io.osmia.model.VolumeWait;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.KnownTexts;
 import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
@@ -70,8 +72,9 @@ public final class DataScheduling {
         DataClaim claim = DataClaims.of(task);
         if (claim.getExclusive()) {
             DataUse use = DataUse.of(view, task);
+            boolean awaitsWriter = VolumeWait.is(task.getStatus()) || KnownTexts.awaitsOtherWriter(task.getStatus());
             // The claims of releases up to 1.1.0 share nothing.
-            return !use.isExclusive() || (task.getStatus().getErr().contains(VolumeWriters.REMEDY)
+            return !use.isExclusive() || (awaitsWriter
                     && !claim.getSharedList().containsAll(use.sharedWithContainers(view)));
         }
         boolean superseded = claim.getCopiesList().stream().map(Copy::new).anyMatch(

@@ -17,7 +17,7 @@ import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.TaskFacts;
-import io.osmia.settings.VolumeWriters;
+import io.osmia.model.VolumeWait;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
@@ -281,7 +281,9 @@ class LocalDataTest {
         settle();
         Task running = cluster.view().find(Table.TASKS, By.service("player")).getFirst();
         Task waiting = running.toBuilder()
-                .setStatus(TaskStatus.newBuilder().setState(TaskState.STARTING).setErr(VolumeWriters.REMEDY)).build();
+                .setStatus(
+                        VolumeWait.set(TaskStatus.newBuilder().setState(TaskState.STARTING).build(), "any words", true))
+                .build();
         DataClaim earlier = DataClaims.of(running).toBuilder().clearShared().build();
 
         assertThat(List.of(DataClaims.with(waiting, earlier), DataClaims.with(running, earlier), waiting))

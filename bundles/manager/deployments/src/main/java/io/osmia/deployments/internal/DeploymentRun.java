@@ -11,6 +11,7 @@ import io.osmia.wire.osmia.DeploymentFailure.Cause;
 import io.osmia.wire.osmia.ServiceProgress;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.StoredDeployment;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import java.time.Duration;
@@ -211,7 +212,8 @@ final class DeploymentRun {
                         && service.hasPreviousSpec()
                         && !Revision.sameTasks(service.getSpec(), service.getPreviousSpec())
                         && !service.getUpdateStatus().getState().name().startsWith("ROLLBACK_"))
-                .ifPresent(service -> parts.write(parts.tasks(view, service).failUpdate(failure.getReason())::apply));
+                .ifPresent(service -> parts.write(
+                        parts.tasks(view, service).failUpdate(UpdateCode.PLAIN_UPDATE, failure.getReason())::apply));
     }
 
     private void end(State state, String reason) {

@@ -216,14 +216,16 @@ final class ServiceJudge {
     }
 
     private Finding failedUpdate(String why) {
-        String message = service.getUpdateStatus().getMessage();
-        Optional<Task> named = tasks.counted().stream().filter(task -> message.contains(task.getId())).findFirst();
-        String error = named.map(task -> task.getStatus().getErr()).filter(text -> !text.isEmpty()).orElse(message);
-        return UpdateDeadlines.reason(service)
-                .map(late -> new Finding.Failed(Cause.NOT_READY, progress.getName(), named.map(Task::getId).orElse(""),
-                        late))
-                .orElseGet(() -> new Finding.Failed(Cause.UPDATE_FAILED, progress.getName(),
-                        named.map(Task::getId).orElse(""), why + suffix(error)));
+        UpdateStatus status = service.getUpdateStatus();
+        Optional<Task> blamed =
+                tasks.counted().stream().filter(task -> UpdateCodes.blames(status, task.getId())).findFirst();
+        String taskId = blamed.map(Task::getId).orElse("");
+        if (UpdateCodes.of(status) == UpdateCode.DEADLINE_PASSED) {
+            return new Finding.Failed(Cause.NOT_READY, progress.getName(), taskId, status.getMessage());
+        }
+        String error = blamed.map(task -> task.getStatus().getErr()).filter(text -> !text.isEmpty())
+                .orElse(status.getMessage());
+        return new Finding.Failed(Cause.UPDATE_FAILED, progress.getName(), taskId, why + suffix(error));
     }
 
     private Finding failed(Cause cause, String why) {

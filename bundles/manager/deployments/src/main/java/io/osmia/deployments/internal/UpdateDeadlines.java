@@ -8,6 +8,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.DeadlineQueue;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
@@ -20,8 +21,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,19 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class UpdateDeadlines {
 
-    private static final Pattern REASON = Pattern.compile("task \\S+ was not ready within \\S+$");
-
     private final DeploymentParts parts;
     /** By the id of a starting task. */
     private final DeadlineQueue deadlines = new DeadlineQueue();
 
     UpdateDeadlines(DeploymentParts parts) {
         this.parts = parts;
-    }
-
-    /** The reason in the status of an update that has failed this way. */
-    static Optional<String> reason(Service service) {
-        return REASON.matcher(service.getUpdateStatus().getMessage()).results().map(MatchResult::group).findFirst();
     }
 
     void start(View view, Instant now) {
@@ -72,7 +64,8 @@ final class UpdateDeadlines {
                 if (view.get(Table.NODES, task.getNodeId()) instanceof Node node
                         && node.getStatus().getState() == NodeStatus.State.READY) {
                     parts.write(parts.tasks(view, service)
-                            .failUpdate("task " + id + " was not ready within " + Lines.of(limit))::apply);
+                            .failUpdate(UpdateCode.DEADLINE_PASSED,
+                                    "task " + id + " was not ready within " + Lines.of(limit))::apply);
                 } else {
                     deadlines.set(id, now.plus(Duration.ofMinutes(1)));
                 }

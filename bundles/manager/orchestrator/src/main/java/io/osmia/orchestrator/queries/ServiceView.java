@@ -19,6 +19,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.StagedUpdate;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -69,7 +70,7 @@ public record ServiceView(View view, Service service, PlacementRules placement) 
     }
 
     /** The edit that pauses the update or rolls it back, as its failure action says. */
-    public Edit failUpdate(String reason) {
-        return UpdateReport.abandoned(service, UpdateRules.of(service), ": " + reason);
+    public Edit failUpdate(UpdateCode code, String reason) {
+        return UpdateReport.abandoned(service, UpdateRules.of(service), code, ": " + reason);
     }
 }

@@ -49,25 +49,26 @@ public final class UpdateReport {
 
     /** Pauses or rolls back a failed update. A failed rollback is paused, never rolled back itself. */
     public static Edit failed(Service service, UpdateRules rules, String task) {
-        return abandoned(service, rules, " due to failure or early termination of task " + task);
+        return abandoned(service, rules, UpdateCode.PLAIN_UPDATE,
+                " due to failure or early termination of task " + task);
     }
 
     /** @param reason follows words such as "update paused" */
-    public static Edit abandoned(Service service, UpdateRules rules, String reason) {
+    public static Edit abandoned(Service service, UpdateRules rules, UpdateCode code, String reason) {
         if (Rebalance.isUnderWay(service)) {
             // The spec is not at fault, and a paused update would give new slots the previous spec (rule 3.17.3).
-            return progress(service, UpdateCodes.set(UpdateStatus.newBuilder().setState(UpdateState.COMPLETED),
+            return progress(service, status(UpdateState.COMPLETED,
                     UpdateCode.REBALANCE_STOPPED, "rebalance stopped" + reason));
         }
         boolean rollBack = rules.action() == UpdateConfig.FailureAction.ROLLBACK;
         if (rollBack && !rules.rollback() && service.hasPreviousSpec()) {
-            UpdateStatus status = status(UpdateState.ROLLBACK_STARTED, "update rolled back" + reason)
+            UpdateStatus status = status(UpdateState.ROLLBACK_STARTED, code, "update rolled back" + reason)
                     .build();
             return UpdateEdits.rollBack(service.getId(), service.getSpec(), status);
         }
         UpdateState state = rules.rollback() ? UpdateState.ROLLBACK_PAUSED : UpdateState.PAUSED;
         return progress(service,
-                status(state, (rollBack && rules.rollback() ? "rollback paused" : "update paused") + reason));
+                status(state, code, (rollBack && rules.rollback() ? "rollback paused" : "update paused") + reason));
     }
 
     /** The status with {@code now} as its start or completion time, depending on its state. */
@@ -81,6 +82,10 @@ public final class UpdateReport {
 
     private static UpdateStatus.Builder status(UpdateState state, String message) {
         return UpdateStatus.newBuilder().setState(state).setMessage(message);
+    }
+
+    private static UpdateStatus.Builder status(UpdateState state, UpdateCode code, String message) {
+        return UpdateCodes.set(UpdateStatus.newBuilder().setState(state), code, message);
     }
 
     private static Edit progress(Service service, UpdateStatus.Builder status) {

@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.task;
 
+import io.osmia.model.VolumeWait;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Unobserved;
@@ -30,6 +31,9 @@ final class ProblemReporter {
     /** Why no executor observes the workload; empty while one does. */
     private String unobserved = "";
     private long failedObservations;
+
+    /** The last error that meant a wait for another writer of the task's data. */
+    private @Nullable String volumeWait;
     /** The results of the task's probes, and the reason why it is not ready as the error; null without any. */
     private @Nullable TaskStatus probed;
 
@@ -59,11 +63,19 @@ final class ProblemReporter {
     /** The status with the results of the probes, and the current problem as its error. Thread-safe. */
     synchronized TaskStatus with(TaskStatus status) {
         TaskStatus shown = withProblem(status);
+        if (shown.getErr().equals(volumeWait)) {
+            return VolumeWait.set(shown, shown.getErr(), true);
+        }
         if (probed == null || status.getState() != TaskState.RUNNING) {
             return shown;
         }
         return ProbeResults.of(probed)
                 .in(shown.getErr().isEmpty() ? shown.toBuilder().setErr(probed.getErr()).build() : shown);
+    }
+
+    /** Reports with this error get the mark {@link VolumeWait}, so that the leader need not read their text. */
+    synchronized void noteVolumeWait(String error) {
+        volumeWait = error;
     }
 
     synchronized void probed(TaskStatus results, Supplier<TaskStatus> status) {

@@ -1,7 +1,9 @@
 package io.osmia.agent.internal.task;
 
+import io.osmia.agent.internal.hosting.ExecutorCall;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.hosting.NodeNetworks;
+import io.osmia.agent.internal.hosting.OtherWriterException;
 import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.agent.internal.task.RunnerRequests.Force;
 import io.osmia.agent.internal.task.RunnerRequests.Request;
@@ -323,9 +325,7 @@ final class TaskLifecycle {
                     binder.prepared();
                 }
                 if (NamedVolumes.anyMounted(known.task().getSpec())) {
-                    context.host().data().beforeStart(known.task(), executor(),
-                            context.container(known.task(), false),
-                            context.wanted());
+                    checkData();
                 }
                 context.host().volumes().prepare(known.task());
                 context.host().sockets().prepare(known.task());
@@ -344,6 +344,16 @@ final class TaskLifecycle {
             default -> throw new IllegalStateException(step + " is not a verb");
         }
         return new StepOutcome.Done();
+    }
+
+    private void checkData() throws ExecutorException, InterruptedException {
+        try {
+            context.host().data().beforeStart(known.task(), executor(), context.container(known.task(), false),
+                    context.wanted());
+        } catch (OtherWriterException e) {
+            known.noteVolumeWait(ExecutorCall.text(e));
+            throw e;
+        }
     }
 
     private void prepare(TaskController controller) throws ExecutorException, InterruptedException {

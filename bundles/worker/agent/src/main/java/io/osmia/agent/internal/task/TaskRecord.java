@@ -284,4 +284,8 @@ final class TaskRecord {
     void at(CrashPoint point) throws InterruptedException {
         context.crash().at(point, id);
     }
+
+    void noteVolumeWait(String error) {
+        problems.noteVolumeWait(withoutSecrets(error));
+    }
 }
