@@ -78,7 +78,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     private final StoreLoop loop;
     private final Ticker survey;
     private final Ticker overdue;
-    private final BackupTimer timer;
+    private final BackupQueue scheduled;
     /** The waits of the operations that have begun; the timer has those of backups that are only due. */
     private final GateWaits waits;
     /** By the id of the operation. */
@@ -114,7 +114,8 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         }));
         SlotBackupProblems problems = new SlotBackupProblems();
         waits = new GateWaits(access.clock());
-        timer = new BackupTimer(access.clock(), threads, access.store()::view,
+        scheduled = new BackupQueue(access.clock());
+        BackupTimer timer = new BackupTimer(scheduled, threads, access.store()::view,
                 (slot, duringCommand) -> JointRun.of(orders, waits, beginUnattendedBackup(slot)).backUp(false,
                         duringCommand));
         overdue =
@@ -166,7 +167,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     private List<Problem> delays() {
         View view = access.store().view();
         return Stream
-                .of(SlotBackupProblems.overdue(view, timer.overdue()), timer.waits().problems(view),
+                .of(SlotBackupProblems.overdue(view, scheduled.overdue()), scheduled.waits().problems(view),
                         waits.problems(view))
                 .flatMap(List::stream).toList();
     }
@@ -212,7 +213,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
 
     private SlotVolumes.Builder describe(View view, VolumeSlot slot) {
         SlotVolumes.Builder described = slot.read(view).toBuilder()
-                .setWaiting(waits.veto(slot).or(() -> timer.waits().veto(slot)).orElse(""));
+                .setWaiting(waits.veto(slot).or(() -> scheduled.waits().veto(slot)).orElse(""));
         if (moves.get(described.getOperation().getId()) instanceof MoveProgress progress) {
             progress.describe(described);
         }
