@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.data.DataScheduling;
 import io.osmia.model.Rebalance;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.ServiceStops;
@@ -9,12 +10,15 @@ import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.update.SlotSteps.Round;
 import io.osmia.settings.ConditionRules;
+import io.osmia.settings.ProbeLabels;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;
@@ -234,12 +238,19 @@ final class RollingUpdate {
         UpdateReport.waiting(view, service, UpdateCode.AWAITING_REPLICAS, reason).ifPresent(round.edits()::add);
     }
 
-    /** New tasks may need a quorum to get ready. So they do not hold up the slots that were unready before the update (rule 3.19.4). */
     private boolean mayTakeSlot(View view) {
-        return !waiting.isEmpty() && (belowParallelism(view) || (busy.values().stream()
-                .allMatch(work -> view.get(Table.TASKS, work.task()) instanceof Task task
-                        && ConditionRules.reported(task) == TaskCondition.UNREADY)
-                && waiting.firstIdle(view).isPresent()));
+        return !waiting.isEmpty()
+                && (belowParallelism(view) || (mayLackQuorum(view) && waiting.firstIdle(view).isPresent()));
+    }
+
+    /** Whether the new tasks may be unready only because the other members are. They then hold up no unready slot (rule 3.19.4). */
+    private boolean mayLackQuorum(View view) {
+        ServiceSpec spec = service.getSpec();
+        boolean hasMembers = ServiceSettings.MAX_UNAVAILABLE.isSet(spec) || ServiceSettings.LIST_STARTING.isSet(spec)
+                || !ProbeLabels.roles(spec.getTask()).isEmpty() || DataScheduling.hasIdentities(view, service);
+        return hasMembers
+                && busy.values().stream().allMatch(work -> view.get(Table.TASKS, work.task()) instanceof Task task
+                        && ConditionRules.reported(task) == TaskCondition.UNREADY);
     }
 
     /** Whether another slot may be updated now. The parallelism is unsigned, and 0 means no limit. */
