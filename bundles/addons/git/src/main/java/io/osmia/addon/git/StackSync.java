@@ -87,11 +87,23 @@ final class StackSync {
             warnings.addAll(plan.warnings());
             if (onlyPlans) {
                 finish(stored -> stored, answer(commit, plan, List.of()));
+            } else if (runningJob(plan).orElse(null) instanceof String job) {
+                postpone(Obstacle.WAIT, "the commit changes job " + job + ", which still runs; 'osmia git sync "
+                        + stack.name() + "' stops it");
             } else {
                 begin(commit, request.began(), plan)
                         .ifPresent(writing -> deploy(commit, writing, plan, files.used(), checksum));
             }
         }
+    }
+
+    /** Only the polls of an atomic stack wait. */
+    private Optional<String> runningJob(StackPlan plan) {
+        if (!stack.source().atomic() || stack.request().isOpen()) {
+            return Optional.empty();
+        }
+        return services().entrySet().stream().filter(service -> plan.changedServices().contains(service.getKey())
+                && RunningJobs.holdsBack(context.client(), service.getValue())).map(Map.Entry::getKey).findFirst();
     }
 
     private StackRequest request(Commit commit, FileTree files) {
