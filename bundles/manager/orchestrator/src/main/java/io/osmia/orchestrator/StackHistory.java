@@ -37,6 +37,9 @@ public record StackHistory(String author, String deployment) {
 
     private static final RecordKind<StackRevisions> RECORDS =
             new RecordKind<>("osmia.stack-revisions", "histories of stacks", StackRevisions.getDefaultInstance());
+    /** Follows the id of a deployment in the revision of its rollback. */
+    public static final String ROLLBACK = ".rollback";
+
     private static final int LENGTH = 10;
     /** The record has to fit into the transaction of a service. */
     private static final int MOST_BYTES = 128 * 1024;
@@ -214,5 +217,11 @@ public record StackHistory(String author, String deployment) {
                         .limit(lastRevisionOnly ? 1 : Long.MAX_VALUE))
                 .flatMap(revision -> revision.getChangesList().stream())
                 .filter(StackServiceChange::hasFormer).map(StackServiceChange::getFormer);
+    }
+
+    /** Whether the rollback of a deployment has given the service its present spec. */
+    public static boolean wasTakenBack(View view, Service service) {
+        return containing(view, service, SpecHistory.of(view, service).getLast())
+                .filter(made -> made.getDeployment().endsWith(ROLLBACK)).isPresent();
     }
 }

@@ -4,7 +4,6 @@ import io.osmia.api.notification.Problem;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Deployment;
-import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.StoredDeployment;
 import java.util.Optional;
 
@@ -20,7 +19,9 @@ final class DeploymentProblems {
 
     static Optional<Problem> of(StoredDeployment stored) {
         Deployment deployment = stored.getDeployment();
-        if (!deployment.hasEnded() || !deployment.hasFailure() || deployment.getState() == Deployment.State.SUPERSEDED
+        boolean awaitsJob = deployment.getChangesLeft() > 0 && !deployment.getReason().isEmpty();
+        if (!(deployment.hasEnded() || awaitsJob) || !deployment.hasFailure()
+                || deployment.getState() == Deployment.State.SUPERSEDED
                 || stored.getServicesCount() == 0) {
             return Optional.empty();
         }
@@ -29,10 +30,11 @@ final class DeploymentProblems {
         String name = deployment.getStack().isEmpty() ? service : deployment.getStack();
         String cause = "The deployment by " + deployment.getAuthor()
                 + (deployment.getState() == Deployment.State.ROLLED_BACK ? " was rolled back: " : " has failed: ")
-                + deployment.getFailure().getReason();
+                + deployment.getFailure().getReason()
+                + (deployment.getReason().isEmpty() ? "" : "; " + deployment.getReason());
         if (deployment.getState() == Deployment.State.ROLLBACK_FAILED) {
             return Optional.of(Problem
-                    .critical(ROLLBACK_FAILED, kind, name, name, cause + "; " + deployment.getReason())
+                    .critical(ROLLBACK_FAILED, kind, name, name, cause)
                     .next("The new version may have changed the data. Deploy a version that works, or restore a backup.",
                             "osmia service logs " + service));
         }
@@ -56,8 +58,8 @@ final class DeploymentProblems {
         }
         if (deployment.getState() == Deployment.State.ROLLBACK_FAILED && deployment.getChangesLeft() == 0) {
             return Specs.service(view, stored.getServices(0).getName())
-                    .filter(service -> parts.tasks(view, service).convergence()
-                            .getState() != ServiceConvergence.State.CONVERGED)
+                    .map(service -> parts.tasks(view, service).convergence())
+                    .filter(tasks -> tasks.getDone() < tasks.getDesired()) // its rollback may have paused, and have all its tasks nevertheless
                     .isPresent();
         }
         return DeploymentRecords.ofStack(view, deployment.getStack()).stream()

@@ -8,6 +8,7 @@ import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.Deployment.State;
 import io.osmia.wire.osmia.DeploymentFailure;
 import io.osmia.wire.osmia.DeploymentFailure.Cause;
+import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceProgress;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.StoredDeployment;
@@ -17,6 +18,7 @@ import io.osmia.wire.swarmkit.UpdateConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,9 @@ final class DeploymentRun {
         this.backups = new BackupStep(parts);
         this.stored = saved.toBuilder();
         this.saved = saved;
+        if (!saved.getDeployment().hasEnded() && saved.getRest().getSeen() == 0) {
+            stored.getRestBuilder().setSeen(saved.getSequence());
+        }
     }
 
     /** With the timers, which may be newer than the stored ones. */
@@ -85,7 +90,7 @@ final class DeploymentRun {
             stored.setElapsed(stored.getElapsed() + passed);
         }
         if (stored.getBackUp()) {
-            follow(backups.advance(deployment().build()), () -> stored.clearBackUp().clearElapsed());
+            follow(backups.advance(deployment().build()), this::endBackups);
         }
         if (stored.getBackUp()) {
             return;
@@ -99,6 +104,11 @@ final class DeploymentRun {
         } else {
             follow(judge(passed), this::finishStep);
         }
+    }
+
+    /** The stops for its own backups are no reason to rest. */
+    private void endBackups() {
+        stored.clearBackUp().clearElapsed().getRestBuilder().setSeen(parts.view().version());
     }
 
     /** Whether any limit depends on the time in the present step. */
@@ -120,18 +130,7 @@ final class DeploymentRun {
     }
 
     private Finding judge(long passed) {
-        View view = parts.view();
-        StoredDeployment before = present();
-        List<Finding> findings = new ArrayList<>();
-        for (ServiceProgress.Builder progress : stored.getServicesBuilderList()) {
-            if (!Specs.isExpected(view, progress.getName(), progress.getSpec())) {
-                return Finding.BUSY; // the next step ends the deployment as superseded
-            }
-            Specs.service(view, progress.getName()).ifPresent(service -> findings
-                    .add(new ServiceJudge(before, progress, parts.tasks(view, service)).judge(passed, ended,
-                            parts.access().now())));
-        }
-        return Finding.of(findings);
+        return new DeploymentJudge(parts, stored, parts.view()).judge(passed, ended);
     }
 
     private void follow(Finding finding, Runnable whenDone) {
@@ -156,7 +155,8 @@ final class DeploymentRun {
 
     private void finishStep() {
         switch (deployment().getState()) {
-            case ROLLING_BACK -> end(State.ROLLED_BACK, "");
+            case ROLLING_BACK -> end(State.ROLLED_BACK,
+                    failedJob().map(job -> "job " + job + " has not completed with its former spec").orElse(""));
             case OBSERVING -> end(State.SUCCEEDED, "");
             default -> {
                 deployment().setState(State.OBSERVING).setReady(parts.access().now());
@@ -166,7 +166,16 @@ final class DeploymentRun {
         }
     }
 
+    private Optional<String> failedJob() {
+        View view = parts.view();
+        return stored.getServicesList().stream().flatMap(progress -> Specs.service(view, progress.getName()).stream())
+                .map(service -> parts.tasks(view, service).convergence())
+                .filter(state -> state.getJob() && state.getState() != ServiceConvergence.State.CONVERGED)
+                .map(ServiceConvergence::getServiceName).findFirst();
+    }
+
     private void fail(DeploymentFailure failure) {
+        stored.getRestBuilder().clearSuspected().clearSuspectedFor();
         if (deployment().getState() == State.ROLLING_BACK) {
             watchOnly(List.of(failure.getService()));
             end(State.ROLLBACK_FAILED, "the rollback has failed: " + failure.getReason());
@@ -191,6 +200,7 @@ final class DeploymentRun {
     private void beginRollback(Collection<ServiceWrite> undo) {
         View view = parts.view();
         List<ServiceWrite> writes = Rollback.writes(view, undo);
+        writes.sort(Comparator.comparing(WorkingJobs.among(view, writes, parts.access().clock().now())::holdBack));
         parts.writeAll(records.filling(view, DeploymentRecords.Queue.BACKWARD, writes));
         stored.clearServices().clearElapsed();
         undo.forEach(write -> stored.addServices(Specs.expecting(ServiceWrites.name(write), write.getAfter())));
@@ -243,7 +253,9 @@ final class DeploymentRun {
     }
 
     private static StoredDeployment withoutTimers(StoredDeployment stored) {
-        return stored.toBuilder().clearElapsed().clearServices().build();
+        StoredDeployment.Builder without = stored.toBuilder().clearElapsed().clearServices();
+        without.getRestBuilder().clearSeen().clearRecovered().clearTotal().clearSuspectedFor();
+        return without.build();
     }
 
     private Deployment.Builder deployment() {

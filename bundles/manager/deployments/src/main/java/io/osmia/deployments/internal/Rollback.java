@@ -3,6 +3,7 @@ package io.osmia.deployments.internal;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.Staging;
+import io.osmia.settings.MinRunning;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.ServiceWrites;
 import io.osmia.store.By;
@@ -32,7 +33,7 @@ final class Rollback {
     private Rollback() {}
 
     /**
-     * The inverse writes of a new deployment. If it supersedes an atomic one that was never ready, they lead back to the specs before
+     * The inverse writes of a new deployment. If it supersedes an atomic one that has not passed its observation, they lead back to the specs before
      * that one: its own specs may be as bad.
      */
     static List<ServiceWrite> prepare(View view, SubmitDeploymentRequest request, DirtyCheck check) {
@@ -50,7 +51,7 @@ final class Rollback {
         }
         for (StoredDeployment earlier : DeploymentRecords.ofStack(view, request.getStack())) {
             Deployment state = earlier.getDeployment();
-            if (!state.hasEnded() && !state.hasReady() && !state.hasFailure() && !earlier.getBackUp()
+            if (!state.hasEnded() && !earlier.getBackUp()
                     && earlier.getServicesList().stream().map(ServiceProgress::getName).anyMatch(changed::contains)) {
                 DeploymentRecords.of(earlier).writes(view, DeploymentRecords.Queue.UNDO).values()
                         .forEach(inherited -> undo
@@ -76,13 +77,26 @@ final class Rollback {
         List<ServiceWrite> writes = new ArrayList<>();
         for (ServiceWrite planned : undo) {
             ServiceSpec present = Specs.present(view, ServiceWrites.name(planned));
-            writes.add(write(present, Specs.target(planned, present)));
+            writes.add(write(present, keepingScale(planned, present)));
         }
         List<ServiceSpec> wanted = writes.stream().filter(ServiceWrite::hasAfter).map(ServiceWrite::getAfter).toList();
         writes.removeIf(write -> !changesSomething(write));
         writes.sort(ServiceWrites.rollbackOrder(writes, wanted, name -> Specs.service(view, name)
                 .map(service -> view.find(Table.TASKS, By.service(service.getId()))).orElse(List.of())));
         return writes;
+    }
+
+    /** A number of replicas that is not the deployment's is a person's or the autoscaler's. */
+    private static ServiceSpec keepingScale(ServiceWrite planned, ServiceSpec present) {
+        boolean wasScaled = present.hasReplicated() && planned.getAfter().hasReplicated()
+                && !present.getReplicated().equals(planned.getBefore().getReplicated());
+        if (!wasScaled) {
+            return planned.getAfter();
+        }
+        ServiceSpec.Builder former = planned.getAfter().toBuilder();
+        former.getReplicatedBuilder().setReplicas(
+                Math.max(present.getReplicated().getReplicas(), MinRunning.fewestReplicas(planned.getAfter())));
+        return former.build();
     }
 
     /**

@@ -79,6 +79,15 @@ final class ServiceJudge {
         if (progress.hasReady()) {
             return Finding.DONE;
         }
+        Finding finding = awaitReady(passed, now);
+        if (rollsBack && state.getJob() && finding instanceof Finding.Failed) {
+            progress.setReady(now); // an old migration may refuse the newer schema; its services decide the rollback
+            return Finding.DONE;
+        }
+        return finding;
+    }
+
+    private Finding awaitReady(long passed, Timestamp now) {
         return switch (UpdateVerdict.of(state, unchanged(passed), stableFor(), true)) {
             case READY -> {
                 progress.setReady(now).clearWaited();
@@ -117,7 +126,8 @@ final class ServiceJudge {
         boolean outdated =
                 Times.of(stored.getDeployment().getReady()).plus(times.observation()).plus(LONGEST_PAUSE).isBefore(now);
         boolean wasUnready = progress.getWaited() > 0;
-        if (outdated || (stored.getElapsed() >= times.observation().toMillis() && !wasUnready)) {
+        if (outdated || progress.getBystander()
+                || (stored.getElapsed() >= times.observation().toMillis() && !wasUnready)) {
             return Finding.DONE;
         }
         if (areTooMany(crashed)) {
@@ -159,7 +169,7 @@ final class ServiceJudge {
     }
 
     /** The limit of a person or program that waits. Unlike the deadline, it does not rest. */
-    private Optional<Finding> timedOut() {
+    Optional<Finding> timedOut() {
         boolean byDefault = stored.getDeployment().getAtomic() && !times.unattended()
                 && !ServiceSettings.DEADLINE.isSet(service.getSpec());
         Duration limit =
@@ -204,7 +214,9 @@ final class ServiceJudge {
             return Optional.of(new Finding.Held());
         }
         return awaited.stream().flatMap(name -> Specs.service(tasks.view(), name).stream())
-                .flatMap(needed -> LostNodes.awaitedBy(tasks.view(), needed).stream()).findFirst()
+                .flatMap(needed -> new LostNodes(new ServiceView(tasks.view(), needed, tasks.placement())).awaited()
+                        .stream())
+                .findFirst()
                 .map(node -> new Finding.Waiting("service " + progress.getName() + " waits for node " + node, false));
     }
 

@@ -11,8 +11,13 @@ import io.osmia.wire.osmia.ServiceProgress;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Tells whether somebody has changed a service. Scaling and new credentials do not count; {@code stack stop} does. */
 final class Specs {
@@ -68,5 +73,18 @@ final class Specs {
     static List<DeployedService> summary(List<ServiceWrite> writes) {
         return writes.stream().map(write -> DeployedService.newBuilder().setName(ServiceWrites.name(write))
                 .setAction(ServiceWrites.action(write)).build()).toList();
+    }
+
+    /** These names, and those of all services that they need. */
+    static Set<String> withDependencies(View view, Collection<String> names) {
+        Set<String> all = new TreeSet<>();
+        Deque<String> open = new ArrayDeque<>(names);
+        while (!open.isEmpty()) {
+            String name = open.pop();
+            if (all.add(name)) {
+                open.addAll(ServiceSettings.DEPENDS_ON.of(present(view, name)));
+            }
+        }
+        return all;
     }
 }

@@ -130,6 +130,7 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                 .setUnattended(request.getUnattended())
                 .addAllChanges(Specs.summary(request.getWritesList())).setChangesLeft(request.getWritesCount())
                 .addAllWarnings(Lines.cut(request.getWarningsList())).addAllMounts(Lines.cut(request.getMountsList()));
+        stored.getRestBuilder().addAllMissingBefore(new StackFaults(parts, view, stored).notNeeded());
         return stored.build();
     }
 
@@ -145,7 +146,10 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
         }
         undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
                 name -> Specs.expecting(name, Specs.present(view, name))));
-        return services.values();
+        Set<String> suspects = Suspects.of(view, request);
+        return services.values().stream()
+                .map(service -> service.toBuilder().setBystander(!suspects.contains(service.getName())).build())
+                .toList();
     }
 
     /** Deployments that have ended go first. */

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.Admission;
 import io.osmia.data.StopAllowances;
+import io.osmia.orchestrator.StackHistory;
 import io.osmia.settings.ServiceWrites;
 import io.osmia.store.StoreException;
 import io.osmia.store.Tx;
@@ -18,6 +19,7 @@ import io.osmia.wire.osmia.DeploymentFailure;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.StoredDeployment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -38,7 +40,14 @@ record WriteStep(DeploymentParts parts, StoredDeployment stored) {
         Context outer = DeploymentId.in(Context.ROOT, revision())
                 .withValue(Caller.KEY, new Caller(stored.getCaller(), stored.getRole(), "", "", false)).attach();
         try {
-            for (Map.Entry<String, ServiceWrite> next : pending(parts.view()).entrySet()) {
+            SortedMap<String, ServiceWrite> pending = pending(parts.view());
+            WorkingJobs jobs = WorkingJobs.among(parts.view(), rollsBack() ? pending.values() : List.of(),
+                    parts.access().clock().now());
+            for (Map.Entry<String, ServiceWrite> next : pending.entrySet()) {
+                if (jobs.holdBack(next.getValue())) {
+                    return new Finding.Waiting("job " + jobs.names().getFirst() + " is taken back when it has ended",
+                            false);
+                }
                 Finding finding = write(next.getValue(), tx -> {
                     DeploymentRecords.WRITES.remove(tx, next.getKey());
                     if (stored.getDeployment().getUnattended()) {
@@ -68,7 +77,7 @@ record WriteStep(DeploymentParts parts, StoredDeployment stored) {
         return deployment.getTakenBackList().stream()
                 .allMatch(change -> change.getAction() == DeployedService.Action.REMOVE)
                         ? ""
-                        : deployment.getId() + ".rollback";
+                        : deployment.getId() + StackHistory.ROLLBACK;
     }
 
     private boolean rollsBack() {

@@ -10,6 +10,7 @@ import io.osmia.model.GoDuration;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.orchestrator.StackHistory;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
@@ -181,7 +182,9 @@ final class ServiceProblems {
                 .filter(task -> task.getSpec().equals(service.getSpec().getTask()) != code.equals(ROLLED_BACK))
                 .max(BY_END);
         String cause = what + ": " + failed.map(this::failure).orElse(service.getUpdateStatus().getMessage());
-        Problem problem = problem(code, counts.getRunning() == 0, cause).next(step, command(verb));
+        // A rollback stays on the list after any later outage, and receivers of alerts hear of no fall in severity.
+        Problem problem =
+                problem(code, counts.getRunning() == 0 && !code.equals(ROLLED_BACK), cause).next(step, command(verb));
         // Tasks that fail after a rollback have another spec, and so another cause.
         return withFailure(code.equals(ROLLED_BACK) ? problem : problem.afterFailureOf(name), failed.orElse(null));
     }
@@ -236,11 +239,17 @@ final class ServiceProblems {
                         .next("See its runs; --schedule-timeout ends those that hang.", command("runs")), null));
     }
 
+    /** An old migration may refuse the newer schema. The other code ends the critical alert of the new one. */
+    private Problem notCompleted(Task failed) {
+        return StackHistory.wasTakenBack(facts.view(), service)
+                ? problem(ROLLED_BACK, false, "The job was rolled back, and has not completed: " + failure(failed))
+                : problem(JOB_FAILED, true, "The job has not completed: " + failure(failed));
+    }
+
     private Optional<Concern> failedJob() {
         Optional<Task> failed = failedInThisRun();
         if (!Schedule.isPeriodic(service.getSpec())) {
-            return failed.flatMap(
-                    task -> withLogs(problem(JOB_FAILED, true, "The job has not completed: " + failure(task)), task));
+            return failed.flatMap(task -> withLogs(notCompleted(task), task));
         }
         return lastRun().filter(run -> run.getResult() != JobRun.Result.SUCCEEDED)
                 .map(run -> run.getResult() == JobRun.Result.TIMED_OUT ? "it was stopped at its time limit."

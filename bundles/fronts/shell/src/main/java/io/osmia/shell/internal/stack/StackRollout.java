@@ -146,11 +146,16 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
 
     private Failure showRollback(Deployment failed) {
         steps.warn(failed.getFailure().getReason() + "; taking the deployment back");
-        Deployment written = deployments().await(failed, state -> state.getChangesLeft() == 0);
+        Deployment written =
+                deployments().await(failed, state -> state.getChangesLeft() == 0 || !state.getReason().isEmpty());
         written.getTakenBackList().subList(0, written.getTakenBackCount() - written.getChangesLeft())
                 .forEach(change -> steps
                         .say("service " + change.getName() + " " + change.getAction().name().toLowerCase(Locale.ROOT)
                                 + "d"));
+        if (written.getChangesLeft() > 0 && !written.hasEnded()) {
+            return Failure
+                    .notUpdated("the deployment of stack " + steps.name() + " was taken back; " + written.getReason());
+        }
         if (written.getChangesLeft() > 0) {
             return Failure.refused("stack " + steps.name() + " was not taken back as a whole: " + written.getReason());
         }

@@ -4,6 +4,7 @@ import io.osmia.data.StopAllowances;
 import io.osmia.model.Rebalance;
 import io.osmia.model.StopCause;
 import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.Evictions;
@@ -202,6 +203,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         return !former.getSpec().equals(service.getSpec())
                 || !former.getSpecVersion().equals(service.getSpecVersion())
                 || (former.hasUpdateStatus() && !service.hasUpdateStatus())
+                || (Revision.isPaused(former) && !Revision.isPaused(service))
                 || (Rebalance.isUnderWay(service) && !Rebalance.isUnderWay(former));
     }
 
