@@ -15,6 +15,7 @@
   <description>A cluster in one thread, and what can go wrong in it. Not shipped.</description>
 
   <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-git</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>

@@ -13,44 +13,27 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.ServiceWrite;
-import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.StoredDeployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Submits deployments of one stack to the simulated leaders, as a client does that repeats its calls. */
 final class Deployments {
 
     static final String STACK = "shop";
 
-    /** Backups need restic, so integration tests cover them. */
-    private static final SlotBackups NO_BACKUPS = new SlotBackups() {
-        @Override
-        public List<SlotVolumes> slots(String serviceId) {
-            return List.of();
-        }
-
-        @Override
-        public Optional<String> veto(SlotVolumes slot) {
-            return Optional.empty();
-        }
-
-        @Override
-        public void begin(SlotVolumes slot) {
-            throw new IllegalStateException("no slot was listed");
-        }
-    };
-
     private final SimulatedCluster cluster;
+    private @Nullable SlotBackups backups;
     private boolean enabled;
     private int submitted;
     private int untilDeath;
@@ -68,6 +51,15 @@ final class Deployments {
         enabled = true;
     }
 
+    /** Call it before the first deployment. */
+    void use(SlotBackups shared) {
+        backups = shared;
+    }
+
+    List<Problem> problems() {
+        return problems;
+    }
+
     boolean isEnabled() {
         return enabled;
     }
@@ -75,7 +67,10 @@ final class Deployments {
     DeploymentDriver driver(Store store, long term) {
         StoreAccess access = new StoreAccess(new CrashingStore(store, () -> --untilDeath == 0), term, cluster.clock(),
                 cluster.ids());
-        return new DeploymentDriver(new DeploymentParts(access, cluster.placement(), Policies.NONE, NO_BACKUPS),
+        return new DeploymentDriver(
+                new DeploymentParts(access, cluster.placement(), Policies.NONE,
+                        Objects.requireNonNullElseGet(backups,
+                                () -> new SimulatedBackups(cluster, new Users(cluster), _ -> {}))),
                 found -> problems = found, _ -> {});
     }
 
@@ -90,7 +85,7 @@ final class Deployments {
 
     /**
      * Submits a line such as {@code deploy atomic unattended; migrate; web image=steady-2; old remove}. Each part after the first
-     * writes one service, with the words of {@link Settings}.
+     * writes one service, with the words of {@link Settings}, or only watches it, as {@code db watch} does.
      */
     void submit(String line) {
         cluster.history().add("%s", line);
@@ -99,7 +94,15 @@ final class Deployments {
         SubmitDeploymentRequest.Builder request = SubmitDeploymentRequest.newBuilder().setStack(STACK)
                 .setId(Integer.toString(++submitted))
                 .setAtomic(parts.getFirst().contains("atomic")).setUnattended(parts.getFirst().contains("unattended"));
-        parts.stream().skip(1).forEach(part -> request.addWrites(write(List.of(part.split(" ")))));
+        request.setBackUp(parts.getFirst().contains("back-up"));
+        for (String part : parts.subList(1, parts.size())) {
+            List<String> words = List.of(part.split(" "));
+            if (words.contains("watch")) {
+                request.addWatched(words.getFirst());
+            } else {
+                request.addWrites(write(words));
+            }
+        }
         call(driver -> driver.submit(request.build()));
     }
 

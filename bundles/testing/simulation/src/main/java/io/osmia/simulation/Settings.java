@@ -101,7 +101,7 @@ final class Settings {
             case "overlap", "missed", "timeout", "suspended" ->
                 spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key() + "." + name, value);
             case "depends-on", "depends-on.started", "on-node-lost", "min-running", "max-unavailable",
-                    "min-start-period" ->
+                    "min-start-period", "backup" ->
                 label(spec, "osmia." + name, value);
             case "canary", "promote-after", "keep-old", "deadline", "observe" ->
                 label(spec, "osmia.update." + name, value);

@@ -83,7 +83,10 @@ final class SimulatedProblems {
         }
         List<Concern> reported = term.flapping().find(cluster.view(), now).stream()
                 .map(problem -> ProblemMessages.of(problem).toBuilder().setSource("nodes").build()).toList();
-        return term.overview().round(MEMBERS, false, Map.of("nodes", reported), now).problems();
+        List<Concern> ofDeployments = cluster.deployments().problems().stream()
+                .map(problem -> ProblemMessages.of(problem).toBuilder().setSource("deployments").build()).toList();
+        return term.overview().round(MEMBERS, false, Map.of("nodes", reported, "deployments", ofDeployments), now)
+                .problems();
     }
 
     List<Concern> problems() {

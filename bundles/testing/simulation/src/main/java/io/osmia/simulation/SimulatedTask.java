@@ -30,6 +30,7 @@ final class SimulatedTask {
     private Recovery workload = new Recovery.Gone();
     private boolean removed;
     private boolean ready;
+    private boolean impaired;
     private List<String> roles = List.of();
 
     /** Number of the current step; the result of an abandoned step is ignored. */
@@ -191,6 +192,19 @@ final class SimulatedTask {
         probe();
     }
 
+    /** While a workload is impaired, it fails its readiness probe. */
+    void setImpaired(boolean so) {
+        if (impaired != so) {
+            impaired = so;
+            probe();
+        }
+    }
+
+    /** Whether the workload would pass a readiness probe now. */
+    boolean answers() {
+        return runs() && ready && !impaired;
+    }
+
     void setRoles(List<String> passed) {
         roles = passed;
         probe();
@@ -204,7 +218,8 @@ final class SimulatedTask {
 
     private TaskStatus withProbeResults(TaskStatus next) {
         return next.getState() == TaskState.RUNNING && ProbeLabels.readiness(task.getSpec()).isPresent()
-                ? new ProbeResults(ready, roles).in(next.toBuilder().setErr(ready ? "" : "not ready").build())
+                ? new ProbeResults(ready && !impaired, roles)
+                        .in(next.toBuilder().setErr(ready && !impaired ? "" : "not ready").build())
                 : next;
     }
 

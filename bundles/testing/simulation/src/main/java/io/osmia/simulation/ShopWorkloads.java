@@ -1,0 +1,127 @@
+package io.osmia.simulation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Lets the workloads of the {@link ShopStack} behave as programs do. It sees only the machines. */
+final class ShopWorkloads {
+    /** @param duration until a job has done its work, or a late flaw shows */
+    record Workload(SimulatedTask process, String service, Release release, Instant began, Duration duration) {
+        String machine() {
+            return process.task().getNodeId();
+        }
+    }
+
+    private final SimulatedCluster cluster;
+
+    /** Whether a web server exits without its database. Otherwise it turns unready. */
+    private final boolean webExits;
+
+    /** Whether a migration fails on a newer schema. */
+    private final boolean refusesNewerSchema;
+
+    /** By the id of their task. */
+    private final SortedMap<String, Workload> running = new TreeMap<>();
+    private final Set<Workload> wedged = new HashSet<>();
+    private int schema;
+    private Instant cacheDownUntil = Instant.EPOCH;
+
+    ShopWorkloads(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.webExits = !cluster.chance().in(3);
+        this.refusesNewerSchema = cluster.chance().in(2);
+    }
+
+    void tick() {
+        for (Workload gone : running.values().stream().filter(workload -> !workload.process.runs()).toList()) {
+            running.values().remove(gone);
+            boolean wasMigrating = gone.service.equals("migrate") && gone.release.number() > schema;
+            Rules.require(!wasMigrating || !cluster.machine(gone.machine()).running(), "no migration is cut off",
+                    gone.release);
+        }
+        for (Machine machine : cluster.machines()) {
+            machine.runningTasks()
+                    .forEach(process -> running.computeIfAbsent(process.task().getId(), _ -> begin(process)));
+        }
+        boolean hasDatabase = hasDatabase();
+        List.copyOf(running.values()).forEach(workload -> step(workload, hasDatabase));
+    }
+
+    private Workload begin(SimulatedTask process) {
+        String service = process.task().getServiceAnnotations().getName();
+        Release release = Release.of(process.task());
+        Rules.require(!service.equals("web") || release.number() <= schema, "no code starts before its schema",
+                release);
+        return new Workload(process, service, release, cluster.now(), cluster.chance().millis(60_000, 180_000));
+    }
+
+    private void step(Workload workload, boolean hasDatabase) {
+        boolean isDue = cluster.now().isAfter(workload.began.plus(workload.duration));
+        boolean isWeb = workload.service.equals("web");
+        Release.Flaw flaw = workload.release.flaw();
+        if ((isDue && flaw == Release.Flaw.FAILING) || (isWeb && webExits && !hasDatabase)) {
+            exit(workload, 1);
+        } else if (workload.service.equals("migrate")) {
+            migrate(workload, hasDatabase, isDue);
+        } else if (workload.service.equals("batch") && isDue) {
+            exit(workload, 0);
+        } else {
+            boolean lacksBackend = isWeb && (cluster.now().isBefore(cacheDownUntil) || !hasDatabase);
+            workload.process
+                    .setImpaired(lacksBackend || (isDue && flaw == Release.Flaw.STALLING) || wedged.contains(workload));
+        }
+    }
+
+    /** A migration that fails by itself leaves the schema as it was. */
+    private void migrate(Workload job, boolean hasDatabase, boolean isDue) {
+        int wanted = job.release.number();
+        if (!hasDatabase || (wanted < schema && refusesNewerSchema)) {
+            exit(job, 1);
+        } else if (isDue || wanted <= schema) {
+            schema = Math.max(schema, wanted);
+            exit(job, 0);
+        }
+    }
+
+    void exit(Workload workload, int code) {
+        running.values().remove(workload);
+        workload.process.end(code);
+    }
+
+    boolean hasDatabase() {
+        return !answering("db").isEmpty();
+    }
+
+    Collection<Workload> all() {
+        return running.values();
+    }
+
+    List<Workload> of(String service) {
+        return running.values().stream().filter(workload -> workload.service.equals(service)).toList();
+    }
+
+    List<Workload> answering(String service) {
+        return of(service).stream().filter(workload -> workload.process.answers()).toList();
+    }
+
+    boolean answers(String taskId) {
+        return running.get(taskId) instanceof Workload workload && workload.process.answers();
+    }
+
+    /** The workload fails its probe for this time. */
+    void wedge(Workload workload, Duration time) {
+        wedged.add(workload);
+        cluster.after(time, () -> wedged.remove(workload));
+    }
+
+    /** The cache is outside of the cluster. Web servers are unready without it. */
+    void loseCache(Duration time) {
+        cacheDownUntil = cluster.now().plus(time);
+    }
+}

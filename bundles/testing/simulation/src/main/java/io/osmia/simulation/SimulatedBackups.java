@@ -1,0 +1,76 @@
+package io.osmia.simulation;
+
+import io.osmia.data.DataSlots;
+import io.osmia.localdata.SlotBackups;
+import io.osmia.localdata.internal.BackupQueue;
+import io.osmia.localdata.internal.OperationStops;
+import io.osmia.localdata.internal.VolumeSlot;
+import io.osmia.store.View;
+import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.VolumeOperation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The leader's queue of scheduled backups, and the backups before a deployment. {@link DataCommands} does the work of the nodes. */
+final class SimulatedBackups implements SlotBackups {
+    private final SimulatedCluster cluster;
+    private final Users users;
+    private final DataCommands commands;
+    private final Consumer<String> begun;
+    private BackupQueue queue;
+    private long term;
+    private long reviewed;
+    private @Nullable VolumeSlot running;
+
+    /** @param begun gets the service of each backup */
+    SimulatedBackups(SimulatedCluster cluster, Users users, Consumer<String> begun) {
+        this.cluster = cluster;
+        this.users = users;
+        this.commands = new DataCommands(cluster, users);
+        this.begun = begun;
+        this.queue = new BackupQueue(cluster.clock());
+    }
+
+    void tick() {
+        if (cluster.leader() == null) {
+            return;
+        }
+        if (term != cluster.term()) {
+            term = cluster.term();
+            queue = new BackupQueue(cluster.clock());
+            running = null;
+            reviewed = 0;
+        }
+        View view = cluster.view();
+        if (reviewed != view.version()) {
+            reviewed = view.version();
+            queue.review(view, DataSlots.all(view).stream().map(VolumeSlot::of).toList());
+        }
+        if (running != null && running.read(view).getOperation().getStep() == VolumeOperation.Step.ENDED) {
+            queue.ended(running);
+            running = null;
+        }
+        queue.take(cluster::view).ifPresent(slot -> {
+            running = slot;
+            users.attempt(() -> begin(slot.read(view)));
+        });
+    }
+
+    @Override
+    public List<SlotVolumes> slots(String serviceId) {
+        return List.copyOf(DataSlots.ofService(cluster.view(), serviceId));
+    }
+
+    @Override
+    public Optional<String> veto(SlotVolumes slot) {
+        return new OperationStops(cluster.view()).vetoOfUnattendedBackup(VolumeSlot.of(slot));
+    }
+
+    @Override
+    public void begin(SlotVolumes slot) {
+        commands.run("backup " + DataSlots.name(cluster.view(), slot.getServiceId(), slot.getSlot()) + " unattended");
+        begun.accept(slot.getServiceId());
+    }
+}

@@ -1,0 +1,110 @@
+package io.osmia.simulation;
+
+import io.osmia.simulation.OutageOracle.Cause;
+import java.time.Duration;
+import java.util.List;
+
+/** The events of the simulated year. Each tells the oracle for how long the manual lets it fail requests. */
+final class YearCalendar {
+    /** A node is DOWN after about 15 s, or 30 s under a new leader. Then tasks restart after 5 s, and pass their probes, in start order. */
+    static final Duration FAILOVER = Duration.ofSeconds(75);
+
+    /** Autoscaling has to notice the load, and its new tasks have to get ready. */
+    private static final Duration SCALING = Duration.ofSeconds(90);
+    private static final Duration PROBE = Duration.ofSeconds(15);
+
+    private final SimulatedCluster cluster;
+    private final Users users;
+    private final Chance chance;
+    private final ShopWorkloads workloads;
+    private final ShopClients clients;
+    private final ShopReleases releases;
+    private final OutageOracle outages;
+    private final VersionOracle versions;
+
+    YearCalendar(SimulatedCluster cluster, ShopWorkloads workloads, ShopClients clients, ShopReleases releases,
+            OutageOracle outages,
+            VersionOracle versions) {
+        this.cluster = cluster;
+        this.users = new Users(cluster);
+        this.chance = cluster.chance();
+        this.workloads = workloads;
+        this.clients = clients;
+        this.releases = releases;
+        this.outages = outages;
+        this.versions = versions;
+    }
+
+    void next() {
+        switch (chance.below(24)) {
+            case 0, 1 -> releases.pushImage();
+            case 2, 3, 4 -> switchOff(chance.millis(10_000, 180_000));
+            case 5 -> switchOff(Duration.ofMinutes(25));
+            case 6, 7 -> cluster.leaderFails();
+            case 8 -> workloads.of("mail").forEach(mail -> workloads.exit(mail, 1));
+            case 9 -> changeLoad();
+            case 10 -> loseCache();
+            case 11 -> scaleBesideWedgedWorker();
+            case 12 -> restartSlot();
+            default -> releases.pushCommit();
+        }
+    }
+
+    boolean allMachinesRun() {
+        return cluster.machines().stream().allMatch(Machine::running);
+    }
+
+    /** The guide promises to survive the loss of any one machine. */
+    private void switchOff(Duration time) {
+        if (!allMachinesRun()) {
+            return;
+        }
+        Machine machine = cluster.machine(chance.of(ShopStack.MACHINES));
+        cluster.history().add("machine %s is off for %s", machine.id(), time);
+        boolean takesMajority = workloads.answering("pg").size() < 3;
+        outages.allow(Cause.MACHINE, machine.disk.has("data") || takesMajority ? time.plus(FAILOVER) : FAILOVER);
+        machine.killMachine();
+        if (chance.in(3)) {
+            cluster.leaderFails();
+        }
+        cluster.after(time, () -> {
+            cluster.history().add("machine %s is back", machine.id());
+            outages.allow(Cause.MACHINE, Duration.ZERO); // updates that have waited for it begin only now
+            machine.start();
+        });
+    }
+
+    private void changeLoad() {
+        outages.allow(Cause.LOAD, SCALING);
+        clients.setLoad(180 + chance.below(160));
+    }
+
+    private void loseCache() {
+        Duration time = chance.millis(30_000, 480_000);
+        cluster.history().add("the cache is down for %s", time);
+        outages.allow(Cause.CACHE, time.plus(PROBE));
+        versions.mimicsFlaw(time);
+        workloads.loseCache(time);
+    }
+
+    /** A person finds one of two workers stuck, and scales down for a minute. */
+    private void scaleBesideWedgedWorker() {
+        List<ShopWorkloads.Workload> workers = workloads.answering("worker");
+        if (workers.size() != 2 || workloads.of("worker").size() != 2) {
+            return;
+        }
+        cluster.history().add("a worker is stuck");
+        outages.allow(Cause.WEDGED_TASK, PROBE);
+        workloads.wedge(chance.of(workers), Duration.ofMinutes(1));
+        cluster.after(PROBE, () -> users.set("worker", "replicas=1"));
+        cluster.after(Duration.ofMinutes(1), () -> users.set("worker", "replicas=2"));
+    }
+
+    private void restartSlot() {
+        String slot = chance.of(List.of("db.1", "pg.1", "pg.2"));
+        if (slot.equals("db.1")) {
+            outages.allow(Cause.COMMAND, FAILOVER);
+        }
+        users.attempt(() -> new DataCommands(cluster, users).run("restart " + slot));
+    }
+}
