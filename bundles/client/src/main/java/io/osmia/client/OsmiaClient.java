@@ -15,6 +15,7 @@ import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ConfigSpec;
 import io.osmia.wire.swarmkit.ControlGrpc;
+import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.SecretSpec;
 import io.osmia.wire.swarmkit.Service;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -156,6 +158,16 @@ public final class OsmiaClient implements AutoCloseable {
     /** The tasks. The name of a task is {@code service.slot} or {@code service.node}, and stands for the current task there. */
     public Catalog<Task> tasks() {
         return new Catalog<>(this, client -> new TaskCatalog(client).calls());
+    }
+
+    /**
+     * Lists tasks with their conditions. For SwarmKit and for managers up to release 1.2.0, the client estimates the conditions from
+     * further reads.
+     *
+     * @param filters as for {@code ListTasks}
+     */
+    public List<TaskWithCondition> tasksWithConditions(ListTasksRequest.Filters filters) {
+        return retry(() -> new TaskCatalog(this).withConditions(filters));
     }
 
     /** {@return the calls that plan and deploy stacks} */

@@ -1,6 +1,13 @@
 package io.osmia.client;
 
+import io.grpc.Status;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ConditionRules;
+import io.osmia.wire.ExpectedStatus;
+import io.osmia.wire.TaskCondition;
+import io.osmia.wire.osmia.ListTaskConditionsRequest;
+import io.osmia.wire.osmia.ListTaskConditionsResponse;
+import io.osmia.wire.osmia.TasksGrpc;
 import io.osmia.wire.swarmkit.GetTaskRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -28,6 +35,27 @@ final class TaskCatalog {
                         ? list(ListTasksRequest.Filters.newBuilder().addAllIdPrefixes(prefixes))
                         : named(names.getFirst()),
                 all -> Stream.empty());
+    }
+
+    List<TaskWithCondition> withConditions(ListTasksRequest.Filters filters) {
+        return ExpectedStatus.emptyOn(() -> askConditions(filters), Status.Code.UNIMPLEMENTED)
+                .orElseGet(() -> EstimatedConditions.of(client, list(filters.toBuilder())));
+    }
+
+    private List<TaskWithCondition> askConditions(ListTasksRequest.Filters filters) {
+        ListTaskConditionsResponse response = TasksGrpc.newBlockingStub(client.channel())
+                .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                .listTaskConditions(ListTaskConditionsRequest.newBuilder().setFilters(filters).build());
+        return response.getTasksList().stream().map(entry -> new TaskWithCondition(entry.getTask(), condition(entry)))
+                .toList();
+    }
+
+    private static TaskCondition condition(ListTaskConditionsResponse.Entry entry) {
+        try {
+            return TaskCondition.valueOf(entry.getCondition());
+        } catch (IllegalArgumentException ofNewerManager) {
+            return ConditionRules.reported(entry.getTask());
+        }
     }
 
     private List<Task> list(ListTasksRequest.Filters.Builder filters) {

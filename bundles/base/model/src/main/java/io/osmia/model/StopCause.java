@@ -111,6 +111,11 @@ public enum StopCause {
         };
     }
 
+    /** As {@link #of}, but empty for a task that has ended by itself: its state and error say that. */
+    public static Optional<StopCause> external(Task task) {
+        return of(task).filter(cause -> cause != OWN_END);
+    }
+
     /** Whether this is the task's cause. */
     public boolean explains(Task task) {
         return of(task).orElse(null) == this;

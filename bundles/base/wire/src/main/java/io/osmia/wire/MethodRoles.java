@@ -35,6 +35,7 @@ import io.osmia.wire.osmia.ShellProto;
 import io.osmia.wire.osmia.StacksProto;
 import io.osmia.wire.osmia.StatisticsProto;
 import io.osmia.wire.osmia.StopsProto;
+import io.osmia.wire.osmia.TasksProto;
 import io.osmia.wire.osmia.TeamAccess;
 import io.osmia.wire.osmia.TeamsProto;
 import io.osmia.wire.osmia.TrialProto;
@@ -77,6 +78,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             OsmiaProto.getDescriptor(),
             PlacementProto.getDescriptor(),
             ConvergenceProto.getDescriptor(),
+            TasksProto.getDescriptor(),
             ContainersProto.getDescriptor(),
             JobsProto.getDescriptor(),
             RebalanceProto.getDescriptor(),

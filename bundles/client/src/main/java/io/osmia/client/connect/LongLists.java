@@ -16,6 +16,7 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
+import io.osmia.wire.osmia.TasksGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,6 +33,7 @@ final class LongLists implements ClientInterceptor {
     /** The digits of ids (base 36, rule 1.1.1), in the order in which lists are sorted. */
     private static final String DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz";
 
+    private static final Set<String> SERVICES = Set.of(ControlGrpc.SERVICE_NAME, TasksGrpc.SERVICE_NAME);
     private static final int ID_LENGTH = 25;
     private static final String ID_PREFIXES = "id_prefixes";
     private static final Set<String> NAMING = Set.of("names", "name_prefixes", ID_PREFIXES);
@@ -45,7 +47,7 @@ final class LongLists implements ClientInterceptor {
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        boolean lists = ControlGrpc.SERVICE_NAME.equals(method.getServiceName())
+        boolean lists = SERVICES.contains(String.valueOf(method.getServiceName()))
                 && String.valueOf(method.getBareMethodName()).startsWith("List")
                 && method.getRequestMarshaller() instanceof PrototypeMarshaller<Q> typed
                 && typed.getMessagePrototype() instanceof Message;

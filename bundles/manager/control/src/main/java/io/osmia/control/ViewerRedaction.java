@@ -2,6 +2,7 @@ package io.osmia.control;
 
 import io.osmia.model.PrivateResources;
 import io.osmia.model.TaskCredentials;
+import io.osmia.wire.osmia.ListTaskConditionsResponse;
 import io.osmia.wire.swarmkit.GetResourceResponse;
 import io.osmia.wire.swarmkit.GetServiceResponse;
 import io.osmia.wire.swarmkit.GetTaskResponse;
@@ -34,6 +35,10 @@ final class ViewerRedaction {
             case ListTasksResponse list -> list.toBuilder()
                     .clearTasks()
                     .addAllTasks(list.getTasksList().stream().map(ViewerRedaction::task).toList())
+                    .build();
+            case ListTaskConditionsResponse list -> list.toBuilder()
+                    .clearTasks()
+                    .addAllTasks(list.getTasksList().stream().map(ViewerRedaction::entry).toList())
                     .build();
             case GetResourceResponse one ->
                 one.toBuilder().setResource(PrivateResources.forViewers(one.getResource())).build();
@@ -81,6 +86,10 @@ final class ViewerRedaction {
             shown.getPreviousSpecBuilder().setTask(TaskCredentials.removed(service.getPreviousSpec().getTask()));
         }
         return shown.build();
+    }
+
+    private static ListTaskConditionsResponse.Entry entry(ListTaskConditionsResponse.Entry entry) {
+        return entry.toBuilder().setTask(task(entry.getTask())).build();
     }
 
     private static Task task(Task task) {

@@ -25,6 +25,7 @@ import io.osmia.wire.osmia.LocalVolumesProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
 import io.osmia.wire.osmia.StacksProto;
+import io.osmia.wire.osmia.TasksProto;
 import io.osmia.wire.swarmkit.CaProto;
 import io.osmia.wire.swarmkit.ControlProto;
 import io.osmia.wire.swarmkit.DispatcherProto;
@@ -93,6 +94,7 @@ class AuthorizationTableTest {
                 OsmiaProto.getDescriptor(),
                 PlacementProto.getDescriptor(),
                 ConvergenceProto.getDescriptor(),
+                TasksProto.getDescriptor(),
                 DeploymentsProto.getDescriptor(),
                 StacksProto.getDescriptor(),
                 AccessProto.getDescriptor(),

@@ -1,6 +1,7 @@
 package io.osmia.settings.convergence;
 
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ConditionRules;
 import io.osmia.wire.osmia.WaitingTask;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -50,6 +51,7 @@ public final class WaitingTasks {
                 .setName(name)
                 .setNodeId(task.getNodeId())
                 .setStateValue(task.getStatus().getStateValue())
+                .setCondition(ConditionRules.reported(task).word())
                 .setSince(task.getStatus().getTimestamp())
                 .setMessage(task.getStatus().getMessage())
                 .setErr(task.getStatus().getErr())

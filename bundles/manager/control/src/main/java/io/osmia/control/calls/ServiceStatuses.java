@@ -1,12 +1,12 @@
 package io.osmia.control.calls;
 
+import io.osmia.model.RunningTasks;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Unobserved;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.ListServiceStatusesResponse.ServiceStatus;
 import io.osmia.wire.swarmkit.Service;
@@ -41,7 +41,7 @@ final class ServiceStatuses {
             status.setCompletedTasks(completed(tasks, service.getSpec().hasGlobalJob()));
         }
         return status.setDesiredTasks(desired(service, tasks))
-                .setRunningTasks(observed(tasks, TaskState.RUNNING))
+                .setRunningTasks(tasks.stream().filter(RunningTasks::includes).count())
                 .build();
     }
 
@@ -67,11 +67,6 @@ final class ServiceStatuses {
                 .map(task -> global ? task.getNodeId() : Long.toUnsignedString(task.getSlot()))
                 .distinct()
                 .count();
-    }
-
-    private static long observed(List<Task> tasks, TaskState state) {
-        return tasks.stream().map(Task::getStatus)
-                .filter(status -> status.getState() == state && !Unobserved.is(status)).count();
     }
 
     private static boolean isCurrent(Task task, Service service) {

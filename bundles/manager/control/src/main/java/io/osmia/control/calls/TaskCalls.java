@@ -1,6 +1,7 @@
 package io.osmia.control.calls;
 
 import io.osmia.data.StopGate;
+import io.osmia.data.TaskConditions;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.StopCause;
 import io.osmia.orchestrator.DirtyCheck;
@@ -9,6 +10,9 @@ import io.osmia.store.By;
 import io.osmia.store.Names;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.TaskCondition;
+import io.osmia.wire.osmia.ListTaskConditionsRequest;
+import io.osmia.wire.osmia.ListTaskConditionsResponse;
 import io.osmia.wire.swarmkit.GetTaskRequest;
 import io.osmia.wire.swarmkit.GetTaskResponse;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -38,8 +42,25 @@ public final class TaskCalls {
     }
 
     public ListTasksResponse list(ListTasksRequest request) {
+        return ListTasksResponse.newBuilder().addAllTasks(select(store.view(), request.getFilters())).build();
+    }
+
+    public ListTaskConditionsResponse listConditions(ListTaskConditionsRequest request) {
         View view = store.view();
-        ListTasksRequest.Filters filters = request.getFilters();
+        ListTaskConditionsResponse.Builder response = ListTaskConditionsResponse.newBuilder();
+        for (Task task : select(view, request.getFilters())) {
+            TaskCondition condition = TaskConditions.of(view, task);
+            response.addTasks(ListTaskConditionsResponse.Entry.newBuilder()
+                    .setTask(task)
+                    .setCondition(condition.name())
+                    .setWord(condition.word())
+                    .setAllowsExec(condition.allowsExec())
+                    .setStoppedBy(StopCause.external(task).map(StopCause::text).orElse("")));
+        }
+        return response.build();
+    }
+
+    private List<Task> select(View view, ListTasksRequest.Filters filters) {
         List<TaskState> states = filters.getDesiredStatesList();
         Selection<Task> selection = new Selection<>(Table.TASKS, Names::taskName)
                 .names(filters.getNamesList())
@@ -58,9 +79,7 @@ public final class TaskCalls {
         if (filters.getUpToDate()) {
             selection.and(task -> isUpToDate(view, task));
         }
-        return ListTasksResponse.newBuilder()
-                .addAllTasks(selection.from(view))
-                .build();
+        return selection.from(view);
     }
 
     private static By desired(TaskState state) {

@@ -92,6 +92,10 @@ public final class TestCluster implements AutoCloseable {
         return whole.build();
     }
 
+    TaskReads taskReads() {
+        return new TaskReads(new Manager(), new Placements(), store);
+    }
+
     ControlReads reads() {
         return reads;
     }

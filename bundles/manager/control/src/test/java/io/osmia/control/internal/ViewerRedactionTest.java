@@ -17,6 +17,8 @@ import io.osmia.control.internal.watch.WatchServer;
 import io.osmia.roles.Credentials;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;
+import io.osmia.wire.osmia.ListTaskConditionsRequest;
+import io.osmia.wire.osmia.TasksGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.GetTaskRequest;
@@ -57,6 +59,7 @@ class ViewerRedactionTest {
             String name = InProcessServerBuilder.generateName();
             Server server = InProcessServerBuilder.forName(name)
                     .addService(cluster.reads())
+                    .addService(cluster.taskReads())
                     .addService(watch)
                     .intercept(as(role))
                     .build()
@@ -99,6 +102,8 @@ class ViewerRedactionTest {
         responses.add(api.listTasks(ListTasksRequest.getDefaultInstance()));
         responses.add(api.getTask(GetTaskRequest.newBuilder().setTaskId("t1").build()));
         responses.add(api.getTask(GetTaskRequest.newBuilder().setTaskId("t2").build()));
+        responses.add(
+                TasksGrpc.newBlockingStub(channel).listTaskConditions(ListTaskConditionsRequest.getDefaultInstance()));
         return responses;
     }
 

@@ -39,6 +39,7 @@ import io.osmia.wire.osmia.StatisticsGrpc;
 import io.osmia.wire.osmia.StopsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
+import io.osmia.wire.osmia.TasksGrpc;
 import io.osmia.wire.osmia.TeamsGrpc;
 import io.osmia.wire.osmia.TrialsGrpc;
 import io.osmia.wire.osmia.VolumeOrdersGrpc;
@@ -115,6 +116,9 @@ public record KnownService(
             here(ManagerStateGrpc.SERVICE_NAME, ManagerStateGrpc::getServiceDescriptor, KnownService::unavailable),
             new KnownService(
                     PlacementsGrpc.SERVICE_NAME, PlacementsGrpc::getServiceDescriptor, KnownService::unavailable,
+                    method -> Route.READ),
+            new KnownService(
+                    TasksGrpc.SERVICE_NAME, TasksGrpc::getServiceDescriptor, KnownService::unavailable,
                     method -> Route.READ),
             new KnownService(
                     ConvergenceGrpc.SERVICE_NAME, ConvergenceGrpc::getServiceDescriptor, KnownService::unavailable,
