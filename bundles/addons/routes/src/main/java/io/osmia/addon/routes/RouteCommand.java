@@ -5,7 +5,6 @@ import io.osmia.client.plugin.Command;
 import io.osmia.client.plugin.CommandException;
 import io.osmia.client.plugin.Invocation;
 import io.osmia.client.plugin.Syntax;
-import io.osmia.wire.swarmkit.ListServiceStatusesRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
@@ -165,11 +164,7 @@ public final class RouteCommand implements Command {
 
     private void list(Invocation call) {
         List<ServiceRoute> routes = RouteTable.routes(call.client().services().list());
-        Map<String, String> ready = new HashMap<>();
-        call.client().control().listServiceStatuses(ListServiceStatusesRequest.newBuilder()
-                .addAllServices(routes.stream().map(route -> route.service().getId()).distinct().toList()).build())
-                .getStatusesList().forEach(tasks -> ready.put(tasks.getServiceId(),
-                        tasks.getRunningTasks() + "/" + tasks.getDesiredTasks()));
+        ReadyCounts ready = new ReadyCounts(call.client(), routes);
         List<RouteStatus> parts = status(call);
         Map<String, RouteStatus.Row> status = new HashMap<>();
         parts.forEach(part -> status.putAll(part.routes()));
@@ -182,7 +177,7 @@ public final class RouteCommand implements Command {
                 case ROUTE -> ":" + each.route().port();
                 case PREVIEW -> ":" + each.route().port() + " (preview)";
                 case TRAEFIK -> " (labels)";
-            }, ready.getOrDefault(each.service().getId(), ""), row.certificateEnd().replaceFirst("T(.....).*", " $1"),
+            }, ready.text(each), row.certificateEnd().replaceFirst("T(.....).*", " $1"),
                     row.problem()));
         }
         call.table(List.of("Route", "Service", "Ready", "Certificate Ends", "Problem"), rows);

@@ -1,16 +1,15 @@
 package io.osmia.addon.routes;
 
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.TaskWithCondition;
 import io.osmia.wire.HttpRoute;
-import io.osmia.wire.Interruptions;
 import io.osmia.wire.Ipv6Visitors;
-import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -84,19 +83,22 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
             return route.service().getEndpoint().getVirtualIpsList().stream()
                     .filter(address -> address.getNetworkId().equals(ingress)).map(Endpoint.VirtualIP::getAddr);
         }
-        ListTasksRequest request = ListTasksRequest.newBuilder().setFilters(ListTasksRequest.Filters.newBuilder()
-                .addServiceIds(route.service().getId()).addDesiredStates(TaskState.RUNNING).setUpToDate(true)).build();
-        return client.control().listTasks(request).getTasksList().stream()
-                .filter(task -> task.getStatus().getState() == TaskState.RUNNING
-                        && !Interruptions.isWithdrawn(task.getStatus()))
-                .filter(task -> !task.getSpec().getContainer().containsLabels(ProbeResults.READY_LABEL)
-                        || ProbeResults.of(task.getStatus()).ready())
+        return previewTasks(client, route).stream()
                 .flatMap(task -> task.getNetworksList().stream())
                 .filter(attachment -> attachment.getNetwork().getId().equals(ingress))
                 .flatMap(attachment -> attachment.getAddressesList().stream());
     }
 
-    private static boolean leadsToTasks(ServiceRoute route) {
+    /** The new tasks of an update that can answer. Those of a blue-green update get no other traffic yet. */
+    static List<Task> previewTasks(OsmiaClient client, ServiceRoute route) {
+        ListTasksRequest.Filters newest = ListTasksRequest.Filters.newBuilder()
+                .addServiceIds(route.service().getId()).setUpToDate(true).build();
+        return client.tasksWithConditions(newest).stream()
+                .filter(listed -> listed.condition().isUp() || listed.condition().getsTraffic())
+                .map(TaskWithCondition::task).toList();
+    }
+
+    static boolean leadsToTasks(ServiceRoute route) {
         return route.source() == ServiceRoute.Source.PREVIEW
                 && route.service().getUpdateStatus().getState() == UpdateState.UPDATING;
     }
