@@ -2,13 +2,13 @@ package io.osmia.docker.api;
 
 import com.google.common.collect.Lists;
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.TaskWithCondition;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.routing.Filters;
 import io.osmia.docker.api.routing.Request;
 import io.osmia.docker.api.routing.Response;
 import io.osmia.docker.api.routing.Routes;
 import io.osmia.wire.swarmkit.ListTasksRequest;
-import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.IOException;
 import java.util.List;
@@ -78,13 +78,12 @@ final class TaskRoutes {
 
         /** Returns the number of tasks. */
         int add(List<String> idPrefixes) throws IOException {
-            List<Task> tasks = client.control().listTasks(
-                    ListTasksRequest.newBuilder().setFilters(filters.toBuilder().addAllIdPrefixes(idPrefixes)).build())
-                    .getTasksList();
-            TaskTraffic traffic = TaskTraffic.of(client, tasks);
-            for (Task task : tasks) {
-                if (!task.getSpec().hasAttachment() || filters.getRuntimesCount() > 0) {
-                    list.add(out -> DockerJson.write(out, DockerView.of(traffic.listed(task))));
+            List<TaskWithCondition> tasks =
+                    client.tasksWithConditions(filters.toBuilder().addAllIdPrefixes(idPrefixes).build());
+            TaskTraffic traffic = TaskTraffic.of(tasks);
+            for (TaskWithCondition listed : tasks) {
+                if (!listed.task().getSpec().hasAttachment() || filters.getRuntimesCount() > 0) {
+                    list.add(out -> DockerJson.write(out, DockerView.of(traffic.shown(listed))));
                 }
             }
             return tasks.size();
