@@ -43,7 +43,7 @@ class StrategiesIT {
             operator.runs("service create --name bad --strategy acme --label acme.cost=0,5" + SLEEP);
             operator.awaits("task why bad.1", "NumberFormatException.*0,5");
             operator.runs("service create --name web --strategy spread:1,acme:2" + SLEEP);
-            operator.awaits("task why web.1", "(?s)on m2\nStrategy: spread:1,acme:2\n.*m2 +2 +1 +4\nm1 +1 +2 +5");
+            operator.awaits("task why web.1", "(?s)on m2\n.*Strategy: spread:1,acme:2\n.*m2 +2 +1 +4\nm1 +1 +2 +5");
             assertThat(operator.runs("strategy ls")).containsPattern("acme +1.0.0 +active +3");
             operator.runs("service update bad --label-add acme.cost=0.5");
             operator.awaits("task why bad.1", "on m2");

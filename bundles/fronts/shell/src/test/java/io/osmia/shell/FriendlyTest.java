@@ -163,10 +163,11 @@ class FriendlyTest {
                 Managers: 1 of 1 reachable, leader node-1
                 Nodes:    1 of 2 ready
                 Services: 1, with 1 running task
+                Tasks:    1 waiting, 1 ready
 
                 Needs attention:
                 - node node-2 is DOWN
-                - service web: 1 of 2 tasks run; web.2 (PENDING: no suitable node)""", "status");
+                - service web: 1 of 2 tasks run; web.2 (waiting: no suitable node)""", "status");
     }
 
     @Test

@@ -142,7 +142,7 @@ class JobTest {
         assertThat(result.code()).isEqualTo(4);
         assertThat(result.err())
                 .endsWith("osmia: job sum is not complete after 10 s: 0 of 3 tasks completed; missing: sum.1"
-                        + " (PENDING: no suitable node (1 node full)); see 'osmia service ps --all sum'\n");
+                        + " (waiting: no suitable node (1 node full)); see 'osmia service ps --all sum'\n");
     }
 
     @Test

@@ -30,7 +30,7 @@ class LongListsTest {
 
             assertThat(result.err()).isEmpty();
             assertThat(result.out().lines()).hasSize(20).doesNotHaveDuplicates();
-            assertThat(cli.reads).as("calls: the whole, then one for each beginning").hasSize(1 + 36);
+            assertThat(cli.reads).as("calls: the whole, each beginning, and the nodes").hasSize(1 + 36 + 1);
         }
     }
 
@@ -42,7 +42,7 @@ class LongListsTest {
             }
 
             assertThat(cli.run("task", "ls", "-q").out().lines()).hasSize(20).doesNotHaveDuplicates();
-            assertThat(cli.reads).hasSize(1 + 36 + 36);
+            assertThat(cli.reads).hasSize(1 + 36 + 36 + 1);
         }
     }
 
@@ -52,7 +52,7 @@ class LongListsTest {
             addTask(cli, "aid", 1);
 
             assertThat(cli.run("task", "ls", "-q").out()).isEqualTo("aid\n");
-            assertThat(cli.reads).hasSize(1);
+            assertThat(cli.reads).as("the list, and the nodes for its conditions").hasSize(1 + 1);
         }
     }
 }

@@ -217,6 +217,7 @@ class TablesTest {
                   Desired State : SHUTDOWN
                   Last State    : FAILED
                   Timestamp     : 2027-01-15T07:59:30Z
+                  Condition     : ended
                   Error         : exit 137
                   ContainerID   : c
                   Pid           : 42

@@ -110,7 +110,7 @@ class WaitTest {
         assertThat(result.out()).isEqualTo("web1id\n");
         assertThat(result.err())
                 .endsWith("osmia: service web has not converged after 10 s: 0 of 1 tasks run; missing: web.1 "
-                        + "(PENDING: no suitable node (1 node full)); see 'osmia service ps --all web'\n");
+                        + "(waiting: no suitable node (1 node full)); see 'osmia service ps --all web'\n");
     }
 
     @Test
@@ -129,10 +129,10 @@ class WaitTest {
         assertThat(result.err()).isEqualTo("""
                 1 of 1 tasks run; watching them for 5 s
                 0 of 1 tasks run
-                  web.1: READY, after one that failed: task: non-zero exit (3)
+                  web.1: waiting, after one that failed: task: non-zero exit (3)
                   still trying; Ctrl-C ends the waiting and leaves the service as it is
                 osmia: service web has not converged after 10 s: 0 of 1 tasks run; missing: web.1 \
-                (READY, after one that failed: task: non-zero exit (3)); see 'osmia service ps --all web'
+                (waiting, after one that failed: task: non-zero exit (3)); see 'osmia service ps --all web'
                 """);
     }
 

@@ -2,6 +2,7 @@ package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.model.Restarts;
+import io.osmia.model.StopCause;
 import io.osmia.wire.osmia.ListObjectionsResponse;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
@@ -47,6 +48,7 @@ class WhyTest {
                 """
                 web.1: PENDING 30 seconds ago, no suitable node (scheduling constraints not
                        satisfied on 1 node)
+                Condition: waiting
 
                 Node    Why Not
                 ----    -------
@@ -64,7 +66,7 @@ class WhyTest {
 
     @Test
     void anErrorOfATaskGetsOnlyAdviceThatIsAboutTasks() {
-        assertThat(shown("docker: volume data already exists")).endsWith("already exists\n");
+        assertThat(shown("docker: volume data already exists")).contains("already exists\n");
         assertThat(shown("osmia/host does not support secrets")).contains("set 'mode = isolated'");
     }
 
@@ -75,7 +77,29 @@ class WhyTest {
 
     @Test
     void aTaskThatRunsNeedsNoReason() {
-        assertThat(cli.run("task", "why", "t2").out()).isEqualTo("web.2: RUNNING 30 seconds ago on node-1\n");
+        assertThat(cli.run("task", "why", "t2").out())
+                .isEqualTo("web.2: RUNNING 30 seconds ago on node-1\nCondition: ready\n");
+    }
+
+    @Test
+    void aStoppedTaskAndItsSuccessorNameTheCause() {
+        Task.Builder former =
+                Samples.task("old", web, 2, TaskState.RUNNING).toBuilder().setDesiredState(TaskState.SHUTDOWN);
+        former.getMetaBuilder().getCreatedAtBuilder().setSeconds(-1);
+        cli.control.tasks.add(StopCause.DRAIN.notedIn(former.build()));
+
+        assertThat(cli.run("task", "why", "old").out())
+                .contains("Condition: stopping, stopped by the drain of its node");
+        assertThat(cli.run("task", "why", "web.2").out()).contains("Replaces: old, stopped by the drain of its node");
+    }
+
+    @Test
+    void theConditionFollowsTheNodeAlsoIfTheManagerDoesNotTellIt() {
+        cli.control.nodes.set(0, Samples.node("node1id", "node-1", NodeStatus.State.DOWN));
+        cli.atTerminal = true;
+
+        assertThat(cli.run("service", "ps", "web").out()).contains("node-1  unknown");
+        assertThat(cli.run("status").out()).contains("Tasks:    1 waiting, 1 unknown");
     }
 
     private void crashLoop() {
@@ -95,6 +119,7 @@ class WhyTest {
 
         assertThat(cli.run("task", "why", "web.2").out()).isEqualTo("""
                 web.2: READY 30 seconds ago on node-1
+                Condition: waiting
 
                 Restarts: 12
                 Previous task: old11, FAILED 30 seconds ago on node-1, task: non-zero exit (3)
@@ -125,7 +150,7 @@ class WhyTest {
         assertThat(piped.err()).isEqualTo("osmia: restarts: 12 of web.2\n");
 
         cli.atTerminal = true;
-        assertThat(cli.run("service", "ps", "web").out()).contains("Node    Restarts", "node-1  12");
+        assertThat(cli.run("service", "ps", "web").out()).contains("Condition  Restarts", "waiting    12");
     }
 
     @Test

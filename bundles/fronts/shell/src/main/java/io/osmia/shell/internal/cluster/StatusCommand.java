@@ -5,18 +5,20 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.model.Ownership;
 import io.osmia.model.ProblemGroup;
+import io.osmia.model.RunningTasks;
 import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.shell.internal.service.progress.ServiceTroubles;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.shell.internal.volume.VolumeOperations;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.Unobserved;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.ListProblemsRequest;
 import io.osmia.wire.osmia.ListProblemsResponse;
@@ -26,13 +28,12 @@ import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -110,7 +111,7 @@ public final class StatusCommand extends SessionCommand {
 
     private void show() {
         ScheduledBackups backups = new ScheduledBackups(session);
-        session.readAhead(List.of(session.client().services()::list, session.client().tasks()::list, backups::summary,
+        session.readAhead(List.of(session.client().services()::list, new TaskReader(session)::all, backups::summary,
                 () -> OptionalQueries.problems(session, false), () -> DeploymentNotes.ask(session)));
         List<Node> nodes = listNodes().stream()
                 .sorted(Comparator.comparing(NodeName::of))
@@ -118,18 +119,15 @@ public final class StatusCommand extends SessionCommand {
         List<Service> services = session.client().services().list().stream()
                 .sorted(Comparator.comparing(service -> service.getSpec().getAnnotations().getName()))
                 .toList();
-        List<Task> tasks = session.client().tasks().list();
+        TaskReader reader = new TaskReader(session);
+        List<Task> tasks = reader.all();
         List<Node> managers = nodes.stream().filter(Node::hasManagerStatus).toList();
-        Set<String> down = nodes.stream().filter(node -> node.getStatus().getState() == NodeStatus.State.DOWN)
-                .map(Node::getId).collect(Collectors.toSet());
-        long running = tasks.stream()
-                .filter(task -> task.getStatus().getState() == TaskState.RUNNING && !down.contains(task.getNodeId()))
-                .filter(task -> !Unobserved.is(task.getStatus()))
-                .count();
+        int running = RunningTasks.among(tasks, nodes).size();
         print("Managers: ", managers(managers));
         print("Nodes:    ", nodes(nodes));
         print("Services: ",
                 services.size() + ", with " + running + (running == 1 ? " running task" : " running tasks"));
+        printConditions(tasks.stream().filter(TaskFacts::isAlive).map(reader::condition).toList());
         backups.summary().ifPresent(summary -> print("Backups:  ", summary));
         Optional<ListProblemsResponse> list = OptionalQueries.problems(session, false);
         if (list.isPresent()) {
@@ -145,11 +143,22 @@ public final class StatusCommand extends SessionCommand {
         // SwarmKit and older managers have no list of problems.
         List<String> troubles = nodeTroubles(nodes, managers);
         Map<String, List<Task>> byService =
-                tasks.stream().sorted(TaskFacts.BY_SLOT).collect(Collectors.groupingBy(Task::getServiceId));
+                tasks.stream().collect(Collectors.groupingBy(Task::getServiceId));
         for (Service service : services) {
-            troubles.addAll(ServiceTroubles.of(service, byService.getOrDefault(service.getId(), List.of()), down));
+            troubles.addAll(ServiceTroubles.of(service, byService.getOrDefault(service.getId(), List.of()), reader));
         }
         print(troubles.stream().map(List::of).toList());
+    }
+
+    /** Prints a line for people, unless all tasks are ready. */
+    private void printConditions(List<TaskCondition> conditions) {
+        if (!AtTerminal.is(session.out()) || conditions.stream().allMatch(TaskCondition.READY::equals)) {
+            return;
+        }
+        Map<String, Long> counts = conditions.stream().sorted()
+                .collect(Collectors.groupingBy(TaskCondition::word, LinkedHashMap::new, Collectors.counting()));
+        print("Tasks:    ", counts.entrySet().stream().map(count -> count.getValue() + " " + count.getKey())
+                .collect(Collectors.joining(", ")));
     }
 
     private static boolean isNoLeader(Concern problem) {

@@ -3,10 +3,8 @@ package io.osmia.shell.internal.command;
 import io.grpc.StatusRuntimeException;
 import io.osmia.model.TaskFacts;
 import io.osmia.wire.swarmkit.GetServiceRequest;
-import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,18 +27,6 @@ public final class Slots {
     /** {@code service.slot}, or {@code service.node} for a task without a slot. */
     public String name(Task task, String node) {
         return TaskFacts.name(task, has(task) ? "" : node);
-    }
-
-    /** All stored tasks in the slot of this one, or of its global service on its node; the newest first. */
-    public List<Task> tasksBeside(Task task) {
-        ListTasksRequest request = ListTasksRequest.newBuilder()
-                .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(task.getServiceId()))
-                .build();
-        return session.control().listTasks(request).getTasksList().stream()
-                .filter(other -> other.getSlot() == task.getSlot())
-                .filter(other -> has(task) || other.getNodeId().equals(task.getNodeId()))
-                .sorted(TaskFacts.BY_SLOT)
-                .toList();
     }
 
     private boolean isOfReplicatedJob(Task task) {

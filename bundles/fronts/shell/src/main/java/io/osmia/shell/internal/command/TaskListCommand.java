@@ -11,8 +11,11 @@ public abstract class TaskListCommand extends ListCommand<Task> {
     @Option(names = {"-a", "--all"}, description = "Also tasks that are not meant to run any more.")
     private boolean all;
 
+    protected final TaskReader reader;
+
     protected TaskListCommand(NodeConnection session) {
         super(session);
+        reader = new TaskReader(session);
     }
 
     protected final boolean isShown(Task task) {
@@ -26,6 +29,6 @@ public abstract class TaskListCommand extends ListCommand<Task> {
 
     @Override
     protected void print(List<Task> tasks) {
-        new TaskTable(session).print(tasks);
+        new TaskTable(session, reader).print(tasks);
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.command;
 
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ConditionRules;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -43,6 +44,7 @@ public final class TaskLookup {
                     + (names.size() > NAMES_IN_MESSAGE ? ", ..." : ""));
         }
         // During an update, the slot also has the successor of the running task.
-        return tasks.stream().filter(TaskFacts::isRunning).findFirst().orElse(tasks.getFirst());
+        return tasks.stream().filter(task -> ConditionRules.reported(task).isWorking()).findFirst()
+                .orElse(tasks.getFirst());
     }
 }

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.settings.ProbeTexts;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.ImageText;
 import io.osmia.shell.internal.text.TextTable;
@@ -11,8 +12,11 @@ public final class TaskTable {
 
     private final NodeConnection session;
     private final Slots slots;
+    private final TaskReader reader;
 
-    public TaskTable(NodeConnection session) {
+    /** @param reader has read the tasks that are printed */
+    public TaskTable(NodeConnection session, TaskReader reader) {
+        this.reader = reader;
         this.session = session;
         this.slots = new Slots(session);
     }
@@ -67,15 +71,25 @@ public final class TaskTable {
         for (Task task : tasks) {
             table.row(cells.of(task).toArray(String[]::new));
         }
-        ProbeTexts probes = ProbeTexts.ask(session, tasks);
+        boolean atTerminal = AtTerminal.is(session.out()); // scripts take the last word of a row for the node
         TaskRoles roles = TaskRoles.ask(session, tasks.stream().map(Task::getServiceAnnotations));
-        table = withOptional(table, "Ready", tasks.stream().map(probes::ready).toList());
-        table = withOptional(table, "Roles", tasks.stream().map(probes::roles).toList());
-        if (AtTerminal.is(session.out())) { // scripts take the last word of a row for the node
+        table = atTerminal
+                ? withOptional(table, "Condition", tasks.stream().map(task -> reader.condition(task).word()).toList())
+                : withOptional(table, "Ready", tasks.stream().map(this::ready).toList());
+        table = withOptional(table, "Roles", tasks.stream().map(this::probedRoles).toList());
+        if (atTerminal) {
             table = withOptional(table, "Restarts", tasks.stream().map(TaskTexts::restarts).toList());
         }
         table = withOptional(table, "Error", tasks.stream().map(TaskTexts::why).toList());
         withOptional(table, "Role", tasks.stream().map(roles::text).toList()).print(session.out());
+    }
+
+    private String ready(Task task) {
+        return ProbeTexts.ready(task, reader.condition(task));
+    }
+
+    private String probedRoles(Task task) {
+        return String.join(",", ProbeTexts.roles(task, reader.condition(task)));
     }
 
     public static TextTable withOptional(TextTable table, String title, List<String> cells) {

@@ -2,6 +2,7 @@ package io.osmia.shell.internal.command;
 
 import io.osmia.model.Displacement;
 import io.osmia.model.Restarts;
+import io.osmia.model.StopCause;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Task;
@@ -27,6 +28,11 @@ public final class TaskTexts {
         return lastState(task, now) + node + (why.isEmpty() ? "" : ", " + why);
     }
 
+    /** Such as ", stopped by a rollback"; empty for a task that nobody is known to have stopped. */
+    public static String stoppedBy(Task task) {
+        return StopCause.external(task).map(cause -> ", stopped by " + cause.text()).orElse("");
+    }
+
     /** The number of restarts up to this task; empty for none. */
     public static String restarts(Task task) {
         return Restarts.of(task) == 0 ? "" : Integer.toString(Restarts.of(task));
@@ -35,7 +41,8 @@ public final class TaskTexts {
     /** The error of the task's status, or else to whom it gives way; empty without either. */
     public static String why(Task task) {
         String error = task.getStatus().getErr();
-        return why(error.isEmpty() && Displacement.isVictim(task) ? Displacement.describe(task).orElseThrow() : error);
+        return why(error.isEmpty() && StopCause.PREEMPTION.explains(task) ? Displacement.describe(task).orElse("")
+                : error);
     }
 
     /** The error of a task's status, with advice where there is any, and safe for a terminal. */

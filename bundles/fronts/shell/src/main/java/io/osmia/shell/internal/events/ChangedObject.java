@@ -6,6 +6,7 @@ import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.Autoscale;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.wire.osmia.ScaleChange;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.swarmkit.Annotations;
@@ -117,6 +118,7 @@ record ChangedObject(String kind, String name, String id, Meta meta, String stat
                 + (node.isEmpty() ? "" : " on " + node)
                 + (shallEnd ? ", desired " + task.getDesiredState() : "")
                 + Displacement.describe(task).map(text -> ", " + text).orElse("")
+                + TaskTexts.stoppedBy(task)
                 + because(task.getStatus().getErr());
     }
 

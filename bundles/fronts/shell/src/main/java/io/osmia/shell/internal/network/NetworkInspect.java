@@ -1,17 +1,16 @@
 package io.osmia.shell.internal.network;
 
-import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.swarmkit.IPAMConfig;
 import io.osmia.wire.swarmkit.ListServicesRequest;
-import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -50,14 +49,15 @@ final class NetworkInspect extends SessionCommand {
     private void print(List<Network> found) {
         List<Service> services =
                 session.control().listServices(ListServicesRequest.getDefaultInstance()).getServicesList();
-        List<Task> tasks = session.control().listTasks(ListTasksRequest.getDefaultInstance()).getTasksList();
+        TaskReader reader = new TaskReader(session);
+        List<Task> tasks = reader.all();
         for (Network network : found) {
             if (network != found.getFirst()) {
                 session.out().println();
             }
             summary(network).print(session.out());
             printServices(network.getId(), services);
-            printTasks(network.getId(), tasks);
+            printTasks(network.getId(), tasks, reader);
         }
     }
 
@@ -100,15 +100,14 @@ final class NetworkInspect extends SessionCommand {
     }
 
     /** Tasks that have ended have given their addresses back. */
-    private void printTasks(String networkId, List<Task> tasks) {
+    private void printTasks(String networkId, List<Task> tasks, TaskReader reader) {
         List<Task> inside = tasks.stream()
                 .filter(task -> NetworkTexts.isIn(networkId, task))
                 .filter(task -> task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)
-                .sorted(TaskFacts.BY_SLOT)
                 .toList();
         if (!inside.isEmpty()) {
             session.out().println();
-            new TaskTable(session).printAddresses(networkId, inside);
+            new TaskTable(session, reader).printAddresses(networkId, inside);
         }
     }
 }

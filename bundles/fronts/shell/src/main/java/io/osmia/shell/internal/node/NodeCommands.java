@@ -13,7 +13,7 @@ public final class NodeCommands {
             List.of(
                     Entry.command("ls", NodeLs::new).calling("Control/ListNodes"),
                     Entry.command("inspect", NodeInspect::new).calling("Control/GetNode"),
-                    Entry.command("ps", NodePs::new).calling("Control/ListTasks"),
+                    Entry.command("ps", NodePs::new).calling("Tasks/ListTaskConditions"),
                     Entry.command("top", NodeTop::new).calling("Statistics/ListUsage"),
                     Entry.command("update", NodeUpdate::new).calling("Control/UpdateNode"),
                     Entry.command("activate", NodeChange.Activate::new).calling("Control/UpdateNode"),

@@ -4,9 +4,10 @@ import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
+import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.wire.osmia.NodeEvidence;
-import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.ListTasksRequest.Filters;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
@@ -40,16 +41,9 @@ final class NodeInspect extends InspectCommand<Node> {
         NodeSummary.of(found, evidence, evidence.flatMap(_ -> OptionalQueries.space(session, found.getId())),
                 session.now()).print(session.out());
         session.out().println();
-        new TaskTable(session).printDetailed(tasks(found.getId()));
-    }
-
-    private List<Task> tasks(String nodeId) {
-        ListTasksRequest request = ListTasksRequest.newBuilder()
-                .setFilters(ListTasksRequest.Filters.newBuilder().addNodeIds(nodeId))
-                .build();
-        return session.control().listTasks(request).getTasksList().stream()
-                .filter(task -> all || TaskFacts.isWanted(task))
-                .sorted(TaskFacts.BY_SLOT)
-                .toList();
+        TaskReader reader = new TaskReader(session);
+        List<Task> tasks = reader.list(Filters.newBuilder().addNodeIds(found.getId()));
+        new TaskTable(session, reader)
+                .printDetailed(tasks.stream().filter(task -> all || TaskFacts.isWanted(task)).toList());
     }
 }

@@ -1,11 +1,10 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.TaskListCommand;
-import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.ListTasksRequest.Filters;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,17 +23,14 @@ final class NodePs extends TaskListCommand {
 
     @Override
     protected List<Task> ask() {
-        ListTasksRequest.Builder request = ListTasksRequest.newBuilder();
+        Filters.Builder filters = Filters.newBuilder();
         for (String node : nodes) {
-            request.getFiltersBuilder().addNodeIds(session.node(node).getId());
+            filters.addNodeIds(session.node(node).getId());
         }
         if (nodes.isEmpty()) {
-            request.getFiltersBuilder().addNodeIds(answeringNode());
+            filters.addNodeIds(answeringNode());
         }
-        return session.control().listTasks(request.build()).getTasksList().stream()
-                .filter(this::isShown)
-                .sorted(TaskFacts.BY_SLOT)
-                .toList();
+        return reader.list(filters).stream().filter(this::isShown).toList();
     }
 
     private String answeringNode() {

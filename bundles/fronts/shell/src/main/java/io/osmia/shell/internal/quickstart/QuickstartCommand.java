@@ -1,12 +1,13 @@
 package io.osmia.shell.internal.quickstart;
 
 import io.osmia.client.connect.SocketPath;
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.shell.internal.service.ServiceTasks;
 import io.osmia.shell.internal.text.Words;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -67,7 +68,8 @@ public final class QuickstartCommand extends SessionCommand {
         }
         String hello = new HelloService(atNode).ensure();
         session.out().println();
-        new TaskTable(atNode).print(ServiceTasks.of(atNode, hello, false));
+        TaskReader reader = new TaskReader(atNode);
+        new TaskTable(atNode, reader).print(reader.ofService(hello).stream().filter(TaskFacts::isWanted).toList());
         OptionalQueries.dashboardLink(atNode).ifPresent(link -> {
             session.out().println();
             session.out().println(

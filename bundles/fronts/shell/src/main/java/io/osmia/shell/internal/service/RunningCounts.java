@@ -1,20 +1,14 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.model.RunningTasks;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskRoles;
-import io.osmia.wire.Unobserved;
 import io.osmia.wire.swarmkit.ListServiceStatusesRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesResponse.ServiceStatus;
-import io.osmia.wire.swarmkit.ListTasksRequest;
-import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -26,19 +20,12 @@ import java.util.stream.Collectors;
  */
 record RunningCounts(Map<String, Integer> running, Map<String, ServiceStatus> statuses, TaskRoles roles) {
 
-    /** @param which a request whose result includes all tasks of the services */
-    static RunningCounts ask(NodeConnection session, List<Service> services, ListTasksRequest which) {
-        Set<String> down = new HashSet<>();
-        for (Node node : session.client().nodes().list()) {
-            if (node.getStatus().getState() == NodeStatus.State.DOWN) {
-                down.add(node.getId());
-            }
-        }
+    /** @param tasks at least all tasks of the services */
+    static RunningCounts ask(NodeConnection session, List<Service> services, List<Task> tasks) {
         TaskRoles roles = TaskRoles.ask(session, services.stream().map(service -> service.getSpec().getAnnotations()));
         Map<String, Integer> running = new TreeMap<>();
-        for (Task task : session.control().listTasks(which).getTasksList()) {
-            if (task.getStatus().getState() == TaskState.RUNNING && !down.contains(task.getNodeId())
-                    && !Unobserved.is(task.getStatus()) && roles.of(task).getsTraffic()) {
+        for (Task task : RunningTasks.among(tasks, session.client().nodes().list())) {
+            if (roles.of(task).getsTraffic()) {
                 running.merge(task.getServiceId(), 1, Integer::sum);
             }
         }

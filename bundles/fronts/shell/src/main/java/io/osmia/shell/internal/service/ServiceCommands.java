@@ -25,7 +25,7 @@ public final class ServiceCommands {
                     Entry.command("autoscaling", ServiceAutoscaling::new).calling("Autoscaling/GetAutoscaling"),
                     Entry.command("run", ServiceRun::new).calling("Jobs/RunJob"),
                     Entry.command("runs", ServiceRuns::new).calling("Jobs/ListJobRuns"),
-                    Entry.command("ps", ServicePs::new).calling("Control/ListTasks"),
+                    Entry.command("ps", ServicePs::new).calling("Tasks/ListTaskConditions"),
                     Entry.command("top", ServiceTop::new).calling("Statistics/ListUsage"),
                     Entry.command("logs", ServiceLogs::new, "log").calling("Logs/SubscribeLogs"),
                     Entry.command("rm", ServiceRm::new).calling("Control/RemoveService")),

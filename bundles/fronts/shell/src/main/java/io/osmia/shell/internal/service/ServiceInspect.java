@@ -1,11 +1,13 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,12 +38,12 @@ final class ServiceInspect extends InspectCommand<Service> {
 
     @Override
     protected void print(Service found) {
-        ListTasksRequest ofService = ListTasksRequest.newBuilder()
-                .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(found.getId()))
-                .build();
-        String replicas = RunningCounts.ask(session, List.of(found), ofService).replicas(found);
+        TaskReader reader = new TaskReader(session);
+        List<Task> tasks = reader.ofService(found.getId());
+        String replicas = RunningCounts.ask(session, List.of(found), tasks).replicas(found);
         ServiceSummary.of(found, replicas, NetworkTexts.names(session), session.now()).print(session.out());
         session.out().println();
-        new TaskTable(session).printDetailed(ServiceTasks.of(session, found.getId(), all));
+        new TaskTable(session, reader)
+                .printDetailed(tasks.stream().filter(task -> all || TaskFacts.isWanted(task)).toList());
     }
 }

@@ -13,7 +13,6 @@ import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.osmia.ServiceHealth;
 import io.osmia.wire.swarmkit.ListServicesRequest;
-import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.Service;
 import java.util.Comparator;
@@ -42,7 +41,7 @@ public class ServiceLs extends ListCommand<Service> {
     @Override
     protected List<Runnable> readsOfPrint() {
         return List.of(session.client().nodes()::list,
-                () -> session.control().listTasks(ListTasksRequest.getDefaultInstance()),
+                session.client().tasks()::list,
                 () -> OptionalQueries.problems(session, true));
     }
 
@@ -50,7 +49,7 @@ public class ServiceLs extends ListCommand<Service> {
     protected void print(List<Service> services) {
         RunningCounts running = services.isEmpty()
                 ? new RunningCounts(Map.of(), Map.of(), new TaskRoles(Map.of()))
-                : RunningCounts.ask(session, services, ListTasksRequest.getDefaultInstance());
+                : RunningCounts.ask(session, services, session.client().tasks().list());
         TextTable table = new TextTable("ID", "Name", "Image", "Replicas");
         for (Service service : services) {
             table.row(

@@ -38,7 +38,7 @@ final class ServicePs extends TaskListCommand {
         }
         List<Task> found = new ArrayList<>();
         for (String id : ids) {
-            found.addAll(ServiceTasks.of(session, id, true));
+            found.addAll(reader.ofService(id));
         }
         List<Task> shown = found.stream().filter(this::isShown).toList();
         ended = found.size() - shown.size();

@@ -9,7 +9,7 @@ public final class StackCommands {
     public static final Entry GROUP = Entry.group("stack", "Deploy Compose files as stacks of services.", List.of(
             Entry.command("deploy", StackDeploy::new, "up").calling("Control/CreateService"),
             Entry.command("ls", StackLs::new).calling("Control/ListServices"),
-            Entry.command("ps", StackPs::new).calling("Control/ListTasks"),
+            Entry.command("ps", StackPs::new).calling("Tasks/ListTaskConditions"),
             Entry.command("services", StackServices::new).calling("Control/ListServices"),
             Entry.command("logs", StackLogs::new, "log").calling("Logs/SubscribeLogs"),
             Entry.command("exec", StackExec::new).calling("TaskExecs/Exec"),

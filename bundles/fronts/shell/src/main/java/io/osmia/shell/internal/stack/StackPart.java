@@ -1,9 +1,12 @@
 package io.osmia.shell.internal.stack;
 
+import io.osmia.model.Ownership;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.stack.Stacks;
 import io.osmia.text.Nearest;
+import io.osmia.wire.swarmkit.ListTasksRequest.Filters;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
@@ -46,9 +49,9 @@ record StackPart(NodeConnection session, String stack, List<String> keys) {
     }
 
     /** With the tasks of removed services, and for the whole stack with those of {@code stack run}. */
-    List<Task> tasks() {
+    List<Task> tasks(TaskReader reader) {
         List<String> names = keys.stream().map(key -> Stacks.serviceName(stack, key)).toList();
-        return new Stacks(session.client()).tasks(stack).stream()
+        return reader.list(Filters.newBuilder().putLabels(Ownership.STACK_LABEL, stack)).stream()
                 .filter(task -> keys.isEmpty() || names.contains(task.getServiceAnnotations().getName())).toList();
     }
 }

@@ -1,11 +1,9 @@
 package io.osmia.shell.internal.stack;
 
-import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskListCommand;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,13 +25,10 @@ final class StackPs extends TaskListCommand {
     @Override
     protected List<Task> ask() {
         StackPart part = StackPart.ofStackOrServices(session, project, words);
-        List<Task> tasks = part.tasks();
+        List<Task> tasks = part.tasks(reader);
         if (tasks.isEmpty()) {
             part.services(); // refuses unknown names
         }
-        return tasks.stream().filter(this::isShown)
-                .sorted(Comparator.comparing((Task task) -> task.getServiceAnnotations().getName())
-                        .thenComparing(TaskFacts.BY_SLOT))
-                .toList();
+        return tasks.stream().filter(this::isShown).toList();
     }
 }

@@ -10,7 +10,7 @@ public final class TaskCommands {
             "task",
             "Look at tasks.",
             List.of(
-                    Entry.command("ls", TaskLs::new).calling("Control/ListTasks"),
+                    Entry.command("ls", TaskLs::new).calling("Tasks/ListTaskConditions"),
                     Entry.command("inspect", TaskInspect::new).calling("Control/GetTask"),
                     Entry.command("logs", TaskLogs::new, "log").calling("Logs/SubscribeLogs"),
                     Entry.command("exec", TaskExecCommand::new).calling("TaskExecs/Exec"),

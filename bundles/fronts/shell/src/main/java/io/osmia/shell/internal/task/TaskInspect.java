@@ -1,16 +1,18 @@
 package io.osmia.shell.internal.task;
 
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ProbeTexts;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
-import io.osmia.shell.internal.command.ProbeTexts;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskLookup;
+import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.Summary;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
@@ -30,8 +32,11 @@ final class TaskInspect extends InspectCommand<Task> {
     @Option(names = {"-a", "--all"}, description = "Also tasks of the slot that are not meant to run any more.")
     private boolean all;
 
+    private final TaskReader reader;
+
     TaskInspect(NodeConnection session) {
         super(session);
+        reader = new TaskReader(session);
     }
 
     @Override
@@ -41,9 +46,10 @@ final class TaskInspect extends InspectCommand<Task> {
 
     @Override
     protected void print(Task found) {
+        List<Task> slot = sameSlot(found);
         summary(found, NodeNames.ask(session)).print(session.out());
         session.out().println();
-        new TaskTable(session).printDetailed(sameSlot(found));
+        new TaskTable(session, reader).printDetailed(slot);
     }
 
     private Summary summary(Task found, NodeNames nodes) {
@@ -79,9 +85,10 @@ final class TaskInspect extends InspectCommand<Task> {
             summary.line("Timestamp", Times.of(task.getStatus().getTimestamp()).toString());
         }
         summary.optional("Message", task.getStatus().getMessage());
-        ProbeTexts probes = ProbeTexts.ask(session, List.of(task));
-        summary.optional("Ready", probes.ready(task));
-        summary.optional("Roles", probes.roles(task));
+        TaskCondition condition = reader.condition(task);
+        summary.line("Condition", condition.word() + TaskTexts.stoppedBy(task));
+        summary.optional("Ready", ProbeTexts.ready(task, condition));
+        summary.optional("Roles", String.join(",", ProbeTexts.roles(task, condition)));
         summary.optional("Restarts", TaskTexts.restarts(task));
         summary.optional("Error", TaskTexts.why(task));
         if (task.getStatus().hasContainer()) {
@@ -101,7 +108,7 @@ final class TaskInspect extends InspectCommand<Task> {
     }
 
     private List<Task> sameSlot(Task found) {
-        return new Slots(session).tasksBeside(found).stream()
+        return reader.inSlotOf(found).stream()
                 .filter(other -> all || TaskFacts.isWanted(other) || other.getId().equals(found.getId()))
                 .toList();
     }

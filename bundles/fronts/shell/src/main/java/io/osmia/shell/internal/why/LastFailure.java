@@ -8,7 +8,6 @@ import io.osmia.model.Restarts;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
-import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
@@ -20,12 +19,13 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 
 /** The part of {@code task why} about the end of a task. In a crash loop, the name of a slot stands for the replacement of that task. */
-record LastFailure(NodeConnection session, NodeNames nodes) {
+record LastFailure(NodeConnection session, NodeNames nodes, List<Task> slot) {
 
     private static final int LINES = 20;
 
@@ -53,7 +53,7 @@ record LastFailure(NodeConnection session, NodeNames nodes) {
     /** The task whose end has caused the last restart, if the task history still has it. */
     private Optional<Task> previous(Task task) {
         Comparator<Task> byCreation = Comparator.comparing(other -> Times.of(other.getMeta().getCreatedAt()));
-        return new Slots(session).tasksBeside(task).stream()
+        return slot.stream()
                 .filter(other -> Restarts.of(other) == Restarts.of(task) - 1 && byCreation.compare(other, task) <= 0)
                 .max(byCreation);
     }

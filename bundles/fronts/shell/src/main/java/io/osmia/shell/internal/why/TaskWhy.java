@@ -1,12 +1,15 @@
 package io.osmia.shell.internal.why;
 
 import io.osmia.model.Displacement;
+import io.osmia.model.StopCause;
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskLookup;
+import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
@@ -22,10 +25,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "why", description = "Tell why a task waits or has failed, or how its strategies rank the nodes.")
+@Command(name = "why", description = "Tell why a task waits, has failed or was stopped, and how its strategies rank the nodes.")
 public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
     public static final Entry ENTRY = Entry.command("why", TaskWhy::new).calling("Placements/ListObjections");
@@ -49,17 +53,29 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
     @Override
     protected void print(ListObjectionsResponse found) {
+        session.readAhead(List.of(() -> NodeNames.ask(session)));
+        TaskReader reader = new TaskReader(session);
+        List<Task> slot = reader.inSlotOf(task);
         NodeNames names = NodeNames.ask(session);
         Words.print(session.out(), new Slots(session).name(task, task.getNodeId()) + ": ",
                 TaskTexts.state(task, names, session.now()));
         Displacement.describe(task)
                 .ifPresent(text -> Words.print(session.out(), "Priority: ", VisibleText.line("it " + text)));
+        Words.print(session.out(), "Condition: ", reader.condition(task).word() + TaskTexts.stoppedBy(task));
+        replaced(slot).ifPresent(
+                former -> Words.print(session.out(), "Replaces: ", former.getId() + TaskTexts.stoppedBy(former)));
         if (!isPlaced()) {
             printObjections(found, names);
         } else if (found.hasRanks()) {
             printRanks(found, names);
         }
-        new LastFailure(session, names).print(task);
+        new LastFailure(session, names, slot).print(task);
+    }
+
+    /** The slot's former task, if it was stopped. {@link LastFailure} shows one that has ended by itself. */
+    private Optional<Task> replaced(List<Task> slot) {
+        return slot.stream().filter(other -> TaskFacts.BY_SLOT.compare(other, task) > 0).findFirst()
+                .filter(former -> !task.getServiceId().isEmpty() && StopCause.external(former).isPresent());
     }
 
     private void printObjections(ListObjectionsResponse found, NodeNames names) {

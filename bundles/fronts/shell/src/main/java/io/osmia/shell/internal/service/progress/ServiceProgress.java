@@ -43,7 +43,7 @@ final class ServiceProgress {
             String slot = task.getName();
             if ((reasons.containsKey(slot) || reasons.size() < SLOTS_AT_MOST) && WaitingTasks.hasReason(task)) {
                 // Compares without the state, which changes with each attempt while the reason stays the same.
-                String reason = TaskReasons.of(task).replaceFirst("^[A-Z]+(: |, after one that failed: |, )", "");
+                String reason = TaskReasons.of(task).replaceFirst("^[A-Za-z]+(: |, after one that failed: |, )", "");
                 // Ids of tasks and ports of connections differ with each attempt.
                 reason = reason.replaceAll("\\b[0-9a-z]{25}\\b|:\\d{4,5}\\b", "");
                 if (!reason.equals(reasons.put(slot, reason))) {

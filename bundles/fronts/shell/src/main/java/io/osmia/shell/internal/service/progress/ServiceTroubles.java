@@ -3,14 +3,16 @@ package io.osmia.shell.internal.service.progress;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.settings.convergence.WaitingTasks;
+import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskCondition;
+import io.osmia.wire.osmia.WaitingTask;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** The problems of a service, for {@code osmia status} with a manager that has no list of problems: SwarmKit, or an older Osmia. */
 public final class ServiceTroubles {
@@ -21,9 +23,9 @@ public final class ServiceTroubles {
      * One line for the update if it failed, and one for the tasks that do not run.
      *
      * @param tasks all tasks of the service, by slot and the newest first
-     * @param downNodes ids of nodes whose tasks do not count as running
+     * @param reader has read these tasks
      */
-    public static List<String> of(Service service, List<Task> tasks, Set<String> downNodes) {
+    public static List<String> of(Service service, List<Task> tasks, TaskReader reader) {
         List<String> troubles = new ArrayList<>();
         String name = "service " + service.getSpec().getAnnotations().getName() + ": ";
         UpdateStatus update = service.getUpdateStatus();
@@ -35,8 +37,7 @@ public final class ServiceTroubles {
         boolean job = ConvergenceRules.isJob(service);
         List<Task> missing = wanted.stream()
                 .filter(task -> !(job && task.getStatus().getState() == TaskState.COMPLETE))
-                .filter(task -> task.getStatus().getState() != TaskState.RUNNING
-                        || downNodes.contains(task.getNodeId()))
+                .filter(task -> !reader.condition(task).isWorking())
                 .toList();
         long expected = Math.max(wanted.size(), service.getSpec().getReplicated().getReplicas());
         int running = wanted.size() - missing.size();
@@ -44,11 +45,17 @@ public final class ServiceTroubles {
             WaitingTasks reasons = new WaitingTasks(service, tasks);
             troubles.add(name + running + " of " + expected + " tasks run" + missing.stream().findFirst()
                     .or(() -> tasks.stream().filter(task -> !TaskTexts.why(task).isEmpty()).findFirst())
-                    .map(task -> "; " + (downNodes.contains(task.getNodeId())
-                            ? TaskFacts.name(task, service) + " (its node is DOWN)"
-                            : TaskReasons.named(reasons.describe(task))))
+                    .map(task -> "; " + describe(reasons.describe(task), reader.condition(task)))
                     .orElse(""));
         }
         return troubles;
+    }
+
+    private static String describe(WaitingTask task, TaskCondition condition) {
+        return switch (condition) {
+            case KEPT, KEPT_IDLE, LOST -> task.getName() + " (its node is DOWN)";
+            case WAITING, STARTING, UNREADY, READY, STANDBY, UNCONFIRMED, EVICTED, WITHDRAWN, STOPPING, ENDED ->
+                TaskReasons.named(task);
+        };
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service.progress;
 
 import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.WaitingTask;
 
 /** Words why a task does not run. */
@@ -19,7 +20,7 @@ final class TaskReasons {
         if (task.getOutdated()) {
             return "old specification" + detail(error);
         }
-        String state = task.getState().name();
+        String state = word(task);
         if (!error.isEmpty()) {
             return state + detail(error);
         }
@@ -28,6 +29,13 @@ final class TaskReasons {
             case COMPLETE -> ", after one that ended by itself";
             default -> detail(task.getMessage());
         };
+    }
+
+    /** The condition, or the state: it says how a task has ended, and older managers tell no condition. */
+    private static String word(WaitingTask task) {
+        return task.getCondition().isEmpty() || task.getCondition().equals(TaskCondition.ENDED.word())
+                ? task.getState().name()
+                : task.getCondition();
     }
 
     private static String detail(String text) {
