@@ -4,24 +4,23 @@ import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
+import io.osmia.data.TaskConditions;
 import io.osmia.dispatcher.rendezvous.Protocol;
 import io.osmia.dispatcher.rendezvous.Rendezvous;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
-import io.osmia.settings.OneOffJobs;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.teams.TeamScope;
 import io.osmia.transport.Caller;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.AttendExecsRequest;
 import io.osmia.wire.osmia.ExecInput;
 import io.osmia.wire.osmia.ExecOutput;
-import io.osmia.wire.osmia.ExecStart;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.WaitingExec;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,18 +64,18 @@ public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase impl
         if (task == null) {
             throw Status.NOT_FOUND.withDescription("task " + taskId + " not found").asException();
         }
-        String objection = objection(task, start.getStart());
+        String objection = objection(task, TaskConditions.of(view, task));
         if (!objection.isEmpty()) {
             throw Status.FAILED_PRECONDITION.withDescription("task " + taskId + objection).asException();
         }
         return new Rendezvous.Destination<>(task.getNodeId(), start);
     }
 
-    private String objection(Task task, ExecStart start) {
-        boolean attaches = start.getCommandCount() == 0 && OneOffJobs.is(task.getSpec())
-                && task.getStatus().getState() == TaskState.STARTING;
-        if (!attaches && task.getStatus().getState() != TaskState.RUNNING) {
-            return " is " + task.getStatus().getState() + "; programs can only be run beside a running one";
+    private String objection(Task task, TaskCondition condition) {
+        if (!condition.allowsExec()) {
+            return " has the condition '" + condition.word()
+                    + "'; a program needs a started container or process on a node that is up; see 'osmia task why "
+                    + task.getId() + "'";
         }
         return rendezvous.isConnected(task.getNodeId())
                 ? ""
