@@ -3,7 +3,7 @@ import { clock } from './format.js';
 import { link } from './links.js';
 import { useStream } from './live.js';
 import { Empty, Pending, useFound } from './page.js';
-import { TaskState } from './state.js';
+import { TaskCondition } from './state.js';
 import { Table } from './table.js';
 import { Text } from './text.js';
 
@@ -13,9 +13,12 @@ const KEPT = 2000;
 let lastRow = 0;
 
 /** @param {Wire.ClusterEvent} event */
-function change({ kind, action, state, detail }) {
+function change({ kind, action, state, condition, detail }) {
   if (kind !== 'task' && action === 'update' && detail) return detail;
-  const what = kind === 'task' && action !== 'remove' ? html`<${TaskState} state=${state} />` : `${action}d`;
+  const what =
+    kind === 'task' && action !== 'remove'
+      ? html`<${TaskCondition} value=${condition} state=${state} />`
+      : `${action}d`;
   return html`${what} <span class="muted"><${Text} value=${detail} /></span>`;
 }
 

@@ -2,7 +2,7 @@
 import { html } from '../lib/preact.js';
 import { count, counted } from './format.js';
 import { hue } from './links.js';
-import { active } from './overview.js';
+import { active, byCondition } from './overview.js';
 import { href } from './route.js';
 import { Text, visible } from './text.js';
 
@@ -13,7 +13,7 @@ const CELLS_OF_NODE = 102;
 const REST_CELLS = 4;
 
 // The most urgent first, so that those cells are never left out.
-const STATES = /** @type {const} */ (['failed', 'starting', 'running']);
+const STATES = /** @type {const} */ (['failed', 'unready', 'waiting', 'starting', 'running']);
 
 export const Shapes = () => html`
   <ul class="legend row muted" aria-label="Shapes of tasks">
@@ -62,7 +62,8 @@ function cells(services, most, cell) {
   const drawn = [];
   for (const state of STATES) {
     for (const service of services) {
-      for (let n = 0; n < service.tasks[state] && drawn.length < room; n++) drawn.push(cell(service, state));
+      const size = byCondition(service.tasks)[state];
+      for (let n = 0; n < size && drawn.length < room; n++) drawn.push(cell(service, state));
     }
   }
   return [drawn, total > most && html`<small>+${count(total - room)}</small>`];
@@ -70,8 +71,8 @@ function cells(services, most, cell) {
 
 /** @param {Wire.TaskCounts} tasks */
 const states = (tasks) =>
-  STATES.filter((state) => tasks[state])
-    .map((state) => `${count(tasks[state])} ${state}`)
+  STATES.filter((state) => byCondition(tasks)[state])
+    .map((state) => `${count(byCondition(tasks)[state])} ${state}`)
     .join(', ');
 
 /** @param {Wire.ServiceTasks} service */

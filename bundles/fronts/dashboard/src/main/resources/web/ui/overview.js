@@ -3,6 +3,15 @@
 /** The tasks that have not completed. @param {Wire.TaskCounts} tasks */
 export const active = (tasks) => tasks.waiting + tasks.starting + tasks.running + tasks.failed;
 
+/** Counts that do not overlap, under the words of the conditions. @param {Wire.TaskCounts} tasks */
+export const byCondition = ({ waiting, waitingOnNode, starting, running, unready, failed }) => ({
+  waiting: waiting + waitingOnNode,
+  starting: starting - waitingOnNode,
+  unready,
+  running: running - unready,
+  failed,
+});
+
 /** @param {Wire.NodeSummary} node */
 export const nodeName = (node) => node.hostname || node.id;
 

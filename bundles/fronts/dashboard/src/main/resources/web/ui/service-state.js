@@ -1,7 +1,7 @@
 import { html } from '../lib/preact.js';
 import { count, counted } from './format.js';
 import { Meter } from './meter.js';
-import { isJob } from './overview.js';
+import { byCondition, isJob } from './overview.js';
 import { State } from './state.js';
 
 /** The tones of the manager's words; all others are warnings. @type {Record<string, import('./state.js').Tone | undefined>} */
@@ -46,12 +46,13 @@ export function ServiceState({ service }) {
 /** @param {{service: Wire.ServiceSummary}} props */
 export function ServiceProgress({ service }) {
   const { tasks, desired } = service;
-  const done = isJob(service) ? tasks.completed : tasks.running;
-  const busy = tasks.starting + (isJob(service) ? tasks.running : 0);
+  const { waiting, starting, unready, running } = byCondition(tasks);
+  const done = isJob(service) ? tasks.completed : running;
+  const busy = starting + (isJob(service) ? running : 0);
   return html`
     <div class="progress">
       <span>${count(done)} <span class="muted">of ${count(desired)}</span></span>
-      <${Meter} whole=${desired} parts=${[[done, 'good'], [busy, 'busy'], [tasks.waiting, 'warn'], [tasks.failed, 'bad']]} />
+      <${Meter} whole=${desired} parts=${[[done, 'good'], [busy, 'busy'], [waiting + unready, 'warn'], [tasks.failed, 'bad']]} />
     </div>`;
 }
 

@@ -25,8 +25,20 @@ export const State = ({ tone, children }) =>
 /** @param {string} state a TaskState @returns {Tone} */
 export const taskTone = (state) => TASK_TONES[state] ?? 'busy';
 
+/** SwarmKit's READY means that a task could start, and is not the condition "ready". @param {string} state a TaskState */
+export const stateWord = (state) => (state === 'READY' ? 'prepared' : words(state));
+
 /** @param {{state?: string}} props */
-export const TaskState = ({ state = 'NEW' }) => html`<${State} tone=${taskTone(state)}>${words(state)}<//>`;
+export const TaskState = ({ state = 'NEW' }) => html`<${State} tone=${taskTone(state)}>${stateWord(state)}<//>`;
+
+/** The tones of the manager's words; all others are warnings. @type {Record<string, Tone | undefined>} */
+const CONDITION_TONES = { ready: 'good', starting: 'busy', stopping: 'busy', standby: 'idle' };
+
+/** For an ended task, the state says how it has ended. @param {{value?: string, state?: string}} props */
+export const TaskCondition = ({ value, state }) =>
+  value && value !== 'ended'
+    ? html`<${State} tone=${CONDITION_TONES[value] ?? 'warn'}>${value}<//>`
+    : html`<${TaskState} state=${state} />`;
 
 /** @param {{state?: string, availability?: string}} props */
 export function NodeState({ state = 'UNKNOWN', availability = 'ACTIVE' }) {

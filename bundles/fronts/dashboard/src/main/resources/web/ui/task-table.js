@@ -5,7 +5,7 @@ import { link } from './links.js';
 import { useStream } from './live.js';
 import { Checkbox, Empty, Pending, Section } from './page.js';
 import { useParameter } from './route.js';
-import { State, TaskState } from './state.js';
+import { TaskCondition } from './state.js';
 import { Table } from './table.js';
 import { Text, Time } from './text.js';
 
@@ -13,17 +13,6 @@ const MOST_ROWS = 500;
 const FIRST_ROWS = 100;
 /** The order of a WatchTasksRequest for each column. @type {Record<string, string>} */
 const ORDERS = { Task: 'SLOT', State: 'STATE', Since: 'SINCE', Node: 'HOSTNAME', Image: 'IMAGE', Message: 'MESSAGE' };
-
-/** @param {Wire.TaskSummary} task */
-const stopping = (task) => task.state === 'RUNNING' && ['SHUTDOWN', 'REMOVE'].includes(task.desiredState);
-
-/** @param {Wire.TaskSummary} task */
-function state(task) {
-  if (stopping(task)) return html`<${State} tone="busy">stopping<//>`;
-  if (task.state !== 'RUNNING' || !task.ready) return html`<${TaskState} state=${task.state} />`;
-  if (task.ready === 'yes') return html`<${State} tone="good">ready<//>`;
-  return html`<${State} tone="warn">${task.ready === 'no' ? 'unready' : task.ready}<//>`;
-}
 
 /** @param {Wire.TaskSummary} task */
 function message(task) {
@@ -36,7 +25,7 @@ const COLUMNS = [
   {
     name: 'State',
     width: '7.5rem',
-    cell: state,
+    cell: (task) => html`<${TaskCondition} value=${task.condition} state=${task.state} />`,
   },
   {
     name: 'Since',

@@ -1,13 +1,13 @@
 // Why a task fails or waits, for the pages of the task, its service and its stack.
 import { html } from '../lib/preact.js';
-import { counted, number, words } from '../ui/format.js';
+import { counted, number } from '../ui/format.js';
 import { link } from '../ui/links.js';
 import { useCall } from '../ui/live.js';
 import { LastLines } from '../ui/logs.js';
 import { taskName } from '../ui/overview.js';
 import { Section } from '../ui/page.js';
 import { href } from '../ui/route.js';
-import { State } from '../ui/state.js';
+import { State, stateWord } from '../ui/state.js';
 import { Text, Time } from '../ui/text.js';
 import { Difference } from './service-history.js';
 import { TaskNeeds } from './task-needs.js';
@@ -81,7 +81,7 @@ function Output({ task, restarts = number(task.annotations?.labels['osmia.restar
       ${
         ended || running
           ? html`<${LastLines} taskId=${task.id} running=${running} />`
-          : html`<p>None, since the task is ${words(state)}: <${Text} value=${err || message} limit=${1000} /></p>`
+          : html`<p>None, since the task is ${stateWord(state)}: <${Text} value=${err || message} limit=${1000} /></p>`
       }
     </div>`;
 }

@@ -6,7 +6,7 @@ import { useNodes, useServices } from '../ui/live.js';
 import { ReservedMeter } from '../ui/meter.js';
 import { NodeBoxes } from '../ui/node-boxes.js';
 import { Shapes } from '../ui/node-tasks.js';
-import { nodeRole, nodeTexts } from '../ui/overview.js';
+import { byCondition, nodeRole, nodeTexts } from '../ui/overview.js';
 import { Empty, Page, Pending, Search, Section, Select, useFound } from '../ui/page.js';
 import { ProblemList } from '../ui/problem-list.js';
 import { useParameter } from '../ui/route.js';
@@ -89,8 +89,8 @@ function Figures({ summary, nodes }) {
   const usable = nodes.filter((node) => node.state === 'READY' && node.availability !== 'DRAIN');
   const sum = (/** @type {keyof Wire.NodeSummary} */ field) =>
     usable.reduce((total, node) => total + Number(node[field]), 0);
-  const { waiting, starting, failed, running } = summary.tasks;
-  const others = Object.entries({ waiting, starting, failed })
+  const { running, ...rest } = byCondition(summary.tasks);
+  const others = Object.entries(rest)
     .filter(([, tasks]) => tasks)
     .map(([state, tasks]) => `${count(tasks)} ${state}`);
   return html`

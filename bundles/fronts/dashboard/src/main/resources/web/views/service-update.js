@@ -2,7 +2,7 @@
 import { html } from '../lib/preact.js';
 import { count, number, words } from '../ui/format.js';
 import { Meter } from '../ui/meter.js';
-import { active } from '../ui/overview.js';
+import { active, byCondition } from '../ui/overview.js';
 import { Section } from '../ui/page.js';
 import { isRebalancing, isUnpromoted, isUpdating } from '../ui/service-state.js';
 import { Notice } from '../ui/state.js';
@@ -34,17 +34,21 @@ export function Update({ service, spec }) {
   if (!status || !isUpdating(service)) return null;
   const rollback = status.state.startsWith('ROLLBACK');
   const unpromoted = isUnpromoted(service);
-  const fresh = (/** @type {keyof typeof tasks} */ state) => tasks[state] - (outdated?.[state] ?? 0);
-  const [done, failed, starting] = [fresh('running'), fresh('failed'), fresh('starting') + fresh('waiting')];
-  const former = unpromoted && outdated ? active(outdated) : Math.max(0, desired - done - failed - starting);
+  const fresh = (/** @type {keyof ReturnType<typeof byCondition>} */ word) =>
+    byCondition(tasks)[word] - (outdated ? byCondition(outdated)[word] : 0);
+  const [done, failed] = [fresh('running'), fresh('failed')];
+  const begun = fresh('unready') + fresh('starting') + fresh('waiting');
+  const former = unpromoted && outdated ? active(outdated) : Math.max(0, desired - done - failed - begun);
   /** @type {Part[]} */
   const parts = [
     { shape: 'running', tone: 'good', text: 'up to date', size: done },
     { shape: 'failed', tone: 'bad', text: 'failed', size: failed },
-    { shape: 'starting', tone: 'busy', text: 'starting', size: starting },
+    { shape: 'unready', tone: 'warn', text: 'unready', size: fresh('unready') },
+    { shape: 'starting', tone: 'busy', text: 'starting', size: fresh('starting') },
+    { shape: 'waiting', tone: 'warn', text: 'waiting', size: fresh('waiting') },
     { shape: 'former', tone: 'idle', text: 'to replace', size: former },
   ];
-  const total = done + failed + starting + former;
+  const total = done + failed + begun + former;
   const cells = total > MOST_CELLS ? [] : parts.flatMap((part) => Array(part.size).fill(part));
   const size = number((rollback ? spec.rollback : spec.update)?.parallelism ?? 1) || Math.max(1, total);
   const last = Math.ceil(total / size);

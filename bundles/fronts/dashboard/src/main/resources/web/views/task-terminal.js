@@ -47,7 +47,8 @@ export function Terminal({ taskId, running }) {
     );
     return () => ending.then((end) => end?.());
   }, [start]);
-  if (!running && !start) return html`<${Empty} title="The task does not run">A terminal needs a running task.<//>`;
+  if (!running && !start)
+    return html`<${Empty} title="The task does not run">A terminal needs a started container or process on a node that is up.<//>`;
 
   function submit(/** @type {Event} */ event) {
     event.preventDefault();

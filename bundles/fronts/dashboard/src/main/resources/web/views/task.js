@@ -1,18 +1,22 @@
 import { html } from '../lib/preact.js';
-import { clock, commandLine, count, span, words } from '../ui/format.js';
+import { clock, commandLine, count, span } from '../ui/format.js';
 import { link } from '../ui/links.js';
 import { useCall, useDeployer, useNodes, useStream } from '../ui/live.js';
 import { Logs } from '../ui/logs.js';
 import { taskName } from '../ui/overview.js';
 import { Facts, Gone, Page, Pending, Section, Tabs } from '../ui/page.js';
 import { href } from '../ui/route.js';
-import { Notice, TaskState, taskTone } from '../ui/state.js';
+import { Notice, stateWord, TaskCondition, TaskState, taskTone } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 import { Text, Time, tags } from '../ui/text.js';
 import { TaskCause } from './cause.js';
 import { Terminal } from './task-terminal.js';
 
 /** @typedef {{state: string, time: string, detail: string, lasted?: number}} Step */
+/** @typedef {Wire.Answer<'Tasks/ListTaskConditions'>['tasks'][number]} Condition */
+
+// A condition can change without an event of its task, as when the node goes down.
+const CONDITION_MILLIS = 3000;
 
 /** @param {{id: string, tab?: string}} props */
 export function Task({ id, tab }) {
@@ -22,6 +26,8 @@ export function Task({ id, tab }) {
     (/** @type {Wire.ClusterEvent[] | undefined} */ old, message) => [...(old ?? []), ...message.events],
   ).data;
   const { data, error } = useCall('Control/GetTask', { taskId: id }, events?.length);
+  const filters = { idPrefixes: [id] };
+  const condition = useCall('Tasks/ListTaskConditions', { filters }, events?.length, CONDITION_MILLIS).data?.tasks[0];
   const deployer = useDeployer();
   if (error?.code === 'NOT_FOUND') return html`<${Gone} kind="task" id=${id} />`;
   if (!data) return html`<${Pending} error=${error} />`;
@@ -32,27 +38,27 @@ export function Task({ id, tab }) {
     [service, href('services', task.serviceId)],
   ];
   return html`
-    <${Page} title=${taskName(task)} crumbs=${crumbs} state=${html`<${TaskState} state=${task.status.state} />`}>
+    <${Page} title=${taskName(task)} crumbs=${crumbs} state=${html`<${TaskCondition} value=${condition?.word} state=${task.status.state} />`}>
       ${task.status.err && html`<${Notice} tone=${taskTone(task.status.state) === 'bad' ? 'bad' : 'warn'}><${Text} value=${task.status.err} limit=${1000} /><//>`}
       <${Tabs} base=${['tasks', id]} names=${['Overview', 'Logs', ...(deployer ? ['Terminal'] : [])]} current=${tab} />
-      <${Tab} tab=${tab === 'terminal' && !deployer ? '' : tab} task=${task} events=${events ?? []} />
+      <${Tab} tab=${tab === 'terminal' && !deployer ? '' : tab} task=${task} condition=${condition} events=${events ?? []} />
     <//>`;
 }
 
-/** @param {{tab?: string, task: Wire.Task, events: Wire.ClusterEvent[]}} props */
-function Tab({ tab, task, events }) {
+/** @param {{tab?: string, task: Wire.Task, condition?: Condition, events: Wire.ClusterEvent[]}} props */
+function Tab({ tab, task, condition, events }) {
   if (tab === 'logs') return html`<${Logs} selector=${{ taskIds: [task.id] }} tasks=${task.nodeId ? 1 : 0} />`;
-  if (tab === 'terminal') return html`<${Terminal} taskId=${task.id} running=${task.status.state === 'RUNNING'} />`;
+  if (tab === 'terminal') return html`<${Terminal} taskId=${task.id} running=${Boolean(condition?.allowsExec)} />`;
   return html`
     <${TaskCause} task=${task} />
     <div class="columns">
-      <${Section} title="Details"><${Details} task=${task} /><//>
+      <${Section} title="Details"><${Details} task=${task} stoppedBy=${condition?.stoppedBy} /><//>
       <${Section} title="States"><${Table} label="States" columns=${STEP_COLUMNS} rows=${steps(task, events)} /><//>
     </div>`;
 }
 
-/** @param {{task: Wire.Task}} props */
-function Details({ task }) {
+/** @param {{task: Wire.Task, stoppedBy?: string}} props */
+function Details({ task, stoppedBy }) {
   const node = useNodes({ nodeIds: [task.nodeId] }).data?.[0];
   const { container, generic } = task.spec;
   const command = commandLine(container);
@@ -61,7 +67,8 @@ function Details({ task }) {
     <${Facts} facts=${{
       Service: link('service', task.serviceId, task.serviceAnnotations.name),
       Node: task.nodeId ? link('node', task.nodeId, node?.hostname ?? '') : 'none yet',
-      'Desired state': words(task.desiredState),
+      'Desired state': stateWord(task.desiredState),
+      'Stopped by': stoppedBy,
       Image: container?.image ?? generic?.kind,
       Command: command && html`<code><${Text} value=${command} /></code>`,
       Addresses: tags(task.networks.flatMap((attachment) => attachment.addresses)),
@@ -77,7 +84,7 @@ const STEP_COLUMNS = [
   {
     name: 'State',
     width: '7.5rem',
-    cell: (step) => (step.lasted === undefined ? html`<${TaskState} state=${step.state} />` : words(step.state)),
+    cell: (step) => (step.lasted === undefined ? html`<${TaskState} state=${step.state} />` : stateWord(step.state)),
   },
   {
     name: 'Time',

@@ -2,6 +2,7 @@ package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
+import io.osmia.itests.problems.Operator;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
@@ -82,6 +83,41 @@ class DashboardServicesIT extends OneManager {
         file("synced", "");
         browser.awaitIn("Details", "Ready\\s+2 of 2 tasks");
         osmia("service rm pg");
+    }
+
+    @Test
+    void aTaskThatAwaitsItsRestartIsWaitingOnEachPage() throws IOException {
+        osmia("service create --name crash --restart-delay 1h osmia/host false");
+        new Operator(node).awaits("service ps crash", "READY +READY");
+
+        browser.go("/services/crash").awaitIn("Slots 1", "crash.1\\s+waiting").picture("waiting-service");
+        browser.go("/tasks/" + osmia("service ps -q crash")).await("Lasted", "waiting").picture("waiting-task");
+        assertThat(browser.text()).doesNotContain("ready", "starting");
+        browser.click("Terminal").await("The task does not run");
+        browser.go("/").await("1 waiting").picture("waiting-cluster");
+        osmia("service rm crash");
+    }
+
+    @Test
+    void aTerminalOpensInATaskThatIsNotHealthyYet() {
+        osmia("service create --name slow --health-cmd false --health-start-period 1h osmia/host sleep 100000");
+        new Operator(node).awaits("task exec slow echo started", "started");
+
+        browser.go("/tasks/" + osmia("service ps -q slow")).await("starting").click("Terminal").click("Start")
+                .await("Enter sends a line").type("Terminal input", "echo $((6 * 7))x\n").await("42x");
+        osmia("service rm slow");
+    }
+
+    @Test
+    void eventsAndTheTaskNameTheCauseOfAStop() throws IOException {
+        osmia("service create --name renewed --update-monitor 1s --wait osmia/host sleep 100000");
+        String former = osmia("service ps -q renewed");
+        osmia("service restart renewed");
+
+        browser.go("/events").await("stopped by an update").picture("stop-events");
+        browser.go("/tasks/" + former).awaitIn("Details", "Stopped by\\s+an update");
+        new Operator(node).awaits("task why renewed.1", "Replaces: " + former + ", stopped by an update");
+        osmia("service rm renewed");
     }
 
     @Test

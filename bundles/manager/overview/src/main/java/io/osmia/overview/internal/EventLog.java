@@ -1,5 +1,6 @@
 package io.osmia.overview.internal;
 
+import io.osmia.model.StopCause;
 import io.osmia.store.Change;
 import io.osmia.wire.osmia.ClusterEvent;
 import io.osmia.wire.osmia.ClusterEvents;
@@ -59,7 +60,11 @@ final class EventLog implements Feed<Overview.Round, ClusterEvents> {
             return true;
         }
         if (change.object() instanceof Task task) {
-            return TaskIndex.hasFailed(task) && change.former() instanceof Task former && !TaskIndex.hasFailed(former)
+            boolean fails =
+                    TaskIndex.hasFailed(task) && change.former() instanceof Task former && !TaskIndex.hasFailed(former);
+            // One event of the service explains a removal, however many tasks it stops.
+            boolean stops = Events.stopIn(change).filter(cause -> cause != StopCause.REMOVAL).isPresent();
+            return (fails || stops)
                     && (id.isEmpty() || id.equals(task.getServiceId()) || id.equals(task.getNodeId()));
         }
         return id.isEmpty();

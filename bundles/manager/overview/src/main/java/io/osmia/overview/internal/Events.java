@@ -1,6 +1,9 @@
 package io.osmia.overview.internal;
 
 import com.google.protobuf.Message;
+import io.osmia.model.StopCause;
+import io.osmia.model.TaskFacts;
+import io.osmia.settings.ConditionRules;
 import io.osmia.store.Change;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
@@ -58,12 +61,22 @@ final class Events {
         }
         if (change.object() instanceof Task task && change.kind() != Change.Kind.REMOVE) {
             TaskStatus status = task.getStatus();
-            event.setStateValue(status.getStateValue());
-            if (!(change.former() instanceof Task former && former.getStatus().equals(status))) {
+            event.setStateValue(status.getStateValue()).setCondition(ConditionRules.reported(task).word());
+            Optional<StopCause> stop = stopIn(change);
+            if (stop.isPresent()) {
+                event.setDetail("stopped by " + stop.get().text());
+            } else if (!(change.former() instanceof Task former && former.getStatus().equals(status))) {
                 event.setDetail(Texts.cut(status.getErr().isEmpty() ? status.getMessage() : status.getErr()));
             }
         }
         return Optional.of(event.build());
+    }
+
+    /** The cause, if this change tells a task to stop that has not ended by itself. */
+    static Optional<StopCause> stopIn(Change<?> change) {
+        return change.former() instanceof Task former && TaskFacts.isWanted(former)
+                && change.object() instanceof Task task && !TaskFacts.isWanted(task) ? StopCause.external(task)
+                        : Optional.empty();
     }
 
     private static String differences(Subject before, Subject now) {

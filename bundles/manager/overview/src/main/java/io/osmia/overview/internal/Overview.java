@@ -57,7 +57,7 @@ public final class Overview {
      * @param problems all of them; the summary has only the first ones
      * @param nodes ids of nodes whose summary or tasks may have changed
      * @param services the same for services
-     * @param specsChanged whether a service object has changed, which can make tasks on any node outdated
+     * @param specsChanged whether a service or its staged update has changed, which can affect tasks on any node
      * @param hostnamesChanged whether a node has come, gone or changed its name, which tasks of any service may show
      */
     public record Round(View view, Summaries summaries, ClusterSummary cluster, List<Concern> problems,
@@ -142,6 +142,10 @@ public final class Overview {
                     nodes.add(node.getId());
                     suitableNodes.clear();
                     services.addAll(globalServices);
+                    if (!(change.former() instanceof Node before
+                            && before.getStatus().getState() == node.getStatus().getState())) {
+                        touchServicesOn(node.getId());
+                    }
                     hostnamesChanged |=
                             !(change.former() instanceof Node former && Texts.name(former).equals(Texts.name(node)));
                 }
@@ -154,12 +158,20 @@ public final class Overview {
                 }
                 case Resource resource when resource.getKind().equals(ProblemMessages.STORED.kind()) ->
                     problems.recordsChanged();
-                case Resource resource -> RecordKind.JOB_RUNS.key(resource).ifPresent(services::add);
+                case Resource resource -> touchServiceOf(resource);
                 default -> {
                     // other objects only have events
                 }
             }
         }
+    }
+
+    private void touchServiceOf(Resource resource) {
+        RecordKind.JOB_RUNS.key(resource).ifPresent(services::add);
+        RecordKind.STAGED_UPDATE.key(resource).ifPresent(id -> {
+            services.add(id);
+            specsChanged = true;
+        });
     }
 
     /** Whether a slot keeps too few tasks for the failures of a crash loop and their successor, beside so many others. */
@@ -259,8 +271,13 @@ public final class Overview {
         mark(activeNodes, id, state != NodeStatus.State.DOWN
                 && node.filter(present -> present.getAvailability() == NodeSpec.Availability.ACTIVE).isPresent());
         if (index.setDown(id, state == NodeStatus.State.DOWN)) {
-            index.node(id).services.keySet().forEach(service -> services.add(service.id()));
+            touchServicesOn(id);
         }
+    }
+
+    /** The conditions of their tasks depend on the node's state. */
+    private void touchServicesOn(String nodeId) {
+        index.node(nodeId).services.keySet().forEach(service -> services.add(service.id()));
     }
 
     private void judgeServices(Instant now) {

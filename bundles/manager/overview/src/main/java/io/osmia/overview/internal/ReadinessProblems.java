@@ -3,12 +3,12 @@ package io.osmia.overview.internal;
 import io.osmia.api.notification.Problem;
 import io.osmia.data.DataNodes;
 import io.osmia.data.StopGate;
+import io.osmia.data.TaskConditions;
 import io.osmia.loops.Ticker;
 import io.osmia.model.StopCause;
-import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.ServiceStops;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.ProbeLabels;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -41,7 +41,7 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
     Optional<Concern> unready() {
         TaskIndex.OfService tasks = facts.index().service(service.getId());
         List<Task> unready = tasks.unready.values().stream()
-                .filter(task -> !DataNodes.isDown(facts.view(), task.getNodeId())).toList();
+                .filter(task -> TaskConditions.of(facts.view(), task).isWorking()).toList();
         if (unready.isEmpty()) {
             return Optional.empty();
         }
@@ -69,7 +69,7 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
             return Optional.empty();
         }
         List<Task> ready = facts.view().find(Table.TASKS, By.service(service.getId())).stream()
-                .filter(task -> TaskFacts.isWanted(task) && TaskReadiness.passes(task) && !isLongLost(task)).toList();
+                .filter(task -> ConditionRules.reported(task).isUp() && !isLongLost(task)).toList();
         ready.forEach(task -> ProbeResults.of(task.getStatus()).roles().forEach(vacant::remove));
         // Without a ready task, another problem has the cause.
         if (vacant.isEmpty() || ready.isEmpty()

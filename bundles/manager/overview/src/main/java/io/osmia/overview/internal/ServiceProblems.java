@@ -5,6 +5,7 @@ import com.google.protobuf.Timestamp;
 import io.osmia.api.notification.Problem;
 import io.osmia.data.PinnedTasks;
 import io.osmia.data.StopGate;
+import io.osmia.data.TaskConditions;
 import io.osmia.loops.Ticker;
 import io.osmia.model.GoDuration;
 import io.osmia.model.StopCause;
@@ -20,6 +21,7 @@ import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.Times;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.Concern;
@@ -403,13 +405,21 @@ final class ServiceProblems {
         String cause = lost + " of " + counts.getRunning() + " tasks are on nodes that are down: " + nodes + ".";
         String step = "Start those nodes again, or remove them.";
         Optional<Task> kept = facts.view().find(Table.TASKS, By.service(service.getId())).stream()
-                .filter(task -> PinnedTasks.isKept(facts.view(), task)).min(TaskFacts.BY_SLOT);
+                .filter(task -> staysWithData(TaskConditions.of(facts.view(), task))).min(TaskFacts.BY_SLOT);
         if (kept.isPresent()) {
             cause += " They stay with their data, and get traffic while their machines answer.";
             step = "Start those nodes again. If a machine is off for good, "
                     + PinnedTasks.advice(facts.view(), kept.get());
         }
         return withTask(problem(TASKS_LOST, lost == counts.getRunning(), cause).next(step, command("ps")), null);
+    }
+
+    private static boolean staysWithData(TaskCondition condition) {
+        return switch (condition) {
+            case KEPT, KEPT_IDLE -> true;
+            case WAITING, STARTING, UNREADY, READY, STANDBY, UNCONFIRMED, LOST, EVICTED, WITHDRAWN, STOPPING, ENDED ->
+                false;
+        };
     }
 
     private boolean isLongAgo(Timestamp time) {

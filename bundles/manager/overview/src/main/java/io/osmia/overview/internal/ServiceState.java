@@ -51,7 +51,7 @@ final class ServiceState {
             return "starting";
         }
         if (tasks.getRunning() > 0) {
-            return "running";
+            return tasks.getUnready() == tasks.getRunning() ? "unready" : "running";
         }
         return tasks.getCompleted() > 0 ? "completed" : "idle";
     }

@@ -1,19 +1,22 @@
 package io.osmia.overview.internal;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.osmia.data.TaskConditions;
 import io.osmia.model.Restarts;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.ProbeLabels;
+import io.osmia.settings.ProbeTexts;
 import io.osmia.settings.RouteLabels;
-import io.osmia.settings.TaskReadiness;
 import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.teams.TeamScope;
 import io.osmia.wire.HttpRoute;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.Times;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.NodeSummary;
@@ -164,11 +167,11 @@ final class Summaries {
         }
         int ready = 0;
         for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
-            boolean down = index.isDown(task.getNodeId());
-            if (TaskReadiness.word(task, down).equals(TaskReadiness.READY)) {
+            TaskCondition condition = TaskConditions.of(view, task);
+            if (ProbeTexts.ready(task, condition).equals(ProbeTexts.YES)) {
                 ready++;
             }
-            TaskReadiness.roles(task, down).forEach(role -> roles.merge(role, 1, Integer::sum));
+            ProbeTexts.roles(task, condition).forEach(role -> roles.merge(role, 1, Integer::sum));
         }
         summary.setReady(ready).putAllRoles(roles);
     }
@@ -186,7 +189,8 @@ final class Summaries {
                 .setRunning(
                         counts.getRunning() - index.lost(service).values().stream().mapToInt(Integer::intValue).sum());
         if (UNFINISHED.contains(service.getUpdateStatus().getState())) {
-            view.find(Table.TASKS, By.service(service.getId())).stream().filter(TaskFacts::isRunning)
+            view.find(Table.TASKS, By.service(service.getId())).stream()
+                    .filter(task -> ConditionRules.reported(task).isWorking())
                     .map(task -> Texts.image(task.getSpec()))
                     .forEach(image -> health.putFormerImages(image, health.getFormerImagesOrDefault(image, 0) + 1));
             health.removeFormerImages(Texts.image(service.getSpec().getTask()));
@@ -239,7 +243,12 @@ final class Summaries {
     }
 
     TaskSummary task(Task task) {
-        return tasks.computeIfAbsent(task.getId(), _ -> TaskSummary.newBuilder()
+        return tasks.computeIfAbsent(task.getId(), _ -> describe(task));
+    }
+
+    private TaskSummary describe(Task task) {
+        TaskCondition condition = TaskConditions.of(view, task);
+        return TaskSummary.newBuilder()
                 .setId(task.getId())
                 .setName(Texts.name(task, view))
                 .setServiceId(task.getServiceId())
@@ -253,11 +262,12 @@ final class Summaries {
                 .setErr(Texts.cut(task.getStatus().getErr()))
                 .setImage(Texts.image(task.getSpec()))
                 .setOutdated(isOutdated(task))
-                .setReady(TaskReadiness.word(task, index.isDown(task.getNodeId())))
-                .addAllRoles(TaskReadiness.roles(task, index.isDown(task.getNodeId())))
+                .setCondition(condition.word())
+                .setReady(ProbeTexts.ready(task, condition))
+                .addAllRoles(ProbeTexts.roles(task, condition))
                 .setCreated(task.getMeta().getCreatedAt())
                 .setRestarts(Restarts.of(task))
-                .build());
+                .build();
     }
 
     private boolean isOutdated(Task task) {

@@ -1,8 +1,7 @@
 package io.osmia.overview.internal;
 
-import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
-import io.osmia.settings.TaskReadiness;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -26,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -73,6 +73,27 @@ final class TaskIndex {
         /** Of the task that has changed last. */
         private Meta latest = Meta.getDefaultInstance();
 
+        /** Depends on the task alone, so that a task leaves the group that it has entered. */
+        private Optional<Map<String, Task>> groupOf(Task task) {
+            if (TaskFacts.isWanted(task) && Unobserved.is(task.getStatus())) {
+                return Optional.of(unobserved);
+            }
+            return switch (ConditionRules.reported(task)) {
+                case WAITING, STARTING -> groupBeforeStart(task);
+                case UNREADY -> Optional.of(unready);
+                case STOPPING -> Optional.of(stopping);
+                case ENDED -> hasFailed(task) || hasEndedEarly(task) ? Optional.of(failures) : Optional.empty();
+                case READY, STANDBY, UNCONFIRMED, KEPT, KEPT_IDLE, LOST, EVICTED, WITHDRAWN -> Optional.empty();
+            };
+        }
+
+        private Optional<Map<String, Task>> groupBeforeStart(Task task) {
+            if (!task.getStatus().getErr().isEmpty()) {
+                return Optional.of(held);
+            }
+            return task.getDesiredStateValue() >= TaskState.RUNNING_VALUE ? Optional.of(starting) : Optional.empty();
+        }
+
         Stream<Task> knownFailures() {
             return Stream.concat(failures.values().stream(), reaped.values().stream().flatMap(List::stream));
         }
@@ -110,20 +131,7 @@ final class TaskIndex {
     private void addToService(Task task, int sign) {
         OfService service = services.computeIfAbsent(task.getServiceId(), _ -> new OfService());
         service.tally.add(task, sign);
-        if (hasFailed(task) || hasEndedEarly(task)) {
-            service.failures.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
-        } else if (TaskFacts.isAlive(task) && !TaskFacts.isRunning(task) && !task.getStatus().getErr().isEmpty()) {
-            service.held.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
-        } else if (TaskFacts.isAlive(task) && !TaskFacts.isRunning(task)
-                && task.getDesiredStateValue() >= TaskState.RUNNING_VALUE) {
-            service.starting.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
-        } else if (TaskFacts.isWanted(task) && Unobserved.is(task.getStatus())) {
-            service.unobserved.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
-        } else if (TaskFacts.isRunning(task) && !TaskReadiness.passes(task)) {
-            service.unready.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
-        } else if (!TaskFacts.isWanted(task) && Rejections.isOnNode(task)) {
-            service.stopping.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
-        }
+        service.groupOf(task).ifPresent(group -> group.compute(task.getId(), (_, _) -> sign > 0 ? task : null));
         service.latest = later(service.latest, task.getMeta());
         service.stored += sign;
         if (service.stored == 0 && service.reaped.isEmpty()) {
@@ -203,10 +211,6 @@ final class TaskIndex {
     /** Returns whether this is a change. */
     boolean setDown(String nodeId, boolean down) {
         return down ? downNodes.add(nodeId) : downNodes.remove(nodeId);
-    }
-
-    boolean isDown(String nodeId) {
-        return downNodes.contains(nodeId);
     }
 
     boolean hasTask(String nodeId, Service service) {
