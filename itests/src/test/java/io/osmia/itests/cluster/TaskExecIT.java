@@ -2,7 +2,6 @@ package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -20,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("engine")
 class TaskExecIT {
     /** It outlasts its stop signal until /done exists. */
-private static final String SCRIPT = "trap 'echo signalled' TERM; echo started; until [ -e /done ]; do sleep 0.2; done";
+    private static final String SCRIPT =
+            "trap 'echo signalled' TERM; echo started; until [ -e /done ]; do sleep 0.2; done";
 
     @TempDir(factory = OnDisk.class)
     Path dir;
@@ -34,8 +34,8 @@ private static final String SCRIPT = "trap 'echo signalled' TERM; echo started; 
             machine.node().start();
             Operator operator = new Operator(machine.node());
             operator.runs("service create --name shop_db --label com.docker.stack.namespace=shop --stop-grace-period 5m"
-+ " --health-interval 1s --health-start-period 1h --health-cmd", "test -e /healthy",
-machine.engine(engine).image(), "sh", "-c", SCRIPT);
+                    + " --health-interval 1s --health-start-period 1h --health-cmd", "test -e /healthy",
+                    machine.engine(engine).image(), "sh", "-c", SCRIPT);
             operator.awaits("service logs shop_db", "started");
             operator.awaits("service ps shop_db", "STARTING");
             String task = operator.runs("service ps -q shop_db").strip();

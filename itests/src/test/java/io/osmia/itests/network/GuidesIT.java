@@ -83,6 +83,12 @@ class GuidesIT {
 
     @Test
     @LongTest
+    void conditions() throws Exception {
+        play("conditions.md");
+    }
+
+    @Test
+    @LongTest
     void networks() throws Exception {
         Wanted.command("wg", "wireguard-tools");
         play("networks.md");
