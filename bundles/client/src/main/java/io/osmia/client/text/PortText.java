@@ -121,7 +121,8 @@ public final class PortText {
                     "malformed port '" + text + "': in mode host tasks see the address of the"
                             + " client anyway, leave " + PortNames.PRESERVE_SOURCE + " out");
         }
-        return each(port, published, target, text).map(one -> new Binding(one, List.copyOf(addresses)));
+        List<Subnet> shared = List.copyOf(addresses);
+return each(port, published, target, text).map(one -> new Binding(one, shared));
     }
 
     /** Parses the form of {@code swarmctl}, {@code name:target} or {@code name:target:published}, which publishes in host mode. */

@@ -58,7 +58,7 @@ public final class Stack {
         this.keys = files.keys();
         this.variables = files.variables();
         this.namespace = new Namespace(document.get("name").text(name));
-        this.translated = input.compose() ? Translation.of(document, namespace, findings) : document;
+        this.translated = input.compose() ? Translation.of(document, namespace, input, findings) : document;
         this.specs = StackSpecs.of(namespace, Builds.unbuilt(translated), variables, input, findings);
         this.chosen = ChosenServices.of(choice, namespace, keys, translated.get("services"));
         this.builds =

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,10 +18,9 @@ import java.util.function.LongSupplier;
  * @param in standard input
  * @param source has these files, and all that they name
  * @param compose whether the files mean what they mean to Docker Compose, and not to {@code docker stack deploy}
- * @param meter gets the same sizes as {@link FileSource#expanded}, and may also end the reading
  */
 public record StackInput(List<Path> files, List<Path> envFiles, Map<String, String> environment, InputStream in,
-        FileSource source, boolean compose, Consumer<LongSupplier> meter) {
+        FileSource source, boolean compose) {
 
     public StackInput {
         files = List.copyOf(files);
@@ -30,10 +28,7 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
         environment = Map.copyOf(environment);
     }
 
-    public StackInput(List<Path> files, List<Path> envFiles, Map<String, String> environment, InputStream in,
-            FileSource source, boolean compose) {
-        this(files, envFiles, environment, in, source, compose, _ -> {});
-    }
+    
 
     /** With the files of this machine. */
     public StackInput(List<Path> files, List<Path> envFiles, Map<String, String> environment, InputStream in) {
@@ -41,18 +36,15 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
     }
 
     public StackInput withCompose(boolean composeMode) {
-        return new StackInput(files, envFiles, environment, in, source, composeMode, meter);
+        return new StackInput(files, envFiles, environment, in, source, composeMode);
     }
 
-    public StackInput withMeter(Consumer<LongSupplier> sizes) {
-        return new StackInput(files, envFiles, environment, in, source, compose, sizes);
-    }
+    
 
-    /** Reports the size in bytes of an expanded part of the stack to the source and the meter. */
+    /** Reports the size in bytes of an expanded part of the stack to the source. */
     public void expanded(LongSupplier size) {
         source.expanded(size);
-        meter.accept(size);
-    }
+        }
 
     /** The folder of the first file. The relative paths of all files start here. */
     public Path folder() {
@@ -63,7 +55,7 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
     public StackInput withDotEnv() {
         Path dotEnv = folder().resolve(".env");
         return envFiles.isEmpty() && source.equals(FileSource.LOCAL) && Files.isRegularFile(dotEnv)
-                ? new StackInput(files, List.of(dotEnv), environment, in, source, compose, meter)
+                ? new StackInput(files, List.of(dotEnv), environment, in, source, compose)
                 : this;
     }
 }

@@ -1,6 +1,5 @@
 package io.osmia.stack.internal.api;
 
-import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.osmia.client.plugin.FileTree;
 import io.osmia.stack.StackOperation;
@@ -62,8 +61,8 @@ final class RequestFiles implements FileTree {
 
     StackInput input() {
         StackInput input =
-                TreeFiles.input(this, Path.of(""), request.getStackFilesList(), request.getVariablesMap(), true);
-        return input.withCompose(input.compose() || request.getCompose()).withMeter(size -> count(size.getAsLong()));
+                TreeFiles.input(this, Path.of(""), request.getStackFilesList(), request.getVariablesMap(), true, this::count);
+        return input.withCompose(input.compose() || request.getCompose());
     }
 
     @Override
@@ -76,9 +75,7 @@ final class RequestFiles implements FileTree {
 
     @Override
     public byte[] read(String path) {
-        ByteString content = request.getFilesOrThrow(path);
-        count(content.size());
-        return content.toByteArray();
+        return request.getFilesOrThrow(path).toByteArray();
     }
 
     private void count(long bytes) {

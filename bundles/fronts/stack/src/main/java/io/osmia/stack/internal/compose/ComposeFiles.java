@@ -31,30 +31,26 @@ public final class ComposeFiles {
     private final StackInput input;
     private final Findings findings;
     private final Variables variables;
-    private final Includes includes;
+    private final StackBudget budget;
     private final Map<Path, Source> extended = new HashMap<>();
 
     private List<String> keys = List.of();
 
     public ComposeFiles(StackInput input, Findings findings) {
-        this(input, findings, variables(input, input.environment(), input.envFiles(), findings), new Includes());
+        this(input, findings, input.environment(), input.envFiles(), new StackBudget(input::expanded));
     }
 
-    private ComposeFiles(StackInput input, Findings findings, Variables variables, Includes includes) {
+    private ComposeFiles(StackInput input, Findings findings, Map<String, String> environment, List<Path> envFiles, StackBudget budget) {
         this.input = input;
         this.findings = findings;
-        this.variables = variables;
-        this.includes = includes;
-    }
-
-    static Variables variables(StackInput input, Map<String, String> environment, List<Path> files, Findings findings) {
-        Variables variables = new Variables(environment, findings, input.compose());
-        for (Path file : files) {
+        this.budget = budget;
+        budget.countEntries(environment.size());
+        this.variables = new Variables(environment, findings, budget, input.compose());
+        for (Path file : envFiles) {
             DotEnv.read(file.toString(),
                     InputFiles.lines(file.toString(), InputFiles.bytes(input.source(), file, ""), findings),
                     environment, variables, false);
         }
-        return variables;
     }
 
     /** The environment, and the variables of {@code .env}. */
@@ -81,7 +77,7 @@ public final class ComposeFiles {
         }
         Value merged = merged(files, folder).change("services", services -> findings.changeEach(
                 ofActiveProfiles(services, named),
-                input.compose() ? new EnvFiles(input.source(), input::expanded, variables(), findings)::resolve
+                input.compose() ? new EnvFiles(input.source(), budget, variables(), findings)::resolve
                         : Merge::withEnvFiles));
         if (input.compose()) {
             merged = merged.put("name", project);
@@ -137,9 +133,8 @@ public final class ComposeFiles {
                         .filter(file -> file.isAbsolute() || input.source() instanceof TreeFiles)
                         .filter(input.source()::exists).toList();
         List<Value> documents =
-                files.stream().map(file -> includes.count(entry, written(file, entry.position() + ": "))).toList();
-        return new ComposeFiles(input, findings, variables(input, variables(), envFiles, findings), includes)
-                .merged(documents, folder);
+                files.stream().map(file -> budget.countInclude(entry, written(file, entry.position() + ": "))).toList();
+        return new ComposeFiles(input, findings, variables(), envFiles, budget).merged(documents, folder);
     }
 
     private Value written(Path file, String origin) {
@@ -157,7 +152,7 @@ public final class ComposeFiles {
     }
 
     private Source source(Value written, Path folder) {
-        return new Source(variables.expand(written), new LongForms(input, folder, variables.values(), findings));
+        return new Source(variables.expand(written), new LongForms(input, folder, variables.values(), findings, budget));
     }
 
     private byte[] standardInput() {
@@ -179,11 +174,7 @@ public final class ComposeFiles {
     }
 
     private Value each(Value section, UnaryOperator<Value> change) {
-        return findings.changeEach(section, entry -> {
-            Value changed = change.apply(entry);
-            input.expanded(changed::size);
-            return changed;
-        });
+        return findings.changeEach(section, entry -> budget.countFinished(change.apply(entry)));
     }
 
     private Value service(Value service, Source source, int depth) {

@@ -9,25 +9,21 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /** Reads the key {@code env_file} as Compose does: after merging, with the syntax of {@code .env}. */
-record EnvFiles(FileSource source, Consumer<LongSupplier> expanded, Map<String, String> project, Findings findings) {
+record EnvFiles(FileSource source, StackBudget budget, Map<String, String> project, Findings findings) {
 
     /** The service with the variables of its files in the gaps of its environment. */
     Value resolve(Value service) {
         Map<String, String> known = service.get("environment").filter(Value::isSet).textMap();
         known.putAll(project);
-        Variables variables = new Variables(known, findings, true);
+        Variables variables = new Variables(known, findings, budget, true);
         return Merge.withEnvFiles(service.change("env_file", files -> files.changeEach(file -> {
             Map<String, Value> entries = new LinkedHashMap<>();
             read(file, known, variables).forEach((name, value) -> entries.put(name, file.child(name, value)));
             source.addedVariables(Path.of(file.get("path").text()))
                     .forEach((name, value) -> entries.put(name, file.child(name, value)));
-            Value read = file.child(LongForms.FILE_VARIABLES, entries);
-            expanded.accept(read::size);
-            return file.put(read);
+            return file.put(budget.countFinished(file.child(LongForms.FILE_VARIABLES, entries)));
         })));
     }
 

@@ -44,16 +44,18 @@ public final class LongForms {
     private final Path folder;
     private final Map<String, String> variables;
     private final Findings findings;
-    private int ports;
+    private final StackBudget budget;
+private int ports;
 
     /** @param folder relative paths start here */
-    LongForms(StackInput input, Path folder, Map<String, String> variables, Findings findings) {
+    LongForms(StackInput input, Path folder, Map<String, String> variables, Findings findings, StackBudget budget) {
         this.fileSource = input.source();
         this.compose = input.compose();
         this.project = fileSource.workingFolder().resolve(input.folder()).normalize();
         this.folder = folder;
         this.variables = variables;
         this.findings = findings;
+this.budget = budget;
     }
 
     Value service(Value service) {
@@ -75,7 +77,7 @@ public final class LongForms {
                 .change("networks", networks -> networks.isList() ? named(networks) : networks)
                 .change("depends_on", services -> services.isList() ? named(services) : services)
                 .change("ports", list -> list.with(list.list().stream().flatMap(this::port).toList()))
-                .change("volumes", list -> list.with(list.list().stream().map(this::mount).toList()));
+                .change("volumes", list -> list.with(list.list().stream().map(this::mount).map(budget::count).toList()));
         for (String key : List.of("dns", "dns_search", "dns_opt", "tmpfs")) {
             result = result.change(key, LongForms::asList);
         }
@@ -115,8 +117,10 @@ public final class LongForms {
 
     Path path(Value name) {
         String home = variables.get("HOME");
-        return name.parse(text -> folder
-                .resolve(home != null && (text + "/").startsWith("~/") ? home + text.substring(1) : text).normalize());
+        Path path = name.parse(text -> folder
+.resolve(home != null && (text + "/").startsWith("~/") ? home + text.substring(1) : text).normalize());
+budget.countBytes(path.toString().length());
+return path;
     }
 
     /** {@code PASSWORD: {secret: db}} */
@@ -146,6 +150,7 @@ public final class LongForms {
             return command;
         }
         List<String> words = command.parse(text -> CommandWords.of(text, compose));
+budget.countEntries(words.size());
         if (!compose && words.stream().anyMatch(word -> word.matches("[;&|<>]+"))) {
             findings.unlikeCompose(command, command.key());
         }
@@ -228,6 +233,7 @@ public final class LongForms {
             findings.unlikeCompose(file, "env_file");
         }
         added.forEach((name, value) -> entries.put(name, file.child(name, value)));
+budget.countEntries(entries.size());
         return file.with(null).put("path", path.toString())
                 .put(file.child(FILE_VARIABLES, entries).changeEach(this::inherited));
     }
@@ -267,7 +273,7 @@ public final class LongForms {
             throw port.problem(
                     "the file publishes more than " + MOST_PORTS + " ports; use the network 'host' for large ranges");
         }
-        return range.stream().flatMap(one -> longPort(port, one));
+        return range.stream().flatMap(one -> longPort(port, one)).map(budget::count);
     }
 
     private static Stream<Value> longPort(Value written, Binding one) {

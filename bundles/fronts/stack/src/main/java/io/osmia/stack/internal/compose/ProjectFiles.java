@@ -21,19 +21,16 @@ public final class ProjectFiles {
 
     /** The input with the files of {@code COMPOSE_FILE}, or else with those in the working folder or the nearest one above it. */
     public static StackInput find(StackInput input, Findings findings) {
-        String named = ComposeFiles.variables(input, input.environment(), input.envFiles(), findings).values()
-                .getOrDefault("COMPOSE_FILE", "");
+        String named = new ComposeFiles(input, findings).variables().getOrDefault("COMPOSE_FILE", "");
         List<Path> files =
                 named.isEmpty() ? nearest(input.source()) : Stream.of(named.split(":")).map(Path::of).toList();
-        return new StackInput(files, input.envFiles(), input.environment(), input.in(), input.source(), input.compose(),
-                input.meter())
+        return new StackInput(files, input.envFiles(), input.environment(), input.in(), input.source(), input.compose())
                 .withDotEnv();
     }
 
     /** The files of {@code COMPOSE_FILE}, or else those in exactly this folder: one above it may have another project. */
     public static List<Path> in(Path folder, StackInput input) {
-        String named = ComposeFiles.variables(input, input.environment(), input.envFiles(), new Findings(_ -> {}))
-                .values().getOrDefault("COMPOSE_FILE", "");
+        String named = new ComposeFiles(input, new Findings(_ -> {})).variables().getOrDefault("COMPOSE_FILE", "");
         if (!named.isEmpty()) {
             return Stream.of(named.split(":")).map(folder::resolve).toList();
         }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /** The files that a controller or a call has supplied. A path is only a key here, so none can lead to a file of the manager. */
@@ -25,10 +26,12 @@ public final class TreeFiles implements FileSource {
     private final FileTree tree;
     private final NavigableMap<String, FileTree.Kind> files;
     private final Map<Path, Map<String, String>> addedVariables;
-    private long bytes;
+    private final LongConsumer meter;
+private long bytes;
 
     /** @param addedVariables by the normalized path of their file */
-    private TreeFiles(FileTree tree, Map<Path, Map<String, String>> addedVariables) {
+    private TreeFiles(FileTree tree, Map<Path, Map<String, String>> addedVariables, LongConsumer meter) {
+this.meter = meter;
         this.addedVariables = addedVariables;
         this.tree = tree;
         this.files = new TreeMap<>(tree.files());
@@ -39,12 +42,13 @@ public final class TreeFiles implements FileSource {
      *
      * @param names of the stack files in the folder; without any, the project is found and read as by Compose
      * @param inDotEnv whether a service with {@code env_file: .env} gets the variables too
+     * @param meter gets the size in bytes of all that is read or expanded, and may end the reading by an exception
      */
     public static StackInput input(FileTree files, Path folder, List<String> names, Map<String, String> variables,
-            boolean inDotEnv) {
+            boolean inDotEnv, LongConsumer meter) {
         List<Path> named = names.stream().map(folder::resolve).toList();
         Path dotEnv = named.isEmpty() ? folder.resolve(".env") : named.getFirst().resolveSibling(".env");
-        TreeFiles tree = new TreeFiles(files, inDotEnv ? Map.of(dotEnv.normalize(), variables) : Map.of());
+        TreeFiles tree = new TreeFiles(files, inDotEnv ? Map.of(dotEnv.normalize(), variables) : Map.of(), meter);
         List<Path> envFiles = tree.exists(dotEnv) ? List.of(dotEnv) : List.of();
         Map<String, String> environment = new HashMap<>(variables);
         environment.putIfAbsent("PWD", "."); // without it, ${PWD}/data would be /data of the node
@@ -111,9 +115,11 @@ public final class TreeFiles implements FileSource {
 
     @Override
     public void expanded(LongSupplier size) {
-        bytes += size.getAsLong();
+        long more = size.getAsLong();
+bytes += more;
         if (bytes > MOST_BYTES) {
             throw new StackException("the files expand to more than " + (MOST_BYTES >> 20) + " MiB; split the stack");
         }
+meter.accept(more);
     }
 }

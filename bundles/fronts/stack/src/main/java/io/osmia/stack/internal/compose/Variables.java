@@ -14,14 +14,16 @@ public final class Variables {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
     private static final Pattern BRACED = Pattern.compile("(" + NAME + ")(?:(:?)([-+?])(.*))?", Pattern.DOTALL);
     private static final int DEEPEST = 20;
-    private static final int MOST_CHARACTERS = 8 << 20;
+    /** The size of the largest file. No spec holds such a value, and its words take a multiple of that memory. */
+    private static final int LONGEST_VALUE = 2 << 20;
 
     private final Map<String, String> values;
     private final Findings findings;
     private final boolean compose;
-    private long inserted;
+    private final StackBudget budget;
 
-    public Variables(Map<String, String> environment, Findings findings, boolean compose) {
+    Variables(Map<String, String> environment, Findings findings, StackBudget budget, boolean compose) {
+this.budget = budget;
         this.compose = compose;
         this.values = new HashMap<>(environment);
         this.findings = findings;
@@ -36,7 +38,8 @@ public final class Variables {
     }
 
     void define(String name, String value) {
-        values.put(name, value);
+        budget.countEntries(1);
+values.put(name, value);
     }
 
     /** The tree with all its texts expanded. Keys stay as they are. */
@@ -66,7 +69,10 @@ public final class Variables {
                 result.append('$');
             }
         }
-        return result.append(text, next, text.length()).toString();
+        if (result.length() > LONGEST_VALUE) {
+throw at.problem("this value expands to more than " + (LONGEST_VALUE >> 20) + " MiB");
+}
+return result.append(text, next, text.length()).toString();
     }
 
     /** Counts all braces, because a default may be a template: {@code ${HOST:-{{.Node.Hostname}}}}. */
@@ -120,10 +126,7 @@ public final class Variables {
             findings.unsetVariable(at, name);
             return "";
         }
-        inserted += value.length();
-        if (inserted > MOST_CHARACTERS) {
-            throw at.problem("the variables expand to more than " + (MOST_CHARACTERS >> 20) + " MiB");
-        }
+        budget.countInserted(at, value);
         return value;
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -115,7 +116,7 @@ final class ControllerPlan implements StackPlan {
 
     private static StackInput input(OsmiaClient client, StackRequest request) {
         StackInput input = TreeFiles.input(request.tree(), Path.of(request.folder()).normalize(), request.files(),
-                request.variables(), request.variablesInDotEnv());
+                request.variables(), request.variablesInDotEnv(), _ -> {});
         return input.withCompose(input.compose() || new Stacks(client).isCompose(request.stack()));
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.spec;
 
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.StackInput;
 import io.osmia.text.Nearest;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,9 +15,11 @@ final class Definitions {
     static final String DEFAULT_NETWORK = "default";
 
     private final Value document;
+private final StackInput input;
     private final Map<String, Map<String, Value>> used = new HashMap<>();
 
-    Definitions(Value document) {
+    Definitions(Value document, StackInput input) {
+this.input = input;
         this.document = document;
     }
 
@@ -29,7 +32,12 @@ final class Definitions {
                     .map(near -> "did you mean '" + near + "'?")
                     .orElse("add it to the top-level '" + section + "'"));
         }
-        return used.computeIfAbsent(section, _ -> new TreeMap<>())
+        if (definition != null) {
+// Each reference gets a copy of the name, and a mount also of the labels and options.
+Value copied = section.equals("volumes") ? definition : definition.get("name");
+input.expanded(copied::size);
+}
+return used.computeIfAbsent(section, _ -> new TreeMap<>())
                 .computeIfAbsent(key, _ -> definition == null ? at.child(key, null) : definition);
     }
 

@@ -41,7 +41,7 @@ public record StackSpecs(
     /** @param variables for secrets and configs with the key {@code environment} */
     public static StackSpecs of(Namespace namespace, Value document, Map<String, String> variables, StackInput input,
             Findings findings) {
-        Definitions definitions = new Definitions(document);
+        Definitions definitions = new Definitions(document, input);
         ComposeServices converter = new ComposeServices(namespace, definitions, findings);
         DependsOn dependsOn = new DependsOn(namespace, document.get("services"), findings);
         List<Declared<ServiceSpec>> services = new ArrayList<>();

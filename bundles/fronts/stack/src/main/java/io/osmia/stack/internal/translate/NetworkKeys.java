@@ -4,6 +4,7 @@ import io.osmia.model.PredefinedNetworks;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.StackInput;
 import io.osmia.wire.PortNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,11 +22,13 @@ final class NetworkKeys {
             ".*\\.(enable_(icc|ip_masquerade)=(false|0)|host_binding_ipv4=(?!0\\.0\\.0\\.0).*)");
 
     private final Namespace namespace;
+private final StackInput input;
     private final Findings findings;
     private final List<Value> added = new ArrayList<>();
 
-    NetworkKeys(Namespace namespace, Findings findings) {
+    NetworkKeys(Namespace namespace, StackInput input, Findings findings) {
         this.namespace = namespace;
+this.input = input;
         this.findings = findings;
     }
 
@@ -79,11 +82,12 @@ final class NetworkKeys {
         return names;
     }
 
-    private static Value withAliases(Value service, Set<String> names) {
+    private Value withAliases(Value service, Set<String> names) {
         if (names.isEmpty()) {
             return service;
         }
         Value joined = service.get("networks");
+names.forEach(name -> input.expanded(() -> joined.with(name).size() * joined.map().size()));
         return service.put((joined.map().isEmpty() ? joined.put(joined.child("default", null)) : joined)
                 .changeEach(network -> network.key().equals(PredefinedNetworks.HOST) ? network
                         : network.append("aliases",

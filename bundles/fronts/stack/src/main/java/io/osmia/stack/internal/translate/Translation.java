@@ -5,6 +5,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.StackInput;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -15,12 +16,12 @@ public final class Translation {
 
     private Translation() {}
 
-    public static Value of(Value project, Namespace namespace, Findings findings) {
+    public static Value of(Value project, Namespace namespace, StackInput input, Findings findings) {
         Value keys = project.change("services", services -> findings.changeEach(services,
                 service -> withRestart(withStartPeriod(ContainerKeys.translate(service, findings)), services)
                         .byDefault("deploy/labels/" + ServiceSettings.COMPOSE.key(), "true")));
         findings.throwIfAny();
-        Value result = new NetworkKeys(namespace, findings).translate(new VolumeKeys(namespace).translate(keys));
+        Value result = new NetworkKeys(namespace, input, findings).translate(new VolumeKeys(namespace, input).translate(keys));
         findings.throwIfAny();
         return withoutUnused(withoutUnused(result, "secrets"), "configs");
     }

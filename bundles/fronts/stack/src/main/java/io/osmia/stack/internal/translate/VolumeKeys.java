@@ -3,6 +3,7 @@ package io.osmia.stack.internal.translate;
 import io.osmia.stack.internal.compose.LongForms;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.model.StackInput;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,10 +14,12 @@ public final class VolumeKeys {
     public static final String ANONYMOUS = "x-anonymous";
 
     private final Namespace namespace;
+private final StackInput input;
     private final List<Value> added = new ArrayList<>();
 
-    VolumeKeys(Namespace namespace) {
+    VolumeKeys(Namespace namespace, StackInput input) {
         this.namespace = namespace;
+this.input = input;
     }
 
     Value translate(Value document) {
@@ -51,7 +54,8 @@ public final class VolumeKeys {
     }
 
     /** Turns the mount of a volume with {@code o: bind} into a bind mount. A folder of the project then counts as {@code rw}. */
-    private static Value bound(Value mount, Value options) {
+    private Value bound(Value mount, Value options) {
+input.expanded(options::size);
         Value bind = mount.without("volume").put("type", "bind").put("source", options.get("device").text());
         return options.has(LongForms.PROJECT_PATH)
                 ? bind.put(options.get(LongForms.PROJECT_PATH)).byDefault("read_only", "false")
@@ -65,7 +69,7 @@ public final class VolumeKeys {
                 && (options.has(LongForms.PROJECT_PATH) || options.get("device").text("").startsWith("/"));
     }
 
-    private static Value withVolumesFrom(Value service, Value services) {
+    private Value withVolumesFrom(Value service, Value services) {
         Value result = service;
         for (Value entry : service.get("volumes_from").list()) {
             Value other = services.get(entry.text().replaceFirst(":r[ow]$", ""));
@@ -73,7 +77,8 @@ public final class VolumeKeys {
                 throw entry.problem(
                         "'volumes_from' needs a service of this stack that lists all its volumes; or mount a named volume in both");
             }
-            List<String> taken =
+            input.expanded(other.get("volumes")::size);
+List<String> taken =
                     result.get("volumes").list().stream().map(mount -> mount.get("target").text()).toList();
             result = result.append("volumes", other.get("volumes").list().stream()
                     .filter(mount -> mount.has("source") && !taken.contains(mount.get("target").text()))

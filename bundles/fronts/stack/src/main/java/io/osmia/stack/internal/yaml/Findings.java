@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 public final class Findings {
 
     private static final int MOST_PROBLEMS = 20;
+private static final int MOST_WARNINGS = 1000;
+/** Of each kind. */
+private static final int MOST_NOTES = 200;
 
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> warned = new HashSet<>();
@@ -27,8 +30,9 @@ public final class Findings {
     }
 
     public void warn(String text) {
-        if (warned.add(text)) {
-            warnings.accept(text);
+        String shown = warned.size() < MOST_WARNINGS || warned.contains(text) ? text : "further warnings are left out";
+if (warned.add(shown)) {
+warnings.accept(shown);
         }
     }
 
@@ -38,16 +42,20 @@ public final class Findings {
 
     /** Notes something without effect that an application does not depend on. */
     public void harmless(Value at, String subject) {
-        harmless.putIfAbsent(subject, at);
+        note(harmless, subject, at);
     }
 
     /** Notes something that Compose mode would take differently. */
     public void unlikeCompose(Value at, String subject) {
-        unlikeCompose.putIfAbsent(subject, at);
+        note(unlikeCompose, subject, at);
     }
 
     public void unsetVariable(Value at, String name) {
-        unset.putIfAbsent(name, at);
+        note(unset, name, at);
+}
+
+private static void note(Map<String, Value> notes, String subject, Value at) {
+notes.putIfAbsent(notes.size() < MOST_NOTES ? subject : "and more", at);
     }
 
     /** Gives one warning for each kind of notes. */

@@ -31,7 +31,7 @@ public final class YamlReader {
 
     /** The limit for a document with its aliases expanded. Each node counts as its text and {@link #NODE_SIZE}. */
     private static final long LARGEST = 8 << 20;
-    static final int NODE_SIZE = 32;
+    public static final int NODE_SIZE = 32;
 
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
     private static final String MERGE_KEY = "<<";
