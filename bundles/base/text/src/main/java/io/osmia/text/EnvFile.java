@@ -59,8 +59,7 @@ public final class EnvFile {
             return "there is no name before '='; write KEY=VALUE";
         }
         return key.chars().anyMatch(Character::isWhitespace)
-                ? "the name '" + key
-                        + "' has a blank in it; write KEY=VALUE without 'export' and without blanks around '='"
+                ? "the name has a blank in it; write KEY=VALUE without 'export' and without blanks around '='"
                 : "";
     }
 }

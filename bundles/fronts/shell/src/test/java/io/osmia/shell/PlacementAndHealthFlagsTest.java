@@ -1,6 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -98,7 +99,7 @@ class PlacementAndHealthFlagsTest {
     void aFaultInAFileIsNamedWithItsLine() throws IOException {
         String file = file("A=1\n\nexport B=2\n");
         assertThat(refused("service", "create", "--name", "a", "--image", "i", "--env-file", file))
-                .startsWith("osmia: " + file + ", line 3: the name 'export B' has a blank in it");
+                .startsWith("osmia: " + file + ", line 3: the name has a blank in it");
         assertThat(refused("service", "update", "web", "--env-file", file("=x")))
                 .contains(", line 1: there is no name");
         assertThat(refused("service", "update", "web", "--env-file", "/nowhere/env"))

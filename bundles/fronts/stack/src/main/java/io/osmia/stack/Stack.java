@@ -25,6 +25,7 @@ import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.YamlWriter;
 import io.osmia.stack.model.DeployOptions;
+import io.osmia.stack.model.FileSource;
 import io.osmia.stack.model.ImageBuild;
 import io.osmia.stack.model.StackChange;
 import io.osmia.stack.model.StackException;
@@ -50,10 +51,12 @@ public final class Stack {
     private final StackSpecs specs;
     private final List<String> keys;
     private final ChosenServices chosen;
+private final Findings fileFindings;
 
     private Stack(String name, StackInput input, ServiceChoice choice, Findings findings) {
         ComposeFiles files = new ComposeFiles(input, findings);
         this.input = input;
+this.fileFindings = findings;
         this.document = files.read(name, choice.keys());
         this.keys = files.keys();
         this.variables = files.variables();
@@ -79,10 +82,17 @@ public final class Stack {
         Findings findings = new Findings(warnings);
         try {
             return new Stack(name, withFiles(input, findings), choice, findings);
-        } finally {
+        } catch (StackException e) {
+throw shown(e, input, findings);
+} finally {
             findings.summarize();
         }
     }
+
+/** A manager may store and log its refusals, so only those of local files quote the values of variables. */
+private static StackException shown(StackException refusal, StackInput input, Findings findings) {
+return input.source().equals(FileSource.LOCAL) ? refusal : findings.withoutValues(refusal);
+}
 
     private static StackInput withFiles(StackInput input, Findings findings) {
         return input.files().isEmpty() ? ProjectFiles.find(input, findings) : input;
@@ -190,8 +200,14 @@ public final class Stack {
      * @throws StackException if an external object is missing, or a change would be refused
      */
     public StackChanges changes(OsmiaClient client, DeployOptions options, Consumer<String> warnings) {
-        Findings findings = new Findings(warnings);
-        OsmiaClient leader = client.linearizable();
+        try {
+return compare(client.linearizable(), options, new Findings(warnings));
+} catch (StackException e) {
+throw shown(e, input, fileFindings);
+}
+}
+
+private StackChanges compare(OsmiaClient leader, DeployOptions options, Findings findings) {
         if (!input.compose()) {
             return new StackChanges(
                     new StackDiff(leader, chosen.in(specs), chosen.left(), options, findings).changes());

@@ -1,6 +1,7 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ class BadInputTest {
         assertThat(folder.container("labels: {a: " + written + ", b: '" + written + "'}").getLabelsMap())
                 .containsEntry("a", read).containsEntry("b", written);
         assertThat(folder.warnings).singleElement().asString()
-                .startsWith("a.yml, line 4: the value of a is a number, and becomes " + read);
+                .startsWith("a.yml, line 4: the value of a is read as a number");
     }
 
     @ParameterizedTest
@@ -158,11 +159,11 @@ class BadInputTest {
                 .contains("nested more than 40 levels");
         assertThat(folder.problems(chain("x-0: &a0 x\n", "x-%2$d: &a%2$d [*a%1$d, *a%1$d]\n")))
                 .contains("with its aliases expanded");
-        assertThat(folder.problems("x-a: &a [*a]")).contains("no anchor &a");
+        assertThat(folder.problems("x-a: &a [*a]")).contains("this alias has no anchor");
         assertThat(folder.problems(StackFolder.service("user: " + "${A:-".repeat(5000) + "}".repeat(5000))))
                 .contains("variables are nested");
         folder.write(".env", chain("A0=x\n", "A%2$d=$A%1$d$A%1$d\n"));
-        assertThat(folder.problems(CLEAN)).contains(".env, line", "expand to more than 8 MiB");
+        assertThat(folder.problems(CLEAN)).contains(".env, line", "expands to more than 2 MiB");
     }
 
     private static String chain(String first, String next) {

@@ -1,6 +1,7 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -68,11 +69,11 @@ class ComposeTest {
     }
 
     @Test
-    void anUnsetVariableIsEmptyAndNamed() {
-        assertThat(folder.container("user: a$NONE\nhostname: $NONE$OTHER").getUser()).isEqualTo("a");
-        assertThat(folder.warnings).singleElement().asString()
-                .startsWith(
-                        "a.yml, line 4: variables that are not set and count as empty: NONE (line 4), OTHER (line 5);");
+    void anUnsetVariableIsEmptyAndNamedIfItIsInBraces() {
+        assertThat(folder.container("user: a${NONE}\nhostname: ${NONE}$OTHER").getUser()).isEqualTo("a");
+        assertThat(folder.warnings).containsExactly(
+"a.yml, line 5: a '$' names a variable that is not set and counts as empty; write $$ for a dollar sign",
+"a.yml, line 4: unset variables count as empty: NONE (line 4); write $$ for a dollar sign");
     }
 
     @Test

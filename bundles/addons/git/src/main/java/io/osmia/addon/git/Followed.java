@@ -22,6 +22,10 @@ record Followed(Source source, boolean paused, Request request, LastCommit deplo
     record Notes(List<String> warnings, List<String> mounts) {
 
         static final Notes NONE = new Notes(List.of(), List.of());
+
+Notes {
+warnings = warnings.stream().map(OlderMessages::withoutValues).toList();
+}
     }
 
     /** The last {@code git sync}. */

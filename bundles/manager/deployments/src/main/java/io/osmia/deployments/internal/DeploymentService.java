@@ -103,7 +103,8 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
 
     private List<Deployment> ofStack(String stack) {
         return parts.access().scope().hasStack(stack)
-                ? DeploymentRecords.ofStack(parts.view(), stack).stream().map(StoredDeployment::getDeployment).toList()
+                ? DeploymentRecords.ofStack(parts.view(), stack).stream().map(StoredDeployment::getDeployment)
+.map(OlderWarnings::withoutValues).toList()
                 : List.of();
     }
 
@@ -129,7 +130,7 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
         loop.post(Context.current().fork().wrap(() -> {
             try {
                 if (!result.isDone()) {
-                    result.complete(work.get());
+                    result.complete(OlderWarnings.withoutValues(work.get()));
                 }
             } catch (RuntimeException e) {
                 result.completeExceptionally(e);

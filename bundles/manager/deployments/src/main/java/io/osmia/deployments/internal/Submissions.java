@@ -131,6 +131,8 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                 .addAllChanges(Specs.summary(request.getWritesList())).setChangesLeft(request.getWritesCount())
                 .addAllWarnings(Lines.cut(request.getWarningsList())).addAllMounts(Lines.cut(request.getMountsList()));
         stored.getRestBuilder().addAllMissingBefore(new StackFaults(parts, view, stored).notNeeded());
+                .addAllWarnings(Lines.cut(OlderWarnings.withoutValues(request.getWarningsList())))
+.addAllMounts(Lines.cut(request.getMountsList()));
         return stored.build();
     }
 

@@ -212,8 +212,8 @@ budget.countEntries(words.size());
         if (read.equals(written)) {
             return value;
         }
-        findings.warn(value, "the value of " + value.key() + " is a number, and becomes " + read
-                + "; put it in quotes to keep it as written");
+        findings.warn(value, "the value of " + value.key() + " is read as a number, which changes it;"
++ " put it in quotes to keep it as written");
         return value.with(read);
     }
 

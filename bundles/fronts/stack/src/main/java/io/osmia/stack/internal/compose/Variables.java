@@ -14,10 +14,14 @@ public final class Variables {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
     private static final Pattern BRACED = Pattern.compile("(" + NAME + ")(?:(:?)([-+?])(.*))?", Pattern.DOTALL);
     private static final int DEEPEST = 20;
+
     /** The size of the largest file. No spec holds such a value, and its words take a multiple of that memory. */
     private static final int LONGEST_VALUE = 2 << 20;
 
-    private final Map<String, String> values;
+    /** The position of a text, and whether its names may be part of a password: those in env files, and those without braces. */
+private record Place(Value at, boolean secret) {}
+
+private final Map<String, String> values;
     private final Findings findings;
     private final boolean compose;
     private final StackBudget budget;
@@ -47,11 +51,17 @@ values.put(name, value);
         if (!value.isText()) {
             return value.changeEach(this::expand);
         }
-        return value.text().contains("$") ? value.with(expand(value.text(), value, 0, false)) : value;
+        return value.text().contains("$") ? value.with(expand(value.text(), new Place(value, false), 0, false)) : value;
     }
 
-    /** @param keepsUnset whether {@code $NAME} stays as it is written if there is no such variable */
-    private String expand(String text, Value at, int depth, boolean keepsUnset) {
+    /** Expands a value of an env file. It may be a password with a dollar sign, so messages quote no part of it. */
+String expandSecret(Value value) {
+return expand(value.text(), new Place(value, true), 0, false);
+}
+
+/** @param keepsUnset whether {@code $NAME} stays as it is written if there is no such variable */
+    private String expand(String text, Place place, int depth, boolean keepsUnset) {
+Value at = place.at();
         StringBuilder result = new StringBuilder();
         Matcher name = NAME.matcher(text);
         int next = 0;
@@ -59,11 +69,11 @@ values.put(name, value);
             result.append(text, next, dollar);
             if (text.startsWith("${", dollar)) {
                 next = endOfBraces(text, dollar, at);
-                result.append(braced(text.substring(dollar + 2, next - 1), at, depth));
+                result.append(braced(text.substring(dollar + 2, next - 1), place, depth));
             } else if (name.region(dollar + 1, text.length()).lookingAt()) {
                 next = name.end();
                 result.append(keepsUnset && !values.containsKey(name.group()) ? kept(name.group(), at)
-                        : value(name.group(), at));
+                        : value(name.group(), new Place(at, true)));
             } else {
                 next = dollar + (text.startsWith("$$", dollar) ? 2 : 1);
                 result.append('$');
@@ -87,29 +97,30 @@ return result.append(text, next, text.length()).toString();
         throw at.problem("'${' is not closed; write $$ for a dollar sign");
     }
 
-    private String braced(String inside, Value at, int depth) {
+    private String braced(String inside, Place place, int depth) {
+Value at = place.at();
         Matcher form = BRACED.matcher(inside);
         if (!form.matches()) {
-            throw at.problem(
-                    "'${" + inside + "}' is not of the form ${NAME} or ${NAME:-default}; write $$ for a dollar sign");
+            throw at.problem("'${' does not begin ${NAME} or ${NAME:-default}; write $$ for a dollar sign");
         }
         if (depth == DEEPEST) {
             throw at.problem("variables are nested more than " + DEEPEST + " levels deep");
         }
         String name = form.group(1);
         if (form.group(3) == null) {
-            return value(name, at);
+            return value(name, place);
         }
         boolean set = values.containsKey(name) && (form.group(2).isEmpty() || !values.get(name).isEmpty());
         if (form.group(3).equals("+")) {
-            return set ? expand(form.group(4), at, depth + 1, false) : "";
+            return set ? expand(form.group(4), place, depth + 1, false) : "";
         }
         // Docker expands nothing in a default, so its files have password hashes there. Compose's files have variables.
         String result =
-                set ? value(name, at)
-                        : expand(form.group(4), at, depth + 1, !compose && !form.group(4).matches("\\$" + NAME));
+                set ? value(name, place)
+                        : expand(form.group(4), place, depth + 1, !compose && !form.group(4).matches("\\$" + NAME));
         if (!set && form.group(3).equals("?")) {
-            throw at.problem("the variable " + name + " needs a value" + (result.isEmpty() ? "" : ": " + result));
+            throw at.problem(place.secret() ? "a variable with '?' needs a value"
+ : "the variable " + name + " needs a value" + (result.isEmpty() ? "" : ": " + result));
         }
         return result;
     }
@@ -120,13 +131,18 @@ return result.append(text, next, text.length()).toString();
         return "$" + name;
     }
 
-    private String value(String name, Value at) {
-        String value = values.get(name);
-        if (value == null) {
-            findings.unsetVariable(at, name);
-            return "";
-        }
-        budget.countInserted(at, value);
-        return value;
-    }
+    private String value(String name, Place place) {
+String value = values.get(name);
+if (value != null) {
+budget.countInserted(place.at(), value);
+findings.inserted(value);
+return value;
+}
+if (place.secret()) {
+findings.unsetVariable(place.at());
+} else {
+findings.unsetVariable(place.at(), name);
+}
+return "";
+}
 }

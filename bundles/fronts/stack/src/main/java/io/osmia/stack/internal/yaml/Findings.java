@@ -1,9 +1,12 @@
 package io.osmia.stack.internal.yaml;
 
 import io.osmia.stack.model.StackException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -17,13 +20,16 @@ public final class Findings {
 private static final int MOST_WARNINGS = 1000;
 /** Of each kind. */
 private static final int MOST_NOTES = 200;
+/** Shorter values, such as a number of replicas, occur in each message by chance. */
+private static final int SHORTEST_HIDDEN = 6;
 
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> warned = new HashSet<>();
     private final Map<String, Value> unset = new LinkedHashMap<>();
     private final Map<String, Value> harmless = new LinkedHashMap<>();
     private final Map<String, Value> unlikeCompose = new LinkedHashMap<>();
-    private final Consumer<String> warnings;
+    private final Set<String> inserted = new HashSet<>();
+private final Consumer<String> warnings;
 
     public Findings(Consumer<String> warnings) {
         this.warnings = warnings;
@@ -54,13 +60,35 @@ warnings.accept(shown);
         note(unset, name, at);
 }
 
+/** For a name that may be the rest of a password. */
+public void unsetVariable(Value at) {
+warn(at, "a '$' names a variable that is not set and counts as empty; write $$ for a dollar sign");
+}
+
 private static void note(Map<String, Value> notes, String subject, Value at) {
 notes.putIfAbsent(notes.size() < MOST_NOTES ? subject : "and more", at);
     }
 
-    /** Gives one warning for each kind of notes. */
+    /** Notes the value of a variable that has become part of the document. */
+public void inserted(String value) {
+if (value.length() >= SHORTEST_HIDDEN) {
+inserted.add(value);
+}
+}
+
+/** The problems with {@code ***} for each inserted value. */
+public StackException withoutValues(StackException refusal) {
+List<String> texts = new ArrayList<>(refusal.problems());
+// One value may contain another.
+for (String value : inserted.stream().sorted(Comparator.comparing(String::length).reversed()).toList()) {
+texts.replaceAll(text -> text.replace(value, "***"));
+}
+return new StackException(texts);
+}
+
+/** Gives one warning for each kind of notes. */
     public void summarize() {
-        summarize(unset, "variables that are not set and count as empty: ", "; write $$ for a dollar sign");
+        summarize(unset, "unset variables count as empty: ", "; write $$ for a dollar sign");
         summarize(harmless, "without effect in a cluster: ", "");
         summarize(unlikeCompose, "ignored, or not read as Compose reads it: ",
                 "; if this file is written for Compose, use --compose");

@@ -80,8 +80,7 @@ public final class YamlReader {
         if (event instanceof AliasEvent alias) {
             Anchored target = anchors.get(alias.getAlias().getValue());
             if (target == null) {
-                throw here.problem("there is no anchor &" + alias.getAlias().getValue()
-                        + " before this alias; put a text that begins with '*' in quotes");
+                throw here.problem("this alias has no anchor before it; put a text that begins with '*' in quotes");
             }
             count(here, target.size(), depth + target.height());
             return new Value(file, target.value().line(), key, target.value().content(), target.value().style());
@@ -120,7 +119,7 @@ public final class YamlReader {
                     Style.REPLACING);
         }
         if (!name.matches("|tag:yaml.org,2002:(str|int|float|bool|map|seq)")) {
-            throw here.problem("the tag " + name + " is not known; put a text that begins with '!' in quotes");
+            throw here.problem("this tag is not known; put a text that begins with '!' in quotes");
         }
         return plain && name.isEmpty()
                 ? new Value(here.file(), here.line(), here.key(), NULLS.contains(content) ? null : content, Style.PLAIN)
