@@ -8,14 +8,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that the cluster stores about a stack that follows git. Commands write the first three parts; the leader answers the request.
- * Release 1.1.0 shares this JSON and drops the fields that it does not know, so the constructors fill those in.
+ * Older releases share this JSON and drop the fields that they do not know, so the constructors fill those in.
  */
-record Followed(Source source, boolean paused, Request request, LastCommit deployment, Outage outage, Notes notes) {
+record Followed(Source source, boolean paused, Request request, LastCommit deployment, Outage outage, Notes notes, Reading reading) {
 
     static final String KIND = "git.stack";
 
     Followed {
         notes = Objects.requireNonNullElse(notes, Notes.NONE);
+reading = Objects.requireNonNullElse(reading, Reading.NONE);
     }
 
     /** The lines of the last plan that was deployed. */
@@ -28,7 +29,17 @@ warnings = warnings.stream().map(OlderMessages::withoutValues).toList();
 }
     }
 
-    /** The last {@code git sync}. */
+    /** The attempts to read a commit that have begun and not ended. A leader that dies leaves its attempt here. */
+record Reading(String commit, int attempts) {
+
+static final Reading NONE = new Reading("", 0);
+
+int attemptsAt(String head) {
+return commit.equals(head) ? attempts : 0;
+}
+}
+
+/** The last {@code git sync}. */
     record Request(String id, boolean plan, boolean allowsOtherData, @Nullable Answer answer) {
 
         static final Request NONE = new Request("", false, false, Answer.failure(Obstacle.SOURCE, ""));
@@ -96,30 +107,34 @@ warnings = warnings.stream().map(OlderMessages::withoutValues).toList();
     }
 
     Followed withPaused(boolean next) {
-        return new Followed(source, next, request, deployment, outage, notes);
+        return new Followed(source, next, request, deployment, outage, notes, reading);
     }
 
     Followed with(Request next) {
-        return new Followed(source, paused, next, deployment, outage, notes);
+        return new Followed(source, paused, next, deployment, outage, notes, reading);
     }
 
     Followed with(LastCommit next) {
-        return new Followed(source, paused, request, next, outage, notes);
+        return new Followed(source, paused, request, next, outage, notes, reading);
     }
 
     Followed with(Outage next) {
-        return new Followed(source, paused, request, deployment, next, notes);
+        return new Followed(source, paused, request, deployment, next, notes, reading);
     }
 
     Followed with(Source next) {
-        return new Followed(next, paused, request, deployment, outage, notes);
+        return new Followed(next, paused, request, deployment, outage, notes, reading);
     }
 
     Followed with(Notes next) {
-        return new Followed(source, paused, request, deployment, outage, next);
+        return new Followed(source, paused, request, deployment, outage, next, reading);
     }
 
-    /** Unchanged unless that request is still open. */
+    Followed with(Reading next) {
+return new Followed(source, paused, request, deployment, outage, notes, next);
+}
+
+/** Unchanged unless that request is still open. */
     Followed answering(Request asked, Answer answer) {
         return asked.isOpen() && asked.equals(request)
                 ? with(new Request(asked.id, asked.plan, asked.allowsOtherData, answer))

@@ -4,6 +4,7 @@ import io.osmia.addon.git.Followed.Answer;
 import io.osmia.addon.git.Followed.Notes;
 import io.osmia.addon.git.Followed.Obstacle;
 import io.osmia.addon.git.Followed.Outage;
+import io.osmia.addon.git.Followed.Reading;
 import io.osmia.addon.git.Followed.Request;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.Command;
@@ -101,7 +102,7 @@ public final class GitCommand implements Command {
         call.option("--team").ifPresent(team -> requireTeam(call.client(), team));
         boolean paused = call.isSet("--paused");
         Request first = paused ? Request.NONE : newRequest(call);
-        records.put(source.stack(), new Followed(source, paused, first, LastCommit.NONE, Outage.NONE, Notes.NONE));
+        records.put(source.stack(), new Followed(source, paused, first, LastCommit.NONE, Outage.NONE, Notes.NONE, Reading.NONE));
         String follows =
                 "stack " + source.stack() + " follows " + source.remote().branch() + " of " + source.remote().url();
         if (paused) {

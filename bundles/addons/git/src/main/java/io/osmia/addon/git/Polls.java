@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 /** Decides when each remote is polled. A remote has one poll at a time, and a slow one delays no other. For one thread. */
 final class Polls implements AutoCloseable {
 
-    private record Poll(Thread thread, long began) {}
+    private static final int MOST_FETCHES = 4;
+
+private record Poll(Thread thread, long began) {}
 
     private final ControllerContext context;
     private final GitController.Config config;
@@ -28,7 +30,7 @@ final class Polls implements AutoCloseable {
     private final Map<Remote, Poll> last = new HashMap<>();
 
     /** Bounds the disk space and the memory of commits. */
-    private final Semaphore fetches = new Semaphore(4, true);
+    private final Semaphore fetches = new Semaphore(MOST_FETCHES, true);
     private long nextTurn = System.nanoTime();
 
     Polls(ControllerContext context, GitController.Config config, Path folder) {
@@ -109,7 +111,9 @@ final class Polls implements AutoCloseable {
     }
 
     private void sync(StackSync stack, Commit head) throws InterruptedException {
-        fetches.acquire();
+        // A suspect is read alone, so that no other commit is refused for its fault.
+int permits = stack.suspects(head) ? MOST_FETCHES : 1;
+fetches.acquire(permits);
         try {
             stack.run(head);
         } catch (RuntimeException | StackOverflowError e) {
@@ -117,7 +121,7 @@ final class Polls implements AutoCloseable {
             stack.postpone("the deployment has failed with " + e.getClass().getName() + " at "
                     + Stream.of(e.getStackTrace()).limit(2).toList());
         } finally {
-            fetches.release();
+            fetches.release(permits);
         }
     }
 

@@ -6,6 +6,7 @@ import io.osmia.addon.git.Followed.Answer;
 import io.osmia.addon.git.Followed.Notes;
 import io.osmia.addon.git.Followed.Obstacle;
 import io.osmia.addon.git.Followed.Outage;
+import io.osmia.addon.git.Followed.Reading;
 import io.osmia.client.plugin.ControllerContext;
 import io.osmia.client.plugin.FileTree;
 import io.osmia.client.plugin.StackPlan;
@@ -32,6 +33,7 @@ final class StackSync {
             Set.of(Status.Code.PERMISSION_DENIED, Status.Code.INVALID_ARGUMENT);
     private static final int MOST_LINES = 200;
     private static final int MOST_NOTES = 20;
+private static final int MOST_LOST_READINGS = 2;
 
     private final ControllerContext context;
     private final Followed stack;
@@ -49,7 +51,12 @@ final class StackSync {
         return stack.request().isOpen() || (!stack.paused() && !stack.deployment().isDoneWith(commit.id()));
     }
 
-    void run(Commit commit) {
+    /** Whether a leader has ended while it read this commit. */
+boolean suspects(Commit commit) {
+return stack.reading().attemptsAt(commit.id()) > 0;
+}
+
+void run(Commit commit) {
         try {
             readVariables();
             sync(commit);
@@ -69,8 +76,23 @@ final class StackSync {
         }
     }
 
-    private void sync(Commit commit) {
-        ImplicitFiles files = new ImplicitFiles(commit.open());
+    /** Stores each attempt before it begins, so that a commit which ends the leader does not end each later one. */
+private void sync(Commit commit) {
+int lost = stack.reading().attemptsAt(commit.id());
+if (lost >= MOST_LOST_READINGS) {
+throw new GitException("the leader has ended twice while it read this commit; see its log, and make"
++ " the stack smaller if it ran out of memory", true);
+}
+ImplicitFiles files = new ImplicitFiles(commit.open());
+update(stored -> stored.with(new Reading(commit.id(), lost + 1)));
+try {
+readAndDeploy(commit, files);
+} finally {
+update(stored -> stored.with(Reading.NONE));
+}
+}
+
+private void readAndDeploy(Commit commit, ImplicitFiles files) {
         StackRequest request = request(commit, files);
         String checksum = context.checksum(request).orElse("");
         if (!stack.request().isOpen() && !checksum.isEmpty() && checksum.equals(lastChecksum(commit))) {
@@ -161,8 +183,8 @@ final class StackSync {
     private Optional<LastCommit> begin(Commit commit, Instant began, StackPlan plan) {
         Map<String, Service> services = services();
         update(stored -> stored.paused() && !stack.request().isOpen() ? stored
-                : stored.with(
-                        stored.deployment().writing(commit.id(), began, watched(stored.deployment(), plan, services))));
+                : stored.with(Reading.NONE).with(
+stored.deployment().writing(commit.id(), began, watched(stored.deployment(), plan, services))));
         return Followed.in(context.client()).find(stack.name()).map(Followed::deployment)
                 .filter(last -> last.state() == LastCommit.State.WRITING && last.began() == began.toEpochMilli());
     }
@@ -234,7 +256,7 @@ final class StackSync {
     }
 
     private void finish(UnaryOperator<Followed> result, Answer answer) {
-        update(stored -> result.apply(stored).with(Outage.NONE).answering(stack.request(), answer));
+        update(stored -> result.apply(stored).with(Outage.NONE).with(Reading.NONE).answering(stack.request(), answer));
     }
 
     /** Leaves the commit to the next poll. */
