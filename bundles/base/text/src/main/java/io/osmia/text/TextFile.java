@@ -1,6 +1,10 @@
 package io.osmia.text;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -12,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads files that people type. Lines may end with LF, CR LF or CR. The encoding is UTF-8, UTF-16 or UTF-32, with or without a
@@ -36,7 +41,14 @@ public final class TextFile {
      */
     public record Line(int number, String text, boolean guessed) {}
 
-    private TextFile() {}
+    /** The lines of a stream. */
+public interface LineReader {
+
+/** Null at the end. */
+@Nullable String readLine() throws IOException;
+}
+
+private TextFile() {}
 
     /** @throws IOException if the file cannot be read, or is not a text */
     public static List<Line> lines(Path file) throws IOException {
@@ -67,12 +79,30 @@ public final class TextFile {
         List<Line> lines = new ArrayList<>();
         // Latin-1 maps each byte to one character, so the lines can be divided before they are decoded.
         for (String raw : new String(bytes, StandardCharsets.ISO_8859_1).lines().toList()) {
-            byte[] line = raw.replaceFirst("^\u00ef\u00bb\u00bf", "").getBytes(StandardCharsets.ISO_8859_1);
-            Optional<String> text = decoded(line, StandardCharsets.UTF_8);
-            lines.add(new Line(lines.size() + 1, text.orElseGet(() -> new String(line, WESTERN)), text.isEmpty()));
-        }
-        return lines;
-    }
+lines.add(line(lines.size() + 1, raw));
+}
+return lines;
+}
+
+/** Reads lines as they arrive, and waits for the first byte. A stream cannot be UTF-32, and UTF-16 needs its byte order mark. */
+public static LineReader reader(InputStream stream) throws IOException {
+InputStream in = new BufferedInputStream(stream);
+in.mark(1);
+int first = in.read();
+in.reset();
+if (first == 0xFE || first == 0xFF) {
+return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_16))::readLine;
+}
+BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.ISO_8859_1));
+return () -> lines.readLine() instanceof String raw ? line(1, raw).text() : null;
+}
+
+/** @param raw has one character for each byte */
+private static Line line(int number, String raw) {
+byte[] bytes = raw.replaceFirst("^\u00ef\u00bb\u00bf", "").getBytes(StandardCharsets.ISO_8859_1);
+Optional<String> text = decoded(bytes, StandardCharsets.UTF_8);
+return new Line(number, text.orElseGet(() -> new String(bytes, WESTERN)), text.isEmpty());
+}
 
     private static boolean beginsLikeText(String text) {
         return text.startsWith(BYTE_ORDER_MARK) || (!text.isEmpty() && text.charAt(0) > 0 && text.charAt(0) < 0x80);

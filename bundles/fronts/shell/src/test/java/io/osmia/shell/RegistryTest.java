@@ -1,6 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.model.RegistryAuth;
 import io.osmia.shell.internal.registry.StoredCredentials;
 import io.osmia.wire.osmia.LoginRequest;
@@ -49,8 +50,8 @@ class RegistryTest {
     }
 
     @Test
-    void loginSendsThePasswordWithoutItsLineEnd() {
-        cli.input = "hunter:2\r\n";
+    void loginSendsThePasswordWithoutByteOrderMarkAndLineEnd() {
+        cli.input = "\ufeffhunter:2\r\n";
         cli.prints("one.example:5000\n",
                 "registry", "login", "https://One.example:5000/v2/", "-u", "anna", "--password-stdin", "--no-verify");
         LoginRequest login = cli.manager.registries.logins.getFirst();

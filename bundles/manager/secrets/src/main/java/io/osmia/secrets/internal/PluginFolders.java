@@ -4,10 +4,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.osmia.secrets.DriverException;
+import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +48,7 @@ record PluginFolders(List<Path> folders) {
 
     private static String text(Path file) throws DriverException {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(LARGEST_FILE), StandardCharsets.UTF_8);
+            return TextFile.text(in.readNBytes(LARGEST_FILE));
         } catch (IOException e) {
             throw new DriverException(file + " cannot be read: " + e.getClass().getSimpleName());
         }

@@ -1,11 +1,9 @@
 package io.osmia.console.internal.gogo;
 
 import io.osmia.shell.process.ExitCode;
-import java.io.BufferedReader;
+import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 
 /** Runs the statements of a stream. Each runs as soon as it is complete, so a program can wait for its output before it sends the next. */
 final class Script {
@@ -17,8 +15,7 @@ final class Script {
 
     /** Stops at a syntax error, an interruption or {@code exit}. Returns the exit code of the last statement. */
     static int run(Console console, InputStream input) throws IOException {
-        BufferedReader lines =
-                new BufferedReader(new InputStreamReader(console.limited(input), StandardCharsets.UTF_8));
+        TextFile.LineReader lines = TextFile.reader(console.limited(input));
         int number = 1;
         try {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -35,7 +32,7 @@ final class Script {
     }
 
     /** The statement that begins with this line; unfinished if the input ends first. */
-    private static String completed(String first, int number, BufferedReader lines) throws IOException {
+    private static String completed(String first, int number, TextFile.LineReader lines) throws IOException {
         StringBuilder statement = new StringBuilder(first);
         for (int count = 1; GogoSyntax.continues(statement.toString()); count++) {
             if (count == LONGEST_STATEMENT) {

@@ -1,5 +1,7 @@
 package io.osmia.console.internal.gogo;
 
+import io.osmia.text.FileErrors;
+import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,9 +68,9 @@ final class ScriptFiles {
             if (Files.size(file) > LARGEST_BYTES) {
                 throw new SyntaxError(0, 0, file + " is larger than 1 MiB; divide it");
             }
-            return Files.readString(file);
+            return TextFile.text(file) + "\n";
         } catch (IOException e) {
-            throw new SyntaxError(0, 0, file + " cannot be read as UTF-8 text: " + e);
+            throw new SyntaxError(0, 0, FileErrors.text(file, e));
         }
     }
 }

@@ -7,9 +7,9 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.text.TextFile;
 import io.osmia.wire.osmia.LoginRequest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,8 +60,7 @@ final class RegistryLogin extends SessionCommand {
 
     private String password() throws IOException {
         Prompt.forInput(session, "password");
-        String password = new String(session.surroundings().in().readNBytes(LONGEST_PASSWORD), StandardCharsets.UTF_8)
-                .replaceFirst("\\R\\z", "");
+        String password = TextFile.text(session.surroundings().in().readNBytes(LONGEST_PASSWORD));
         if (password.isEmpty()) {
             throw Failure.usage("--password-stdin: standard input has no password");
         }
