@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,15 @@ private TextFile() {}
 
     /** The same for the content of a file. */
     public static String text(byte[] content) throws IOException {
-        return lines(content).stream().map(Line::text).collect(Collectors.joining("\n"));
+        return text(content, _ -> {});
+}
+
+/** The same, with a warning about the first line whose encoding is guessed. */
+public static String text(byte[] content, Consumer<String> warnings) throws IOException {
+List<Line> lines = lines(content);
+lines.stream().filter(Line::guessed).findFirst()
+.ifPresent(line -> warnings.accept("line " + line.number() + ": " + GUESSED));
+return lines.stream().map(Line::text).collect(Collectors.joining("\n"));
     }
 
     /** The lines of the content of a file. */

@@ -53,4 +53,15 @@ public interface ControllerContext {
     default Optional<String> secret(String name) {
         throw new UnsupportedOperationException("only a controller that a node runs can read secrets");
     }
+
+    /**
+     * As {@link #secret}, for a file that a person has written: UTF-8, UTF-16 or UTF-32, with or without a byte order mark. A line that is
+     * not valid UTF-8 is read as Windows-1252, with a warning that names its number.
+     *
+     * @return the lines, joined by LF
+     * @throws IllegalArgumentException if the data are no text
+     */
+    default Optional<String> secretText(String name, Consumer<String> warnings) {
+        return secret(name);
+    }
 }

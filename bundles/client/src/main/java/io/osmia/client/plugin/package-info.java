@@ -1,9 +1,10 @@
 /** The plugins that work through the Java client: controllers and commands. */
 @Export
 @NullMarked
-@Version("1.2.0")
+@Version("1.3.0")
 package io.osmia.client.plugin;
 
 import org.jspecify.annotations.NullMarked;
 import org.osgi.annotation.bundle.Export;
 import org.osgi.annotation.versioning.Version;
+

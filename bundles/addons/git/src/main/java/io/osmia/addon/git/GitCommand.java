@@ -166,7 +166,7 @@ public final class GitCommand implements Command {
         Source.require(!on || !off, "give either --atomic or --no-atomic");
         OlderManagers.refuseFlags(call, "--atomic", "--dotenv");
         records(call, call.client()).update(call.value(STACK), stored -> stored.with(
-                stored.source().with(on || (stored.source().atomic() && !off), dotEnv || stored.source().dotEnv())));
+                stored.source().with(on || (stored.source().atomic() && !off), dotEnv)));
         call.println("stack " + call.value(STACK) + " gets these settings with its next commit or 'git sync'");
     }
 

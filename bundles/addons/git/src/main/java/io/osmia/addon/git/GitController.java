@@ -36,7 +36,7 @@ public final class GitController implements Controller {
     /** Problem: three polls in a row could not read or deploy the branch of a stack. */
     private static final String GIT_SYNC_FAILING = "git-sync-failing";
 
-    /** Problem: a stack reads a variable of its secret as release 1.1.0 did, and the syntax of .env gives another value. */
+    /** Problem: a stack reads a variable of its secret as an older release did, and a new stack would get another value. */
     private static final String GIT_VARIABLES_DIFFER = "git-variables-differ";
 
     @ObjectClassDefinition(name = "Git", description = "Stacks that follow git")
@@ -116,13 +116,13 @@ public final class GitController implements Controller {
             problems.add(Problem.warning(GIT_SYNC_FAILING, "stack", name, name, cause)
                     .next("The stack keeps running. Remove the cause; this tries at once.", "osmia git sync " + name));
         }
-        Set<String> ambiguous =
-                stack.source().dotEnv() ? Set.of() : new SecretVariables(context, stack.source()).ambiguous().keySet();
-        if (!ambiguous.isEmpty()) {
-            String cause = "Secret " + stack.source().variables() + " is read literally, and the syntax of .env gives"
-                    + " another value for " + String.join(", ", ambiguous) + ".";
+        Set<String> differing = new SecretVariables(context, stack.source()).differing();
+if (!differing.isEmpty()) {
+String how = stack.source().dotEnv() ? " is read as UTF-8, and Latin-1" : " is read literally, and the syntax of .env";
+String cause = "Secret " + stack.source().variables() + how + " gives another value for " + String.join(", ", differing) + ".";
             problems.add(Problem.warning(GIT_VARIABLES_DIFFER, "stack", name, name, cause).next(
-                    "Put a value that has to stay, such as the password of a database, in single quotes. Then switch.",
+                    "Put a value that has to stay, such as the password of a database, in single quotes,"
++ " as the services have it and in UTF-8. Then switch.",
                     "osmia git set --dotenv " + name));
         }
         return problems;

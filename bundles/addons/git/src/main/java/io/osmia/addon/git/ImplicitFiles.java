@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 final class ImplicitFiles implements FileTree {
 
     private static final Pattern NAMES = Pattern.compile("(.*/)?(\\.env|(docker-)?compose(\\.override)?\\.ya?ml)");
+/** White space and a byte order mark in any encoding, read as UTF-8. */
+private static final Pattern BLANK = Pattern.compile("[\\p{javaWhitespace}\\x00\\uFEFF\\uFFFD]*");
 
     private final FileTree tree;
     private final Set<String> used = new TreeSet<>();
@@ -33,7 +35,7 @@ final class ImplicitFiles implements FileTree {
     public byte[] read(String path) throws IOException {
         byte[] content = tree.read(path);
         if (NAMES.matcher(path).matches()) {
-            (new String(content, StandardCharsets.UTF_8).isBlank() ? empty : used).add(path);
+            (BLANK.matcher(new String(content, StandardCharsets.UTF_8)).matches() ? empty : used).add(path);
         }
         if (path.matches(".*\\.ya?ml")) {
             projectFolders.add(folder(path));

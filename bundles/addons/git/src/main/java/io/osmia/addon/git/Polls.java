@@ -94,7 +94,7 @@ private record Poll(Thread thread, long began) {}
 
     private void poll(Remote remote, List<StackSync> stacks) throws InterruptedException {
         try (GitProgram git = new GitProgram(folder)) {
-            git.logIn(remote, Secrets.read(context, remote.secret()));
+            git.logIn(remote, Secrets.read(context, remote.secret(), _ -> {}));
             Commit head = Commit.head(git, remote, config.megabytes());
             for (StackSync stack : stacks) {
                 if (stack.isNeededFor(head)) {

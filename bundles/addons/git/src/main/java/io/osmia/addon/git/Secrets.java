@@ -4,6 +4,7 @@ import io.osmia.api.program.Program;
 import io.osmia.client.plugin.ControllerContext;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Reads the secrets that a source names, and keeps their values out of messages. */
 final class Secrets {
@@ -15,12 +16,19 @@ final class Secrets {
     private Secrets() {}
 
     /** Empty for the empty name. */
-    static String read(ControllerContext context, String name) {
-        return name.isEmpty() ? ""
-                : context.secret(name).orElseThrow(() -> new GitException(
-                        "secret " + name + " does not exist, or has a driver; 'osmia secret create' makes one"))
-                        .strip();
-    }
+    static String read(ControllerContext context, String name, Consumer<String> warnings) {
+if (name.isEmpty()) {
+return "";
+}
+try {
+return context.secretText(name, warning -> warnings.accept("secret " + name + ", " + warning))
+.orElseThrow(() -> new GitException(
+"secret " + name + " does not exist, or has a driver; 'osmia secret create' makes one"))
+.strip();
+} catch (IllegalArgumentException e) {
+throw new GitException("secret " + name + " is not a text; create it again");
+}
+}
 
     /** The message without the values, and short enough to store. */
     static String hidden(String message, Collection<String> values) {

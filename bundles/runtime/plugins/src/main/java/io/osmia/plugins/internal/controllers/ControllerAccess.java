@@ -1,5 +1,6 @@
 package io.osmia.plugins.internal.controllers;
 
+import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.osmia.client.OsmiaClient;
@@ -66,10 +67,10 @@ final class ControllerAccess {
         return StackBundle.service(context, StackPlanner.class);
     }
 
-    Optional<String> secret(String name) {
+    Optional<ByteString> secret(String name) {
         requireOpen();
         return StoredSettings.secret(store.view(), PluginConfiguration.SECRET + name)
-                .map(secret -> secret.getSpec().getData().toStringUtf8());
+                .map(secret -> secret.getSpec().getData());
     }
 
     synchronized void close() {

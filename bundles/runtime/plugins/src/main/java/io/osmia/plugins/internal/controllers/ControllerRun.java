@@ -1,6 +1,7 @@
 package io.osmia.plugins.internal.controllers;
 
 import com.google.common.base.Throwables;
+import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
@@ -13,7 +14,9 @@ import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.PluginCode;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.text.ErrorText;
+import io.osmia.text.TextFile;
 import io.osmia.transport.Backoff;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -114,8 +117,19 @@ final class ControllerRun implements ControllerContext {
 
     @Override
     public Optional<String> secret(String name) {
-        return access.secret(name);
-    }
+        return access.secret(name).map(ByteString::toStringUtf8);
+}
+
+@Override
+public Optional<String> secretText(String name, Consumer<String> warnings) {
+return access.secret(name).map(data -> {
+try {
+return TextFile.text(data.toByteArray(), warnings);
+} catch (IOException e) {
+throw new IllegalArgumentException(e.getMessage(), e);
+}
+});
+}
 
     @Override
     public void report(Collection<Problem> problems) {
