@@ -1,7 +1,6 @@
 package io.osmia.itests.updates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.client.OsmiaClient;
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.itests.LongTest;
@@ -160,7 +159,8 @@ class GitIT {
         String whole = git.commit("lost", ".env", "COMPOSE_PROFILES=more");
         osmia.runs("git add lost " + git.source("lost") + " --prune --paused");
         osmia.runs("git sync lost");
-        for (String loss : List.of("rm .env", ": > .env", "printf '\\357\\273\\277' > .env", "rm compose.override.yaml")) {
+        for (String loss : List.of("rm .env", ": > .env", "printf '\\357\\273\\277' > .env",
+                "rm compose.override.yaml")) {
             git.commit("lost", "git checkout -q " + whole + " .; " + loss);
             assertThat(osmia.tries("git sync lost").err())
                     .contains(loss.replaceAll(".* ", "") + " is missing or empty");
@@ -274,7 +274,8 @@ class GitIT {
     void variablesAreReadAsADotEnvAndServeAsOne(String stack, String flags) throws Exception {
         osmia.runs("secret create " + stack + " "
                 + Files.writeString(dir.resolve(stack), "PW=\"x\" # note\nCUT=a$hidden\n"));
-        String commit = git.commit(stack, "compose.yaml", WEB + "    env_file: .env\n    environment: {OTHER: '${UNSET}'}");
+        String commit =
+                git.commit(stack, "compose.yaml", WEB + "    env_file: .env\n    environment: {OTHER: '${UNSET}'}");
         osmia.runs("git add " + stack + " " + git.source(stack) + " --variables " + stack + flags);
 
         assertThat(container(stack + "_web").getEnvList()).containsExactlyInAnyOrder("PW=x", "CUT=a", "OTHER=");

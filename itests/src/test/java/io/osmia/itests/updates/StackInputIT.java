@@ -2,7 +2,6 @@ package io.osmia.itests.updates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.protobuf.ByteString;
 import io.osmia.client.OsmiaClient;
 import io.osmia.itests.LongTest;
@@ -113,7 +112,8 @@ class StackInputIT {
             boolean guessed = encoding.equals("latin1");
             createSecret(encoding, (guessed ? "" : "\ufeff") + "PW=Zürich\r\n", encoding);
 
-            String warnings = osmia.tries("git add " + encoding + " " + git.source("shop") + " --variables " + encoding).err();
+            String warnings =
+                    osmia.tries("git add " + encoding + " " + git.source("shop") + " --variables " + encoding).err();
 
             assertThat(environment(encoding)).as(warnings).containsExactly("PW=Zürich");
             assertThat(warnings.contains("line 1: this is not UTF-8")).as(warnings).isEqualTo(guessed);
@@ -160,7 +160,8 @@ class StackInputIT {
     }
 
     private void createSecret(String name, String text, String encoding) throws IOException {
-        osmia.runs("secret create " + name + " " + Files.writeString(dir.resolve(name), text, Charset.forName(encoding)));
+        osmia.runs(
+                "secret create " + name + " " + Files.writeString(dir.resolve(name), text, Charset.forName(encoding)));
     }
 
     private List<String> environment(String stack) {

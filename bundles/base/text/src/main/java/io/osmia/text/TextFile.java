@@ -43,13 +43,14 @@ public final class TextFile {
     public record Line(int number, String text, boolean guessed) {}
 
     /** The lines of a stream. */
-public interface LineReader {
+    public interface LineReader {
 
-/** Null at the end. */
-@Nullable String readLine() throws IOException;
-}
+        /** Null at the end. */
+        @Nullable
+        String readLine() throws IOException;
+    }
 
-private TextFile() {}
+    private TextFile() {}
 
     /** @throws IOException if the file cannot be read, or is not a text */
     public static List<Line> lines(Path file) throws IOException {
@@ -64,14 +65,14 @@ private TextFile() {}
     /** The same for the content of a file. */
     public static String text(byte[] content) throws IOException {
         return text(content, _ -> {});
-}
+    }
 
-/** The same, with a warning about the first line whose encoding is guessed. */
-public static String text(byte[] content, Consumer<String> warnings) throws IOException {
-List<Line> lines = lines(content);
-lines.stream().filter(Line::guessed).findFirst()
-.ifPresent(line -> warnings.accept("line " + line.number() + ": " + GUESSED));
-return lines.stream().map(Line::text).collect(Collectors.joining("\n"));
+    /** The same, with a warning about the first line whose encoding is guessed. */
+    public static String text(byte[] content, Consumer<String> warnings) throws IOException {
+        List<Line> lines = lines(content);
+        lines.stream().filter(Line::guessed).findFirst()
+                .ifPresent(line -> warnings.accept("line " + line.number() + ": " + GUESSED));
+        return lines.stream().map(Line::text).collect(Collectors.joining("\n"));
     }
 
     /** The lines of the content of a file. */
@@ -88,30 +89,30 @@ return lines.stream().map(Line::text).collect(Collectors.joining("\n"));
         List<Line> lines = new ArrayList<>();
         // Latin-1 maps each byte to one character, so the lines can be divided before they are decoded.
         for (String raw : new String(bytes, StandardCharsets.ISO_8859_1).lines().toList()) {
-lines.add(line(lines.size() + 1, raw));
-}
-return lines;
-}
+            lines.add(line(lines.size() + 1, raw));
+        }
+        return lines;
+    }
 
-/** Reads lines as they arrive, and waits for the first byte. A stream cannot be UTF-32, and UTF-16 needs its byte order mark. */
-public static LineReader reader(InputStream stream) throws IOException {
-InputStream in = new BufferedInputStream(stream);
-in.mark(1);
-int first = in.read();
-in.reset();
-if (first == 0xFE || first == 0xFF) {
-return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_16))::readLine;
-}
-BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.ISO_8859_1));
-return () -> lines.readLine() instanceof String raw ? line(1, raw).text() : null;
-}
+    /** Reads lines as they arrive, and waits for the first byte. A stream cannot be UTF-32, and UTF-16 needs its byte order mark. */
+    public static LineReader reader(InputStream stream) throws IOException {
+        InputStream in = new BufferedInputStream(stream);
+        in.mark(1);
+        int first = in.read();
+        in.reset();
+        if (first == 0xFE || first == 0xFF) {
+            return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_16))::readLine;
+        }
+        BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.ISO_8859_1));
+        return () -> lines.readLine() instanceof String raw ? line(1, raw).text() : null;
+    }
 
-/** @param raw has one character for each byte */
-private static Line line(int number, String raw) {
-byte[] bytes = raw.replaceFirst("^\u00ef\u00bb\u00bf", "").getBytes(StandardCharsets.ISO_8859_1);
-Optional<String> text = decoded(bytes, StandardCharsets.UTF_8);
-return new Line(number, text.orElseGet(() -> new String(bytes, WESTERN)), text.isEmpty());
-}
+    /** @param raw has one character for each byte */
+    private static Line line(int number, String raw) {
+        byte[] bytes = raw.replaceFirst("^\u00ef\u00bb\u00bf", "").getBytes(StandardCharsets.ISO_8859_1);
+        Optional<String> text = decoded(bytes, StandardCharsets.UTF_8);
+        return new Line(number, text.orElseGet(() -> new String(bytes, WESTERN)), text.isEmpty());
+    }
 
     private static boolean beginsLikeText(String text) {
         return text.startsWith(BYTE_ORDER_MARK) || (!text.isEmpty() && text.charAt(0) > 0 && text.charAt(0) < 0x80);

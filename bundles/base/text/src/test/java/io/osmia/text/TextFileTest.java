@@ -2,7 +2,6 @@ package io.osmia.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -32,13 +31,14 @@ class TextFileTest {
         assertThatThrownBy(() -> TextFile.text(new byte[] {'k', 0, 0, 0, 0, 0})).hasMessage("it is not a text file");
     }
 
-@ParameterizedTest
-@ValueSource(strings = {"UTF-8", "ISO-8859-1", "UTF-16", "x-UTF-16LE-BOM"})
-void aStreamIsReadLikeAFile(String encoding) throws IOException {
-TextFile.LineReader lines = TextFile.reader(new ByteArrayInputStream("Zürich\rb\r\n".getBytes(Charset.forName(encoding))));
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "ISO-8859-1", "UTF-16", "x-UTF-16LE-BOM"})
+    void aStreamIsReadLikeAFile(String encoding) throws IOException {
+        TextFile.LineReader lines =
+                TextFile.reader(new ByteArrayInputStream("Zürich\rb\r\n".getBytes(Charset.forName(encoding))));
 
-assertThat(lines.readLine()).isEqualTo("Zürich");
-assertThat(lines.readLine()).isEqualTo("b");
-assertThat(lines.readLine()).isNull();
-}
+        assertThat(lines.readLine()).isEqualTo("Zürich");
+        assertThat(lines.readLine()).isEqualTo("b");
+        assertThat(lines.readLine()).isNull();
+    }
 }

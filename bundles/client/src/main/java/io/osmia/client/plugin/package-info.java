@@ -7,4 +7,3 @@ package io.osmia.client.plugin;
 import org.jspecify.annotations.NullMarked;
 import org.osgi.annotation.bundle.Export;
 import org.osgi.annotation.versioning.Version;
-

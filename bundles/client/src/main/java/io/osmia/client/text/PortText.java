@@ -122,7 +122,7 @@ public final class PortText {
                             + " client anyway, leave " + PortNames.PRESERVE_SOURCE + " out");
         }
         List<Subnet> shared = List.copyOf(addresses);
-return each(port, published, target, text).map(one -> new Binding(one, shared));
+        return each(port, published, target, text).map(one -> new Binding(one, shared));
     }
 
     /** Parses the form of {@code swarmctl}, {@code name:target} or {@code name:target:published}, which publishes in host mode. */

@@ -1,7 +1,6 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -1,7 +1,6 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.model.RegistryAuth;
 import io.osmia.shell.internal.registry.StoredCredentials;
 import io.osmia.wire.osmia.LoginRequest;

@@ -51,12 +51,12 @@ public final class Stack {
     private final StackSpecs specs;
     private final List<String> keys;
     private final ChosenServices chosen;
-private final Findings fileFindings;
+    private final Findings fileFindings;
 
     private Stack(String name, StackInput input, ServiceChoice choice, Findings findings) {
         ComposeFiles files = new ComposeFiles(input, findings);
         this.input = input;
-this.fileFindings = findings;
+        this.fileFindings = findings;
         this.document = files.read(name, choice.keys());
         this.keys = files.keys();
         this.variables = files.variables();
@@ -83,16 +83,16 @@ this.fileFindings = findings;
         try {
             return new Stack(name, withFiles(input, findings), choice, findings);
         } catch (StackException e) {
-throw shown(e, input, findings);
-} finally {
+            throw shown(e, input, findings);
+        } finally {
             findings.summarize();
         }
     }
 
-/** A manager may store and log its refusals, so only those of local files quote the values of variables. */
-private static StackException shown(StackException refusal, StackInput input, Findings findings) {
-return input.source().equals(FileSource.LOCAL) ? refusal : findings.withoutValues(refusal);
-}
+    /** A manager may store and log its refusals, so only those of local files quote the values of variables. */
+    private static StackException shown(StackException refusal, StackInput input, Findings findings) {
+        return input.source().equals(FileSource.LOCAL) ? refusal : findings.withoutValues(refusal);
+    }
 
     private static StackInput withFiles(StackInput input, Findings findings) {
         return input.files().isEmpty() ? ProjectFiles.find(input, findings) : input;
@@ -201,13 +201,13 @@ return input.source().equals(FileSource.LOCAL) ? refusal : findings.withoutValue
      */
     public StackChanges changes(OsmiaClient client, DeployOptions options, Consumer<String> warnings) {
         try {
-return compare(client.linearizable(), options, new Findings(warnings));
-} catch (StackException e) {
-throw shown(e, input, fileFindings);
-}
-}
+            return compare(client.linearizable(), options, new Findings(warnings));
+        } catch (StackException e) {
+            throw shown(e, input, fileFindings);
+        }
+    }
 
-private StackChanges compare(OsmiaClient leader, DeployOptions options, Findings findings) {
+    private StackChanges compare(OsmiaClient leader, DeployOptions options, Findings findings) {
         if (!input.compose()) {
             return new StackChanges(
                     new StackDiff(leader, chosen.in(specs), chosen.left(), options, findings).changes());

@@ -1,7 +1,6 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -72,8 +71,8 @@ class ComposeTest {
     void anUnsetVariableIsEmptyAndNamedIfItIsInBraces() {
         assertThat(folder.container("user: a${NONE}\nhostname: ${NONE}$OTHER").getUser()).isEqualTo("a");
         assertThat(folder.warnings).containsExactly(
-"a.yml, line 5: a '$' names a variable that is not set and counts as empty; write $$ for a dollar sign",
-"a.yml, line 4: unset variables count as empty: NONE (line 4); write $$ for a dollar sign");
+                "a.yml, line 5: a '$' names a variable that is not set and counts as empty; write $$ for a dollar sign",
+                "a.yml, line 4: unset variables count as empty: NONE (line 4); write $$ for a dollar sign");
     }
 
     @Test

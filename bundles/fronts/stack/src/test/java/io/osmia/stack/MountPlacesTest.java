@@ -2,7 +2,6 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.client.engine.NodePath;
 import io.osmia.client.plugin.FileTree;
 import io.osmia.settings.ServiceSettings;
@@ -222,7 +221,8 @@ class MountPlacesTest {
                 return contents.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8);
             }
         };
-        return Stack.read("s", TreeFiles.input(tree, Path.of(""), List.of("a.yml"), Map.of(), false, _ -> {}).withCompose(true),
+        return Stack.read("s",
+                TreeFiles.input(tree, Path.of(""), List.of("a.yml"), Map.of(), false, _ -> {}).withCompose(true),
                 warnings::add);
     }
 

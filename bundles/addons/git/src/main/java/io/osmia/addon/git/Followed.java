@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
  * All that the cluster stores about a stack that follows git. Commands write the first three parts; the leader answers the request.
  * Older releases share this JSON and drop the fields that they do not know, so the constructors fill those in.
  */
-record Followed(Source source, boolean paused, Request request, LastCommit deployment, Outage outage, Notes notes, Reading reading) {
+record Followed(Source source, boolean paused, Request request, LastCommit deployment, Outage outage, Notes notes,
+        Reading reading) {
 
     static final String KIND = "git.stack";
 
     Followed {
         notes = Objects.requireNonNullElse(notes, Notes.NONE);
-reading = Objects.requireNonNullElse(reading, Reading.NONE);
+        reading = Objects.requireNonNullElse(reading, Reading.NONE);
     }
 
     /** The lines of the last plan that was deployed. */
@@ -24,22 +25,22 @@ reading = Objects.requireNonNullElse(reading, Reading.NONE);
 
         static final Notes NONE = new Notes(List.of(), List.of());
 
-Notes {
-warnings = warnings.stream().map(OlderMessages::withoutValues).toList();
-}
+        Notes {
+            warnings = warnings.stream().map(OlderMessages::withoutValues).toList();
+        }
     }
 
     /** The attempts to read a commit that have begun and not ended. A leader that dies leaves its attempt here. */
-record Reading(String commit, int attempts) {
+    record Reading(String commit, int attempts) {
 
-static final Reading NONE = new Reading("", 0);
+        static final Reading NONE = new Reading("", 0);
 
-int attemptsAt(String head) {
-return commit.equals(head) ? attempts : 0;
-}
-}
+        int attemptsAt(String head) {
+            return commit.equals(head) ? attempts : 0;
+        }
+    }
 
-/** The last {@code git sync}. */
+    /** The last {@code git sync}. */
     record Request(String id, boolean plan, boolean allowsOtherData, @Nullable Answer answer) {
 
         static final Request NONE = new Request("", false, false, Answer.failure(Obstacle.SOURCE, ""));
@@ -131,10 +132,10 @@ return commit.equals(head) ? attempts : 0;
     }
 
     Followed with(Reading next) {
-return new Followed(source, paused, request, deployment, outage, notes, next);
-}
+        return new Followed(source, paused, request, deployment, outage, notes, next);
+    }
 
-/** Unchanged unless that request is still open. */
+    /** Unchanged unless that request is still open. */
     Followed answering(Request asked, Answer answer) {
         return asked.isOpen() && asked.equals(request)
                 ? with(new Request(asked.id, asked.plan, asked.allowsOtherData, answer))

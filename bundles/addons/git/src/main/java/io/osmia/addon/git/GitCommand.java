@@ -102,7 +102,8 @@ public final class GitCommand implements Command {
         call.option("--team").ifPresent(team -> requireTeam(call.client(), team));
         boolean paused = call.isSet("--paused");
         Request first = paused ? Request.NONE : newRequest(call);
-        records.put(source.stack(), new Followed(source, paused, first, LastCommit.NONE, Outage.NONE, Notes.NONE, Reading.NONE));
+        records.put(source.stack(),
+                new Followed(source, paused, first, LastCommit.NONE, Outage.NONE, Notes.NONE, Reading.NONE));
         String follows =
                 "stack " + source.stack() + " follows " + source.remote().branch() + " of " + source.remote().url();
         if (paused) {

@@ -117,12 +117,14 @@ public final class GitController implements Controller {
                     .next("The stack keeps running. Remove the cause; this tries at once.", "osmia git sync " + name));
         }
         Set<String> differing = new SecretVariables(context, stack.source()).differing();
-if (!differing.isEmpty()) {
-String how = stack.source().dotEnv() ? " is read as UTF-8, and Latin-1" : " is read literally, and the syntax of .env";
-String cause = "Secret " + stack.source().variables() + how + " gives another value for " + String.join(", ", differing) + ".";
+        if (!differing.isEmpty()) {
+            String how = stack.source().dotEnv() ? " is read as UTF-8, and Latin-1"
+                    : " is read literally, and the syntax of .env";
+            String cause = "Secret " + stack.source().variables() + how + " gives another value for "
+                    + String.join(", ", differing) + ".";
             problems.add(Problem.warning(GIT_VARIABLES_DIFFER, "stack", name, name, cause).next(
                     "Put a value that has to stay, such as the password of a database, in single quotes,"
-+ " as the services have it and in UTF-8. Then switch.",
+                            + " as the services have it and in UTF-8. Then switch.",
                     "osmia git set --dotenv " + name));
         }
         return problems;

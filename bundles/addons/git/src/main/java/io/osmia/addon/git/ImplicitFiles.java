@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 final class ImplicitFiles implements FileTree {
 
     private static final Pattern NAMES = Pattern.compile("(.*/)?(\\.env|(docker-)?compose(\\.override)?\\.ya?ml)");
-/** White space and a byte order mark in any encoding, read as UTF-8. */
-private static final Pattern BLANK = Pattern.compile("[\\p{javaWhitespace}\\x00\\uFEFF\\uFFFD]*");
+    /** White space and a byte order mark in any encoding, read as UTF-8. */
+    private static final Pattern BLANK = Pattern.compile("[\\p{javaWhitespace}\\x00\\uFEFF\\uFFFD]*");
 
     private final FileTree tree;
     private final Set<String> used = new TreeSet<>();

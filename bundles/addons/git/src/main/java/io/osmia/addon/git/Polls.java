@@ -22,7 +22,7 @@ final class Polls implements AutoCloseable {
 
     private static final int MOST_FETCHES = 4;
 
-private record Poll(Thread thread, long began) {}
+    private record Poll(Thread thread, long began) {}
 
     private final ControllerContext context;
     private final GitController.Config config;
@@ -112,8 +112,8 @@ private record Poll(Thread thread, long began) {}
 
     private void sync(StackSync stack, Commit head) throws InterruptedException {
         // A suspect is read alone, so that no other commit is refused for its fault.
-int permits = stack.suspects(head) ? MOST_FETCHES : 1;
-fetches.acquire(permits);
+        int permits = stack.suspects(head) ? MOST_FETCHES : 1;
+        fetches.acquire(permits);
         try {
             stack.run(head);
         } catch (RuntimeException | StackOverflowError e) {

@@ -21,39 +21,39 @@ record SecretVariables(ControllerContext context, Source source) {
     private static final Pattern LITERAL = Pattern.compile("(?:export )?(\\w+)=(['\"]?)(.*)\\2");
 
     /** A byte order mark, UTF-16 or UTF-32, read as UTF-8. Older releases have refused these, so there are no values to keep. */
-private static final Pattern REFUSED_START = Pattern.compile("(?s)\\uFEFF|.{0,3}\\x00");
-private static final String REPLACEMENT = "\ufffd";
+    private static final Pattern REFUSED_START = Pattern.compile("(?s)\\uFEFF|.{0,3}\\x00");
+    private static final String REPLACEMENT = "\ufffd";
 
-Map<String, String> read(Consumer<String> warnings) {
-return parse(source.anyEncoding() ? text(warnings) : formerText(warnings), warnings);
-}
+    Map<String, String> read(Consumer<String> warnings) {
+        return parse(source.anyEncoding() ? text(warnings) : formerText(warnings), warnings);
+    }
 
-/** The variables that a new stack would get with other values than this one. */
-Set<String> differing() {
-Set<String> names = new TreeSet<>();
-if (!source.dotEnv()) {
-names.addAll(ambiguous().keySet());
-}
-if (!source.anyEncoding()) {
-names.addAll(garbled().keySet());
-}
-return names;
-}
+    /** The variables that a new stack would get with other values than this one. */
+    Set<String> differing() {
+        Set<String> names = new TreeSet<>();
+        if (!source.dotEnv()) {
+            names.addAll(ambiguous().keySet());
+        }
+        if (!source.anyEncoding()) {
+            names.addAll(garbled().keySet());
+        }
+        return names;
+    }
 
-/** The values in which the former reading has U+FFFD for a letter. */
-private Map<String, String> garbled() {
-try {
-String former = formerText(_ -> {});
-if (!former.contains(REPLACEMENT)) {
-return Map.of();
-}
-Map<String, String> found = new TreeMap<>(parse(former, _ -> {}));
-parse(text(_ -> {}), _ -> {}).forEach(found::remove);
-return found;
-} catch (GitException e) {
-return Map.of();
-}
-}
+    /** The values in which the former reading has U+FFFD for a letter. */
+    private Map<String, String> garbled() {
+        try {
+            String former = formerText(_ -> {});
+            if (!former.contains(REPLACEMENT)) {
+                return Map.of();
+            }
+            Map<String, String> found = new TreeMap<>(parse(former, _ -> {}));
+            parse(text(_ -> {}), _ -> {}).forEach(found::remove);
+            return found;
+        } catch (GitException e) {
+            return Map.of();
+        }
+    }
 
     /** The literal values of the variables that a {@code .env} would read differently; none if there is no literal reading. */
     private SortedMap<String, String> ambiguous() {
@@ -77,13 +77,13 @@ return Map.of();
     /** A stack of an older release must not get another password because it is removed and added again. */
     void requireSameValues(Map<String, Service> running) {
         requireUnused(ambiguous(), running);
-if (source.anyEncoding()) {
-requireUnused(garbled(), running);
-}
-}
+        if (source.anyEncoding()) {
+            requireUnused(garbled(), running);
+        }
+    }
 
-private void requireUnused(Map<String, String> formerValues, Map<String, Service> running) {
-formerValues.forEach((name, value) -> running.forEach((serviceName, service) -> {
+    private void requireUnused(Map<String, String> formerValues, Map<String, Service> running) {
+        formerValues.forEach((name, value) -> running.forEach((serviceName, service) -> {
             if (service.getSpec().getTask().getContainer().getEnvList().stream()
                     .anyMatch(pair -> pair.contains(value))) {
                 throw new GitException("service " + serviceName + " has another value of " + name
@@ -94,18 +94,18 @@ formerValues.forEach((name, value) -> running.forEach((serviceName, service) -> 
     }
 
     private String text(Consumer<String> warnings) {
-return Secrets.read(context, source.variables(), warnings);
-}
+        return Secrets.read(context, source.variables(), warnings);
+    }
 
-private String formerText(Consumer<String> warnings) {
-return source.variables().isEmpty() ? ""
-: context.secret(source.variables()).filter(utf8 -> !REFUSED_START.matcher(utf8).lookingAt())
-.map(String::strip).orElseGet(() -> text(warnings));
-}
+    private String formerText(Consumer<String> warnings) {
+        return source.variables().isEmpty() ? ""
+                : context.secret(source.variables()).filter(utf8 -> !REFUSED_START.matcher(utf8).lookingAt())
+                        .map(String::strip).orElseGet(() -> text(warnings));
+    }
 
-private Map<String, String> parse(String text, Consumer<String> warnings) {
-return source.dotEnv() ? asDotEnv(text, warnings) : literally(text);
-}
+    private Map<String, String> parse(String text, Consumer<String> warnings) {
+        return source.dotEnv() ? asDotEnv(text, warnings) : literally(text);
+    }
 
     private Map<String, String> asDotEnv(String text, Consumer<String> warnings) {
         String start = "secret " + source.variables() + ", ";

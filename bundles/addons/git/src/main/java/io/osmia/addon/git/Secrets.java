@@ -17,18 +17,18 @@ final class Secrets {
 
     /** Empty for the empty name. */
     static String read(ControllerContext context, String name, Consumer<String> warnings) {
-if (name.isEmpty()) {
-return "";
-}
-try {
-return context.secretText(name, warning -> warnings.accept("secret " + name + ", " + warning))
-.orElseThrow(() -> new GitException(
-"secret " + name + " does not exist, or has a driver; 'osmia secret create' makes one"))
-.strip();
-} catch (IllegalArgumentException e) {
-throw new GitException("secret " + name + " is not a text; create it again");
-}
-}
+        if (name.isEmpty()) {
+            return "";
+        }
+        try {
+            return context.secretText(name, warning -> warnings.accept("secret " + name + ", " + warning))
+                    .orElseThrow(() -> new GitException(
+                            "secret " + name + " does not exist, or has a driver; 'osmia secret create' makes one"))
+                    .strip();
+        } catch (IllegalArgumentException e) {
+            throw new GitException("secret " + name + " is not a text; create it again");
+        }
+    }
 
     /** The message without the values, and short enough to store. */
     static String hidden(String message, Collection<String> values) {

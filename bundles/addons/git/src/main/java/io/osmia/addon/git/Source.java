@@ -37,7 +37,8 @@ record Source(String stack, Remote remote, String folder, List<String> files, St
     }
 
     Source with(boolean nextAtomic, boolean switchesVariables) {
-        return new Source(stack, remote, folder, files, variables, team, prune, nextAtomic, dotEnv || switchesVariables, anyEncoding || switchesVariables);
+        return new Source(stack, remote, folder, files, variables, team, prune, nextAtomic, dotEnv || switchesVariables,
+                anyEncoding || switchesVariables);
     }
 
     List<String> teams() {

@@ -33,7 +33,7 @@ final class StackSync {
             Set.of(Status.Code.PERMISSION_DENIED, Status.Code.INVALID_ARGUMENT);
     private static final int MOST_LINES = 200;
     private static final int MOST_NOTES = 20;
-private static final int MOST_LOST_READINGS = 2;
+    private static final int MOST_LOST_READINGS = 2;
 
     private final ControllerContext context;
     private final Followed stack;
@@ -52,11 +52,11 @@ private static final int MOST_LOST_READINGS = 2;
     }
 
     /** Whether a leader has ended while it read this commit. */
-boolean suspects(Commit commit) {
-return stack.reading().attemptsAt(commit.id()) > 0;
-}
+    boolean suspects(Commit commit) {
+        return stack.reading().attemptsAt(commit.id()) > 0;
+    }
 
-void run(Commit commit) {
+    void run(Commit commit) {
         try {
             readVariables();
             sync(commit);
@@ -77,22 +77,22 @@ void run(Commit commit) {
     }
 
     /** Stores each attempt before it begins, so that a commit which ends the leader does not end each later one. */
-private void sync(Commit commit) {
-int lost = stack.reading().attemptsAt(commit.id());
-if (lost >= MOST_LOST_READINGS) {
-throw new GitException("the leader has ended twice while it read this commit; see its log, and make"
-+ " the stack smaller if it ran out of memory", true);
-}
-ImplicitFiles files = new ImplicitFiles(commit.open());
-update(stored -> stored.with(new Reading(commit.id(), lost + 1)));
-try {
-readAndDeploy(commit, files);
-} finally {
-update(stored -> stored.with(Reading.NONE));
-}
-}
+    private void sync(Commit commit) {
+        int lost = stack.reading().attemptsAt(commit.id());
+        if (lost >= MOST_LOST_READINGS) {
+            throw new GitException("the leader has ended twice while it read this commit; see its log, and make"
+                    + " the stack smaller if it ran out of memory", true);
+        }
+        ImplicitFiles files = new ImplicitFiles(commit.open());
+        update(stored -> stored.with(new Reading(commit.id(), lost + 1)));
+        try {
+            readAndDeploy(commit, files);
+        } finally {
+            update(stored -> stored.with(Reading.NONE));
+        }
+    }
 
-private void readAndDeploy(Commit commit, ImplicitFiles files) {
+    private void readAndDeploy(Commit commit, ImplicitFiles files) {
         StackRequest request = request(commit, files);
         String checksum = context.checksum(request).orElse("");
         if (!stack.request().isOpen() && !checksum.isEmpty() && checksum.equals(lastChecksum(commit))) {
@@ -184,7 +184,7 @@ private void readAndDeploy(Commit commit, ImplicitFiles files) {
         Map<String, Service> services = services();
         update(stored -> stored.paused() && !stack.request().isOpen() ? stored
                 : stored.with(Reading.NONE).with(
-stored.deployment().writing(commit.id(), began, watched(stored.deployment(), plan, services))));
+                        stored.deployment().writing(commit.id(), began, watched(stored.deployment(), plan, services))));
         return Followed.in(context.client()).find(stack.name()).map(Followed::deployment)
                 .filter(last -> last.state() == LastCommit.State.WRITING && last.began() == began.toEpochMilli());
     }

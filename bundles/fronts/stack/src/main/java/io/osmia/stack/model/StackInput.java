@@ -28,8 +28,6 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
         environment = Map.copyOf(environment);
     }
 
-    
-
     /** With the files of this machine. */
     public StackInput(List<Path> files, List<Path> envFiles, Map<String, String> environment, InputStream in) {
         this(files, envFiles, environment, in, FileSource.LOCAL, false);
@@ -39,12 +37,10 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
         return new StackInput(files, envFiles, environment, in, source, composeMode);
     }
 
-    
-
     /** Reports the size in bytes of an expanded part of the stack to the source. */
     public void expanded(LongSupplier size) {
         source.expanded(size);
-        }
+    }
 
     /** The folder of the first file. The relative paths of all files start here. */
     public Path folder() {

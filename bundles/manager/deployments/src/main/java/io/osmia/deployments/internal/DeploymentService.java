@@ -104,7 +104,7 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
     private List<Deployment> ofStack(String stack) {
         return parts.access().scope().hasStack(stack)
                 ? DeploymentRecords.ofStack(parts.view(), stack).stream().map(StoredDeployment::getDeployment)
-.map(OlderWarnings::withoutValues).toList()
+                        .map(OlderWarnings::withoutValues).toList()
                 : List.of();
     }
 

@@ -17,6 +17,7 @@ final class OlderWarnings {
     }
 
     static Deployment withoutValues(Deployment deployment) {
-        return deployment.toBuilder().clearWarnings().addAllWarnings(withoutValues(deployment.getWarningsList())).build();
+        return deployment.toBuilder().clearWarnings().addAllWarnings(withoutValues(deployment.getWarningsList()))
+                .build();
     }
 }

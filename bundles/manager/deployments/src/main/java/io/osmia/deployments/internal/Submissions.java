@@ -132,7 +132,7 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                 .addAllWarnings(Lines.cut(request.getWarningsList())).addAllMounts(Lines.cut(request.getMountsList()));
         stored.getRestBuilder().addAllMissingBefore(new StackFaults(parts, view, stored).notNeeded());
                 .addAllWarnings(Lines.cut(OlderWarnings.withoutValues(request.getWarningsList())))
-.addAllMounts(Lines.cut(request.getMountsList()));
+                .addAllMounts(Lines.cut(request.getMountsList()));
         return stored.build();
     }
 

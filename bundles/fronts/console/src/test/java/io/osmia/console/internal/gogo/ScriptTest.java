@@ -3,7 +3,6 @@ package io.osmia.console.internal.gogo;
 import static io.osmia.wire.ClientRole.OPERATOR;
 import static io.osmia.wire.ClientRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.console.internal.gogo.TestConsoles.Result;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -46,11 +45,10 @@ class ScriptTest {
     @ParameterizedTest
     @ValueSource(strings = {"ISO-8859-1", "UTF-8", "UTF-16", "UTF-16LE"})
     void aSourcedFileMayHaveTheUsualEncodingsAndLineEnds(String encoding) throws IOException {
-        Files.writeString(folder.resolve("lib"), "# a comment\rcity = 'Zürich'\recho $city\r", Charset.forName(encoding));
+        Files.writeString(folder.resolve("lib"), "# a comment\rcity = 'Zürich'\recho $city\r",
+                Charset.forName(encoding));
         assertThat(script("source lib")).isEqualTo(new Result(0, "Zürich\n", ""));
     }
-
-    
 
     private Result script(String text) throws IOException {
         return consoles.run(OPERATOR, "", text);

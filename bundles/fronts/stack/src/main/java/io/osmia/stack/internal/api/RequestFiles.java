@@ -61,7 +61,8 @@ final class RequestFiles implements FileTree {
 
     StackInput input() {
         StackInput input =
-                TreeFiles.input(this, Path.of(""), request.getStackFilesList(), request.getVariablesMap(), true, this::count);
+                TreeFiles.input(this, Path.of(""), request.getStackFilesList(), request.getVariablesMap(), true,
+                        this::count);
         return input.withCompose(input.compose() || request.getCompose());
     }
 

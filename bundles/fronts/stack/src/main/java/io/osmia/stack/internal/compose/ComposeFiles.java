@@ -40,7 +40,8 @@ public final class ComposeFiles {
         this(input, findings, input.environment(), input.envFiles(), new StackBudget(input::expanded));
     }
 
-    private ComposeFiles(StackInput input, Findings findings, Map<String, String> environment, List<Path> envFiles, StackBudget budget) {
+    private ComposeFiles(StackInput input, Findings findings, Map<String, String> environment, List<Path> envFiles,
+            StackBudget budget) {
         this.input = input;
         this.findings = findings;
         this.budget = budget;
@@ -152,7 +153,8 @@ public final class ComposeFiles {
     }
 
     private Source source(Value written, Path folder) {
-        return new Source(variables.expand(written), new LongForms(input, folder, variables.values(), findings, budget));
+        return new Source(variables.expand(written),
+                new LongForms(input, folder, variables.values(), findings, budget));
     }
 
     private byte[] standardInput() {

@@ -39,7 +39,8 @@ public final class DotEnv {
         Findings findings = new Findings(warning -> warnings.accept(lineOf(warning)
                 + ": a '$' names a variable that is not set and counts as empty; single quotes keep a value as it is"));
         try {
-            Map<String, String> read = read("secret", lines, Map.of(), new Variables(Map.of(), findings, new StackBudget(_ -> {}), true), true);
+            Map<String, String> read = read("secret", lines, Map.of(),
+                    new Variables(Map.of(), findings, new StackBudget(_ -> {}), true), true);
             findings.summarize();
             return read;
         } catch (StackException e) {

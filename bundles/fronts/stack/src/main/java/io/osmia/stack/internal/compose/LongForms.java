@@ -45,7 +45,7 @@ public final class LongForms {
     private final Map<String, String> variables;
     private final Findings findings;
     private final StackBudget budget;
-private int ports;
+    private int ports;
 
     /** @param folder relative paths start here */
     LongForms(StackInput input, Path folder, Map<String, String> variables, Findings findings, StackBudget budget) {
@@ -55,7 +55,7 @@ private int ports;
         this.folder = folder;
         this.variables = variables;
         this.findings = findings;
-this.budget = budget;
+        this.budget = budget;
     }
 
     Value service(Value service) {
@@ -77,7 +77,8 @@ this.budget = budget;
                 .change("networks", networks -> networks.isList() ? named(networks) : networks)
                 .change("depends_on", services -> services.isList() ? named(services) : services)
                 .change("ports", list -> list.with(list.list().stream().flatMap(this::port).toList()))
-                .change("volumes", list -> list.with(list.list().stream().map(this::mount).map(budget::count).toList()));
+                .change("volumes",
+                        list -> list.with(list.list().stream().map(this::mount).map(budget::count).toList()));
         for (String key : List.of("dns", "dns_search", "dns_opt", "tmpfs")) {
             result = result.change(key, LongForms::asList);
         }
@@ -118,9 +119,9 @@ this.budget = budget;
     Path path(Value name) {
         String home = variables.get("HOME");
         Path path = name.parse(text -> folder
-.resolve(home != null && (text + "/").startsWith("~/") ? home + text.substring(1) : text).normalize());
-budget.countBytes(path.toString().length());
-return path;
+                .resolve(home != null && (text + "/").startsWith("~/") ? home + text.substring(1) : text).normalize());
+        budget.countBytes(path.toString().length());
+        return path;
     }
 
     /** {@code PASSWORD: {secret: db}} */
@@ -150,7 +151,7 @@ return path;
             return command;
         }
         List<String> words = command.parse(text -> CommandWords.of(text, compose));
-budget.countEntries(words.size());
+        budget.countEntries(words.size());
         if (!compose && words.stream().anyMatch(word -> word.matches("[;&|<>]+"))) {
             findings.unlikeCompose(command, command.key());
         }
@@ -213,7 +214,7 @@ budget.countEntries(words.size());
             return value;
         }
         findings.warn(value, "the value of " + value.key() + " is read as a number, which changes it;"
-+ " put it in quotes to keep it as written");
+                + " put it in quotes to keep it as written");
         return value.with(read);
     }
 
@@ -233,7 +234,7 @@ budget.countEntries(words.size());
             findings.unlikeCompose(file, "env_file");
         }
         added.forEach((name, value) -> entries.put(name, file.child(name, value)));
-budget.countEntries(entries.size());
+        budget.countEntries(entries.size());
         return file.with(null).put("path", path.toString())
                 .put(file.child(FILE_VARIABLES, entries).changeEach(this::inherited));
     }

@@ -27,11 +27,11 @@ public final class TreeFiles implements FileSource {
     private final NavigableMap<String, FileTree.Kind> files;
     private final Map<Path, Map<String, String>> addedVariables;
     private final LongConsumer meter;
-private long bytes;
+    private long bytes;
 
     /** @param addedVariables by the normalized path of their file */
     private TreeFiles(FileTree tree, Map<Path, Map<String, String>> addedVariables, LongConsumer meter) {
-this.meter = meter;
+        this.meter = meter;
         this.addedVariables = addedVariables;
         this.tree = tree;
         this.files = new TreeMap<>(tree.files());
@@ -116,10 +116,10 @@ this.meter = meter;
     @Override
     public void expanded(LongSupplier size) {
         long more = size.getAsLong();
-bytes += more;
+        bytes += more;
         if (bytes > MOST_BYTES) {
             throw new StackException("the files expand to more than " + (MOST_BYTES >> 20) + " MiB; split the stack");
         }
-meter.accept(more);
+        meter.accept(more);
     }
 }

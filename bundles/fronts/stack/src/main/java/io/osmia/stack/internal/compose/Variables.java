@@ -19,15 +19,15 @@ public final class Variables {
     private static final int LONGEST_VALUE = 2 << 20;
 
     /** The position of a text, and whether its names may be part of a password: those in env files, and those without braces. */
-private record Place(Value at, boolean secret) {}
+    private record Place(Value at, boolean secret) {}
 
-private final Map<String, String> values;
+    private final Map<String, String> values;
     private final Findings findings;
     private final boolean compose;
     private final StackBudget budget;
 
     Variables(Map<String, String> environment, Findings findings, StackBudget budget, boolean compose) {
-this.budget = budget;
+        this.budget = budget;
         this.compose = compose;
         this.values = new HashMap<>(environment);
         this.findings = findings;
@@ -43,7 +43,7 @@ this.budget = budget;
 
     void define(String name, String value) {
         budget.countEntries(1);
-values.put(name, value);
+        values.put(name, value);
     }
 
     /** The tree with all its texts expanded. Keys stay as they are. */
@@ -55,13 +55,13 @@ values.put(name, value);
     }
 
     /** Expands a value of an env file. It may be a password with a dollar sign, so messages quote no part of it. */
-String expandSecret(Value value) {
-return expand(value.text(), new Place(value, true), 0, false);
-}
+    String expandSecret(Value value) {
+        return expand(value.text(), new Place(value, true), 0, false);
+    }
 
-/** @param keepsUnset whether {@code $NAME} stays as it is written if there is no such variable */
+    /** @param keepsUnset whether {@code $NAME} stays as it is written if there is no such variable */
     private String expand(String text, Place place, int depth, boolean keepsUnset) {
-Value at = place.at();
+        Value at = place.at();
         StringBuilder result = new StringBuilder();
         Matcher name = NAME.matcher(text);
         int next = 0;
@@ -80,9 +80,9 @@ Value at = place.at();
             }
         }
         if (result.length() > LONGEST_VALUE) {
-throw at.problem("this value expands to more than " + (LONGEST_VALUE >> 20) + " MiB");
-}
-return result.append(text, next, text.length()).toString();
+            throw at.problem("this value expands to more than " + (LONGEST_VALUE >> 20) + " MiB");
+        }
+        return result.append(text, next, text.length()).toString();
     }
 
     /** Counts all braces, because a default may be a template: {@code ${HOST:-{{.Node.Hostname}}}}. */
@@ -98,7 +98,7 @@ return result.append(text, next, text.length()).toString();
     }
 
     private String braced(String inside, Place place, int depth) {
-Value at = place.at();
+        Value at = place.at();
         Matcher form = BRACED.matcher(inside);
         if (!form.matches()) {
             throw at.problem("'${' does not begin ${NAME} or ${NAME:-default}; write $$ for a dollar sign");
@@ -120,7 +120,7 @@ Value at = place.at();
                         : expand(form.group(4), place, depth + 1, !compose && !form.group(4).matches("\\$" + NAME));
         if (!set && form.group(3).equals("?")) {
             throw at.problem(place.secret() ? "a variable with '?' needs a value"
- : "the variable " + name + " needs a value" + (result.isEmpty() ? "" : ": " + result));
+                    : "the variable " + name + " needs a value" + (result.isEmpty() ? "" : ": " + result));
         }
         return result;
     }
@@ -132,17 +132,17 @@ Value at = place.at();
     }
 
     private String value(String name, Place place) {
-String value = values.get(name);
-if (value != null) {
-budget.countInserted(place.at(), value);
-findings.inserted(value);
-return value;
-}
-if (place.secret()) {
-findings.unsetVariable(place.at());
-} else {
-findings.unsetVariable(place.at(), name);
-}
-return "";
-}
+        String value = values.get(name);
+        if (value != null) {
+            budget.countInserted(place.at(), value);
+            findings.inserted(value);
+            return value;
+        }
+        if (place.secret()) {
+            findings.unsetVariable(place.at());
+        } else {
+            findings.unsetVariable(place.at(), name);
+        }
+        return "";
+    }
 }

@@ -264,7 +264,7 @@ public final class ProjectMounts {
                 : secret.put("content", "{{\"\"}}").put("template_driver", "golang"));
         Value reference =
                 secret.put("source", secret.key()).put("target", use.target() + file.below()).put("mode", file.mode());
-input.expanded(reference::size);
+        input.expanded(reference::size);
         // Only a file that not all may read keeps its owner, since owners differ between machines.
         return file.isPublic() ? reference
                 : reference.put("uid", Integer.toUnsignedString(file.uid())).put("gid",

@@ -1,7 +1,6 @@
 package io.osmia.stack.internal.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

@@ -15,11 +15,11 @@ final class Definitions {
     static final String DEFAULT_NETWORK = "default";
 
     private final Value document;
-private final StackInput input;
+    private final StackInput input;
     private final Map<String, Map<String, Value>> used = new HashMap<>();
 
     Definitions(Value document, StackInput input) {
-this.input = input;
+        this.input = input;
         this.document = document;
     }
 
@@ -33,11 +33,11 @@ this.input = input;
                     .orElse("add it to the top-level '" + section + "'"));
         }
         if (definition != null) {
-// Each reference gets a copy of the name, and a mount also of the labels and options.
-Value copied = section.equals("volumes") ? definition : definition.get("name");
-input.expanded(copied::size);
-}
-return used.computeIfAbsent(section, _ -> new TreeMap<>())
+            // Each reference gets a copy of the name, and a mount also of the labels and options.
+            Value copied = section.equals("volumes") ? definition : definition.get("name");
+            input.expanded(copied::size);
+        }
+        return used.computeIfAbsent(section, _ -> new TreeMap<>())
                 .computeIfAbsent(key, _ -> definition == null ? at.child(key, null) : definition);
     }
 

@@ -22,13 +22,13 @@ final class NetworkKeys {
             ".*\\.(enable_(icc|ip_masquerade)=(false|0)|host_binding_ipv4=(?!0\\.0\\.0\\.0).*)");
 
     private final Namespace namespace;
-private final StackInput input;
+    private final StackInput input;
     private final Findings findings;
     private final List<Value> added = new ArrayList<>();
 
     NetworkKeys(Namespace namespace, StackInput input, Findings findings) {
         this.namespace = namespace;
-this.input = input;
+        this.input = input;
         this.findings = findings;
     }
 
@@ -87,7 +87,7 @@ this.input = input;
             return service;
         }
         Value joined = service.get("networks");
-names.forEach(name -> input.expanded(() -> joined.with(name).size() * joined.map().size()));
+        names.forEach(name -> input.expanded(() -> joined.with(name).size() * joined.map().size()));
         return service.put((joined.map().isEmpty() ? joined.put(joined.child("default", null)) : joined)
                 .changeEach(network -> network.key().equals(PredefinedNetworks.HOST) ? network
                         : network.append("aliases",

@@ -21,7 +21,8 @@ public final class Translation {
                 service -> withRestart(withStartPeriod(ContainerKeys.translate(service, findings)), services)
                         .byDefault("deploy/labels/" + ServiceSettings.COMPOSE.key(), "true")));
         findings.throwIfAny();
-        Value result = new NetworkKeys(namespace, input, findings).translate(new VolumeKeys(namespace, input).translate(keys));
+        Value result =
+                new NetworkKeys(namespace, input, findings).translate(new VolumeKeys(namespace, input).translate(keys));
         findings.throwIfAny();
         return withoutUnused(withoutUnused(result, "secrets"), "configs");
     }

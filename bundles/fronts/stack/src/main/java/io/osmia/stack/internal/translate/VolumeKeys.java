@@ -14,12 +14,12 @@ public final class VolumeKeys {
     public static final String ANONYMOUS = "x-anonymous";
 
     private final Namespace namespace;
-private final StackInput input;
+    private final StackInput input;
     private final List<Value> added = new ArrayList<>();
 
     VolumeKeys(Namespace namespace, StackInput input) {
         this.namespace = namespace;
-this.input = input;
+        this.input = input;
     }
 
     Value translate(Value document) {
@@ -55,7 +55,7 @@ this.input = input;
 
     /** Turns the mount of a volume with {@code o: bind} into a bind mount. A folder of the project then counts as {@code rw}. */
     private Value bound(Value mount, Value options) {
-input.expanded(options::size);
+        input.expanded(options::size);
         Value bind = mount.without("volume").put("type", "bind").put("source", options.get("device").text());
         return options.has(LongForms.PROJECT_PATH)
                 ? bind.put(options.get(LongForms.PROJECT_PATH)).byDefault("read_only", "false")
@@ -78,7 +78,7 @@ input.expanded(options::size);
                         "'volumes_from' needs a service of this stack that lists all its volumes; or mount a named volume in both");
             }
             input.expanded(other.get("volumes")::size);
-List<String> taken =
+            List<String> taken =
                     result.get("volumes").list().stream().map(mount -> mount.get("target").text()).toList();
             result = result.append("volumes", other.get("volumes").list().stream()
                     .filter(mount -> mount.has("source") && !taken.contains(mount.get("target").text()))

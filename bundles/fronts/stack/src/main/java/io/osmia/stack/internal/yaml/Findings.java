@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 public final class Findings {
 
     private static final int MOST_PROBLEMS = 20;
-private static final int MOST_WARNINGS = 1000;
-/** Of each kind. */
-private static final int MOST_NOTES = 200;
-/** Shorter values, such as a number of replicas, occur in each message by chance. */
-private static final int SHORTEST_HIDDEN = 6;
+    private static final int MOST_WARNINGS = 1000;
+    /** Of each kind. */
+    private static final int MOST_NOTES = 200;
+    /** Shorter values, such as a number of replicas, occur in each message by chance. */
+    private static final int SHORTEST_HIDDEN = 6;
 
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> warned = new HashSet<>();
@@ -29,7 +29,7 @@ private static final int SHORTEST_HIDDEN = 6;
     private final Map<String, Value> harmless = new LinkedHashMap<>();
     private final Map<String, Value> unlikeCompose = new LinkedHashMap<>();
     private final Set<String> inserted = new HashSet<>();
-private final Consumer<String> warnings;
+    private final Consumer<String> warnings;
 
     public Findings(Consumer<String> warnings) {
         this.warnings = warnings;
@@ -37,8 +37,8 @@ private final Consumer<String> warnings;
 
     public void warn(String text) {
         String shown = warned.size() < MOST_WARNINGS || warned.contains(text) ? text : "further warnings are left out";
-if (warned.add(shown)) {
-warnings.accept(shown);
+        if (warned.add(shown)) {
+            warnings.accept(shown);
         }
     }
 
@@ -58,35 +58,35 @@ warnings.accept(shown);
 
     public void unsetVariable(Value at, String name) {
         note(unset, name, at);
-}
+    }
 
-/** For a name that may be the rest of a password. */
-public void unsetVariable(Value at) {
-warn(at, "a '$' names a variable that is not set and counts as empty; write $$ for a dollar sign");
-}
+    /** For a name that may be the rest of a password. */
+    public void unsetVariable(Value at) {
+        warn(at, "a '$' names a variable that is not set and counts as empty; write $$ for a dollar sign");
+    }
 
-private static void note(Map<String, Value> notes, String subject, Value at) {
-notes.putIfAbsent(notes.size() < MOST_NOTES ? subject : "and more", at);
+    private static void note(Map<String, Value> notes, String subject, Value at) {
+        notes.putIfAbsent(notes.size() < MOST_NOTES ? subject : "and more", at);
     }
 
     /** Notes the value of a variable that has become part of the document. */
-public void inserted(String value) {
-if (value.length() >= SHORTEST_HIDDEN) {
-inserted.add(value);
-}
-}
+    public void inserted(String value) {
+        if (value.length() >= SHORTEST_HIDDEN) {
+            inserted.add(value);
+        }
+    }
 
-/** The problems with {@code ***} for each inserted value. */
-public StackException withoutValues(StackException refusal) {
-List<String> texts = new ArrayList<>(refusal.problems());
-// One value may contain another.
-for (String value : inserted.stream().sorted(Comparator.comparing(String::length).reversed()).toList()) {
-texts.replaceAll(text -> text.replace(value, "***"));
-}
-return new StackException(texts);
-}
+    /** The problems with {@code ***} for each inserted value. */
+    public StackException withoutValues(StackException refusal) {
+        List<String> texts = new ArrayList<>(refusal.problems());
+        // One value may contain another.
+        for (String value : inserted.stream().sorted(Comparator.comparing(String::length).reversed()).toList()) {
+            texts.replaceAll(text -> text.replace(value, "***"));
+        }
+        return new StackException(texts);
+    }
 
-/** Gives one warning for each kind of notes. */
+    /** Gives one warning for each kind of notes. */
     public void summarize() {
         summarize(unset, "unset variables count as empty: ", "; write $$ for a dollar sign");
         summarize(harmless, "without effect in a cluster: ", "");

@@ -1,7 +1,6 @@
 package io.osmia.stack.internal.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.ByteString;
 import io.osmia.stack.Stack;
 import io.osmia.stack.model.StackException;

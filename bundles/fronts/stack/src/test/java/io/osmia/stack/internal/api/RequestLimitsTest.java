@@ -2,7 +2,6 @@ package io.osmia.stack.internal.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.protobuf.ByteString;
 import com.sun.management.ThreadMXBean;
 import io.osmia.stack.Stack;
@@ -68,15 +67,18 @@ class RequestLimitsTest {
         String name = "n".repeat(100_000);
         String mounts = "volumes: [" + times(500, "'v:/#',") + "]";
         return Stream.of(
-                
-                Named.of("ports and addresses", service("ports: ['target=1-20000" + times(100, ",address=10.0.0.#") + "']")),
+
+                Named.of("ports and addresses",
+                        service("ports: ['target=1-20000" + times(100, ",address=10.0.0.#") + "']")),
                 Named.of("a folder and its paths", service("env_file: [" + times(6000, "~/#,") + "]")),
                 Named.of("a volume and its mounts", service(mounts) + "volumes: {v: {labels: {a: " + name + "}}}"),
                 Named.of("a bound volume and its mounts",
                         service(mounts) + "volumes: {v: {driver_opts: {o: bind, device: /" + name + "}}}"),
-                Named.of("volumes_from", service("volumes: ['/a:/" + name + "']") + times(500, "  s#: {image: a, volumes_from: [a]}\n")),
-                Named.of("aliases and networks", service("container_name: " + name + ", networks: [" + times(500, "n#,") + "]")
-                        + "networks: {" + times(500, "n#: {},") + "}"));
+                Named.of("volumes_from",
+                        service("volumes: ['/a:/" + name + "']") + times(500, "  s#: {image: a, volumes_from: [a]}\n")),
+                Named.of("aliases and networks",
+                        service("container_name: " + name + ", networks: [" + times(500, "n#,") + "]")
+                                + "networks: {" + times(500, "n#: {},") + "}"));
     }
 
     @ParameterizedTest
@@ -100,7 +102,8 @@ class RequestLimitsTest {
 
     @Test
     void warningsAreLimited() {
-        file("compose.yaml", service("user: '" + times(5000, "${V#}") + "', labels: {" + times(5000, "a#: 1.0,") + "}"));
+        file("compose.yaml",
+                service("user: '" + times(5000, "${V#}") + "', labels: {" + times(5000, "a#: 1.0,") + "}"));
 
         read();
 
@@ -126,7 +129,8 @@ class RequestLimitsTest {
 
     /** Repeats the text, with a number for {@code #}. */
     private static String times(int count, String text) {
-        return IntStream.range(0, count).mapToObj(i -> text.replace("#", Integer.toString(i))).collect(Collectors.joining());
+        return IntStream.range(0, count).mapToObj(i -> text.replace("#", Integer.toString(i)))
+                .collect(Collectors.joining());
     }
 
     private void file(String path, String content) {

@@ -118,18 +118,18 @@ final class ControllerRun implements ControllerContext {
     @Override
     public Optional<String> secret(String name) {
         return access.secret(name).map(ByteString::toStringUtf8);
-}
+    }
 
-@Override
-public Optional<String> secretText(String name, Consumer<String> warnings) {
-return access.secret(name).map(data -> {
-try {
-return TextFile.text(data.toByteArray(), warnings);
-} catch (IOException e) {
-throw new IllegalArgumentException(e.getMessage(), e);
-}
-});
-}
+    @Override
+    public Optional<String> secretText(String name, Consumer<String> warnings) {
+        return access.secret(name).map(data -> {
+            try {
+                return TextFile.text(data.toByteArray(), warnings);
+            } catch (IOException e) {
+                throw new IllegalArgumentException(e.getMessage(), e);
+            }
+        });
+    }
 
     @Override
     public void report(Collection<Problem> problems) {
