@@ -131,12 +131,12 @@ class StackInputIT {
         osmia.runs(add);
         git.commit("shop", ".env", "OTHER=pass${word4711!}");
         assertThat(osmia.tries("git sync shop").err()).contains("word4711");
-        assertThat(osmia.runs("stack history shop")).contains("word4711");
+        assertThat(osmia.runs("stack history shop --revision 1")).contains("word4711");
 
         manager.terminate();
         manager.inJvm(true).start();
 
-        for (String command : List.of("stack history shop", "git ls", "status")) {
+        for (String command : List.of("stack history shop --revision 1", "git ls", "status")) {
             osmia.awaits(command, "(?s)\\A(?!.*word4711).*\\.env, line 1");
         }
         osmia.awaits("problem ls --format json", "(?s)another value for PW\\..*osmia git set --dotenv shop");
