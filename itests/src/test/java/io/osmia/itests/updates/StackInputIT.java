@@ -50,12 +50,13 @@ class StackInputIT {
     void prepare() throws Exception {
         git = new GitServer(dir.resolve("git"));
         cluster = Cluster.in(dir);
-        manager = cluster.add("m1").environment("OSMIA_HEAP", "512m");
+        manager = cluster.add("m1");
         osmia = new Operator(manager);
     }
 
     @Test
     void ninetyIncludesWithLargeVariablesAreRefusedAsRequestAndAsCommit() throws Exception {
+        manager.environment("OSMIA_HEAP", "512m");
         start();
         Map<String, String> files = new HashMap<>(Map.of("compose.yaml", "include: [0/a.yml]", "90/a.yml", WEB));
         String variables = "A#=" + "x".repeat(1000) + "\nB#=" + "$A#".repeat(40) + "\nC#=" + "$B#".repeat(50)
