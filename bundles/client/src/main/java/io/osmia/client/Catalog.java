@@ -3,9 +3,10 @@ package io.osmia.client;
 import io.grpc.Status;
 import io.osmia.model.ObjectIds;
 import io.osmia.text.Nearest;
-import io.osmia.wire.ExpectedStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,7 +30,7 @@ public class Catalog<T> {
      */
     record Calls<T>(
             String kind,
-            Function<String, T> get,
+            Function<String, Future<T>> get,
             BiFunction<List<String>, List<String>, List<T>> list,
             Function<Catalog<T>, Stream<String>> names) {}
 
@@ -92,11 +93,17 @@ public class Catalog<T> {
      */
     public Optional<T> find(String reference) {
         requireText(reference);
-        // Each attempt is a round trip, so the likelier one comes first.
         Optional<T> exact = reference.length() == ObjectIds.LENGTH
-                ? byId(reference).or(() -> named(reference))
-                : named(reference).or(() -> byId(reference));
+                ? client.retry(() -> await(calls.get().apply(reference))).or(() -> named(reference))
+                : client.retry(() -> byIdOrName(reference));
         return exact.or(() -> only(reference, list(List.of(), List.of(reference))));
+    }
+
+    /** The reference is probably a name, but some resources have ids of any length. Both calls share one round trip. */
+    private Optional<T> byIdOrName(String reference) {
+        Future<T> withId = calls.get().apply(reference);
+        List<T> withName = calls.list().apply(List.of(reference), List.of());
+        return await(withId).or(() -> only(reference, withName));
     }
 
     private void requireText(String reference) {
@@ -132,8 +139,19 @@ public class Catalog<T> {
         return client.retry(() -> calls.list().apply(names, idPrefixes));
     }
 
-    private Optional<T> byId(String id) {
-        return ExpectedStatus.emptyOn(() -> client.retry(() -> calls.get().apply(id)), Status.Code.NOT_FOUND,
-                Status.Code.INVALID_ARGUMENT);
+    /** Empty if no object has the id. */
+    private Optional<T> await(Future<T> withId) {
+        try {
+            return Optional.of(withId.get());
+        } catch (ExecutionException e) {
+            Status status = Status.fromThrowable(e);
+            if (status.getCode() == Status.Code.NOT_FOUND || status.getCode() == Status.Code.INVALID_ARGUMENT) {
+                return Optional.empty();
+            }
+            throw status.asRuntimeException(Status.trailersFromThrowable(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Status.CANCELLED.withDescription("the waiting was interrupted").withCause(e).asRuntimeException();
+        }
     }
 }

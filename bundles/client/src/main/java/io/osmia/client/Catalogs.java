@@ -1,14 +1,22 @@
 package io.osmia.client;
 
+import com.google.common.util.concurrent.Futures;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.GetClusterRequest;
+import io.osmia.wire.swarmkit.GetClusterResponse;
 import io.osmia.wire.swarmkit.GetConfigRequest;
+import io.osmia.wire.swarmkit.GetConfigResponse;
 import io.osmia.wire.swarmkit.GetNetworkRequest;
+import io.osmia.wire.swarmkit.GetNetworkResponse;
 import io.osmia.wire.swarmkit.GetNodeRequest;
+import io.osmia.wire.swarmkit.GetNodeResponse;
 import io.osmia.wire.swarmkit.GetSecretRequest;
+import io.osmia.wire.swarmkit.GetSecretResponse;
 import io.osmia.wire.swarmkit.GetServiceRequest;
+import io.osmia.wire.swarmkit.GetServiceResponse;
 import io.osmia.wire.swarmkit.GetVolumeRequest;
+import io.osmia.wire.swarmkit.GetVolumeResponse;
 import io.osmia.wire.swarmkit.ListClustersRequest;
 import io.osmia.wire.swarmkit.ListConfigsRequest;
 import io.osmia.wire.swarmkit.ListNetworksRequest;
@@ -30,7 +38,9 @@ final class Catalogs {
     static Catalog.Calls<Service> services(OsmiaClient client) {
         return new Catalog.Calls<>(
                 "service",
-                id -> client.control().getService(GetServiceRequest.newBuilder().setServiceId(id).build()).getService(),
+                id -> Futures.lazyTransform(
+                        client.futureControl().getService(GetServiceRequest.newBuilder().setServiceId(id).build()),
+                        GetServiceResponse::getService),
                 (names, prefixes) -> client.control().listServices(ListServicesRequest.newBuilder()
                         .setFilters(
                                 ListServicesRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
@@ -41,7 +51,9 @@ final class Catalogs {
     static Catalog.Calls<Node> nodes(OsmiaClient client) {
         return new Catalog.Calls<>(
                 "node",
-                id -> client.control().getNode(GetNodeRequest.newBuilder().setNodeId(id).build()).getNode(),
+                id -> Futures.lazyTransform(
+                        client.futureControl().getNode(GetNodeRequest.newBuilder().setNodeId(id).build()),
+                        GetNodeResponse::getNode),
                 (names, prefixes) -> client.control().listNodes(ListNodesRequest.newBuilder()
                         .setFilters(ListNodesRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
                         .build()).getNodesList(),
@@ -51,7 +63,9 @@ final class Catalogs {
     static Catalog.Calls<Network> networks(OsmiaClient client) {
         return new Catalog.Calls<>(
                 "network",
-                id -> client.control().getNetwork(GetNetworkRequest.newBuilder().setNetworkId(id).build()).getNetwork(),
+                id -> Futures.lazyTransform(
+                        client.futureControl().getNetwork(GetNetworkRequest.newBuilder().setNetworkId(id).build()),
+                        GetNetworkResponse::getNetwork),
                 (names, prefixes) -> client.control().listNetworks(ListNetworksRequest.newBuilder()
                         .setFilters(
                                 ListNetworksRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
@@ -62,7 +76,9 @@ final class Catalogs {
     static Catalog.Calls<Volume> volumes(OsmiaClient client) {
         return new Catalog.Calls<>(
                 "volume",
-                id -> client.control().getVolume(GetVolumeRequest.newBuilder().setVolumeId(id).build()).getVolume(),
+                id -> Futures.lazyTransform(
+                        client.futureControl().getVolume(GetVolumeRequest.newBuilder().setVolumeId(id).build()),
+                        GetVolumeResponse::getVolume),
                 (names, prefixes) -> client.control().listVolumes(ListVolumesRequest.newBuilder()
                         .setFilters(
                                 ListVolumesRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
@@ -73,7 +89,9 @@ final class Catalogs {
     static Catalog.Calls<Secret> secrets(OsmiaClient client) {
         return new Catalog.Calls<>(
                 "secret",
-                id -> client.control().getSecret(GetSecretRequest.newBuilder().setSecretId(id).build()).getSecret(),
+                id -> Futures.lazyTransform(
+                        client.futureControl().getSecret(GetSecretRequest.newBuilder().setSecretId(id).build()),
+                        GetSecretResponse::getSecret),
                 (names, prefixes) -> client.control().listSecrets(ListSecretsRequest.newBuilder()
                         .setFilters(
                                 ListSecretsRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
@@ -84,7 +102,9 @@ final class Catalogs {
     static Catalog.Calls<Config> configs(OsmiaClient client) {
         return new Catalog.Calls<>(
                 "config",
-                id -> client.control().getConfig(GetConfigRequest.newBuilder().setConfigId(id).build()).getConfig(),
+                id -> Futures.lazyTransform(
+                        client.futureControl().getConfig(GetConfigRequest.newBuilder().setConfigId(id).build()),
+                        GetConfigResponse::getConfig),
                 (names, prefixes) -> client.control().listConfigs(ListConfigsRequest.newBuilder()
                         .setFilters(
                                 ListConfigsRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
@@ -95,7 +115,9 @@ final class Catalogs {
     static Catalog.Calls<Cluster> clusters(OsmiaClient client) {
         return new Catalog.Calls<>(
                 "cluster",
-                id -> client.control().getCluster(GetClusterRequest.newBuilder().setClusterId(id).build()).getCluster(),
+                id -> Futures.lazyTransform(
+                        client.futureControl().getCluster(GetClusterRequest.newBuilder().setClusterId(id).build()),
+                        GetClusterResponse::getCluster),
                 (names, prefixes) -> client.control().listClusters(ListClustersRequest.newBuilder()
                         .setFilters(
                                 ListClustersRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))

@@ -150,6 +150,10 @@ public final class OsmiaClient implements AutoCloseable {
         return ControlGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_TIMEOUT);
     }
 
+    ControlGrpc.ControlFutureStub futureControl() {
+        return ControlGrpc.newFutureStub(channel).withDeadlineAfter(CALL_TIMEOUT);
+    }
+
     /** {@return the services} */
     public ServiceCatalog services() {
         return new ServiceCatalog(this);

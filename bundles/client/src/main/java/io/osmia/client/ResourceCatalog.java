@@ -1,5 +1,6 @@
 package io.osmia.client;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
 import io.grpc.Status;
@@ -42,19 +43,21 @@ public final class ResourceCatalog extends Catalog<Resource> {
     private static Calls<Resource> calls(OsmiaClient client, String kind) {
         return new Calls<>(
                 kind,
-                id -> {
-                    Resource found = client.control()
-                            .getResource(GetResourceRequest.newBuilder().setResourceId(id).build()).getResource();
-                    if (!found.getKind().equals(kind)) {
-                        throw Status.NOT_FOUND.asRuntimeException();
-                    }
-                    return found;
-                },
+                id -> Futures.lazyTransform(
+                        client.futureControl().getResource(GetResourceRequest.newBuilder().setResourceId(id).build()),
+                        found -> requireKind(found.getResource(), kind)),
                 (names, prefixes) -> client.control().listResources(ListResourcesRequest.newBuilder()
                         .setFilters(ListResourcesRequest.Filters.newBuilder()
                                 .setKind(kind).addAllNames(names).addAllIdPrefixes(prefixes))
                         .build()).getResourcesList(),
                 all -> all.list().stream().map(resource -> resource.getAnnotations().getName()));
+    }
+
+    private static Resource requireKind(Resource found, String kind) {
+        if (!found.getKind().equals(kind)) {
+            throw Status.NOT_FOUND.asRuntimeException();
+        }
+        return found;
     }
 
     /** The part of a resource that a caller writes. */

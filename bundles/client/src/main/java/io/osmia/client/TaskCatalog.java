@@ -1,6 +1,7 @@
 package io.osmia.client;
 
 import io.grpc.Status;
+import com.google.common.util.concurrent.Futures;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.ConditionRules;
 import io.osmia.wire.ExpectedStatus;
@@ -9,6 +10,7 @@ import io.osmia.wire.osmia.ListTaskConditionsRequest;
 import io.osmia.wire.osmia.ListTaskConditionsResponse;
 import io.osmia.wire.osmia.TasksGrpc;
 import io.osmia.wire.swarmkit.GetTaskRequest;
+import io.osmia.wire.swarmkit.GetTaskResponse;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -30,7 +32,9 @@ final class TaskCatalog {
     Catalog.Calls<Task> calls() {
         return new Catalog.Calls<>(
                 "task",
-                id -> client.control().getTask(GetTaskRequest.newBuilder().setTaskId(id).build()).getTask(),
+                id -> Futures.lazyTransform(
+                        client.futureControl().getTask(GetTaskRequest.newBuilder().setTaskId(id).build()),
+                        GetTaskResponse::getTask),
                 (names, prefixes) -> names.isEmpty()
                         ? list(ListTasksRequest.Filters.newBuilder().addAllIdPrefixes(prefixes))
                         : named(names.getFirst()),

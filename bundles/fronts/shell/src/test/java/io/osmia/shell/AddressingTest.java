@@ -41,6 +41,12 @@ class AddressingTest {
 
     @Test
     void aFullIdIsMeantFirst() {
+        cli.control.services.add(Samples.service("other", "abc1", 1));
+        assertThat(removed("abc1")).isEqualTo("abc1");
+    }
+
+    @Test
+    void anIdOfTheUsualLengthIsMeantFirstToo() {
         String id = "g4610k5j2nga18428000xsepf";
         cli.control.services.add(Samples.service(id, "cache", 1));
         cli.control.services.add(Samples.service("other", id, 1));
