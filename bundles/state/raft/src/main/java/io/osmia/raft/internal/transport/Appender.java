@@ -1,6 +1,5 @@
 package io.osmia.raft.internal.transport;
 
-import io.osmia.loops.RunningTime;
 import io.osmia.roles.Membership;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,25 +15,17 @@ import org.jspecify.annotations.Nullable;
 /** The sender of log entries and snapshots to one follower. */
 final class Appender extends GrpcLogAppender {
 
-    /** After this time without another entry or chunk, probes no longer keep a join going. */
-    private static final Duration NO_PROGRESS = Duration.ofMinutes(2);
-
     /** Ratis removes a pending request a moment before it counts the reply. */
     private static final Duration REPLY_LOST = Duration.ofSeconds(1);
 
     private final SnapshotSender snapshots = new SnapshotSender(this);
+    private final JoinProgress join = new JoinProgress(this, snapshots);
 
     /** Whether the present round began with a snapshot. Only the sender's thread uses this field. */
     private boolean neededSnapshot;
 
     /** The last time at which no acknowledgement was missing. Only the sender's thread uses this field. */
     private long accountedAt = System.nanoTime();
-
-    private volatile boolean answersProbes;
-
-    // only the thread of the probes writes the following
-    private volatile long progressedAt = RunningTime.nanos();
-    private Membership.@Nullable CatchUp lastProgress;
 
     Appender(RaftServer.Division division, LeaderState state, FollowerInfo follower) {
         super(division, state, follower);
@@ -98,44 +89,11 @@ final class Appender extends GrpcLogAppender {
         }
     }
 
-    /**
-     * Counts the answer to a probe as that to a heartbeat. Ratis sends no heartbeat while a batch of entries waits for a slow link, and would
-     * give the join up.
-     */
     void probeIfJoining(Peers peers) {
-        if (!isJoining()) {
-            return;
-        }
-        Membership.CatchUp progress =
-                snapshots.progress().orElse(new Membership.CatchUp.Log(getFollower().getMatchIndex(), 0));
-        if (!progress.equals(lastProgress)) {
-            lastProgress = progress;
-            progressedAt = RunningTime.nanos();
-        }
-        if (hasProgressed()) {
-            peers.term(getFollower().getPeer()).thenRun(() -> {
-                answersProbes = true;
-                getFollower().updateLastRpcResponseTime();
-            });
-        }
+        join.probe(peers);
     }
 
     Optional<Membership.CatchUp> catchUp() {
-        Optional<Membership.CatchUp> ofSnapshot = snapshots.progress();
-        boolean receivesLog =
-                isJoining() && answersProbes && hasProgressed() && getFollower().hasAttemptedToInstallSnapshot();
-        if (ofSnapshot.isPresent() || !receivesLog) {
-            return ofSnapshot;
-        }
-        return Optional.of(new Membership.CatchUp.Log(Math.max(0, getFollower().getMatchIndex()),
-                getRaftLog().getLastCommittedIndex()));
-    }
-
-    private boolean hasProgressed() {
-        return RunningTime.nanos() - progressedAt < NO_PROGRESS.toNanos();
-    }
-
-    private boolean isJoining() {
-        return isRunning() && getLeaderState().isFollowerBootstrapping(getFollower());
+        return snapshots.progress().or(join::ofLog);
     }
 }
