@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.internal.transport.MemberNetwork;
+import io.osmia.raft.internal.transport.Peers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -43,11 +44,12 @@ class PeersTest {
     void aHandshakeThatTakesLongerThanAnAnswerMayIsNotBegunAnew() throws Exception {
         List<Socket> accepted = new CopyOnWriteArrayList<>();
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                MemberNetwork network = new MemberNetwork(new TestCa("cluster1").manager("m"), Exclusion.NOBODY, 300)) {
+                MemberNetwork network = new MemberNetwork(new TestCa("cluster1").manager("m"), Exclusion.NOBODY, 300);
+                Peers peers = network.peers()) {
             Thread.ofVirtual().start(() -> accept(silent, accepted));
             RaftPeer peer = peer(1, "n1", "127.0.0.1:" + silent.getLocalPort());
             for (int i = 0; i < 4; i++) {
-                assertThatThrownBy(() -> network.peers().term(peer).get(20, TimeUnit.SECONDS))
+                assertThatThrownBy(() -> peers.term(peer).get(20, TimeUnit.SECONDS))
                         .hasMessageContaining("DEADLINE_EXCEEDED");
             }
             TestCluster.soon().untilAsserted(() -> assertThat(accepted).hasSize(1));
@@ -61,11 +63,12 @@ class PeersTest {
     @Test
     void anotherMemberAtTheSameAddressDoesNotAnswerForTheOneThatWasThere() throws Exception {
         try (TestCluster cluster = new TestCluster(directory, RaftLimits.DEFAULT);
-                MemberNetwork network = new MemberNetwork(cluster.ca.manager("m"), Exclusion.NOBODY, 20_000)) {
+                MemberNetwork network = new MemberNetwork(cluster.ca.manager("m"), Exclusion.NOBODY, 20_000);
+                Peers peers = network.peers()) {
             String address = cluster.open("n1", Start.JOIN).raft.raftAddress();
-            assertThat(network.peers().term(peer(TestCluster.raftId("n1"), "n1", address)).get(20, TimeUnit.SECONDS))
+            assertThat(peers.term(peer(TestCluster.raftId("n1"), "n1", address)).get(20, TimeUnit.SECONDS))
                     .isZero();
-            assertThatThrownBy(() -> network.peers().term(peer(0x99, "n1", address)).get(20, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> peers.term(peer(0x99, "n1", address)).get(20, TimeUnit.SECONDS))
                     .hasMessageContaining("this is not 99.n1");
         }
     }

@@ -53,6 +53,11 @@ final class CommitWatch {
         return leaderStalled;
     }
 
+    /** Whether this member has had uncommitted entries since an earlier round, without any commit. */
+    boolean isWaiting() {
+        return own.length().isPositive();
+    }
+
     /** Call it once a second. Does not wait for other members. */
     void round(RaftServer.Division member, List<RaftPeer> others) {
         DivisionInfo info = member.getInfo();

@@ -248,7 +248,8 @@ public final class RatisServer {
     public CompletableFuture<Long> highestTerm() {
         try {
             RaftServer.Division division = server.getDivision(group);
-            return TermPoll.of(division.getRaftConf(), self, division.getInfo().getCurrentTerm(), this::termOf);
+            return TermPoll.of(division.getRaftConf(), self, division.getInfo().getCurrentTerm(),
+                    peer -> termOf(PeerAddresses.usable(peer)));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -256,7 +257,7 @@ public final class RatisServer {
 
     private CompletableFuture<Long> termOf(RaftPeer peer) {
         return network == null ? CompletableFuture.failedFuture(ALONE)
-                : network.peers().term(PeerAddresses.usable(peer));
+                : network.peers().term(peer);
     }
 
     /** One round of the {@link MemberProbes} and the {@link CommitWatch}; call it once a second. */
@@ -264,15 +265,24 @@ public final class RatisServer {
         try {
             List<RaftPeer> others = members.peers().stream().filter(peer -> !peer.getId().equals(self))
                     .map(PeerAddresses::usable).toList();
-            probes.round(others, members.leader() != null);
+            boolean leaderKnown = members.leader() != null;
+            probes.round(others, leaderKnown);
             commits.round(server.getDivision(group), others);
             if (network != null) {
                 network.probeNewcomers();
-                network.endBackoff(others, server.getServerRpc());
+                network.endBackoff(possiblyDisconnected(others, leaderKnown), server.getServerRpc());
             }
         } catch (IOException e) {
             LOG.debug("raft: there are no members to probe", e);
         }
+    }
+
+    /** Probes have their own connection, so a missing leader or a waiting entry counts too. */
+    private List<RaftPeer> possiblyDisconnected(List<RaftPeer> others, boolean leaderKnown) {
+        if (!leaderKnown || commits.isWaiting()) {
+            return others;
+        }
+        return others.stream().filter(peer -> !probes.answered(peer.getId()).orElse(false)).toList();
     }
 
     /** Whether this member has stopped waiting for a silent one (rule 8.1.3). */
@@ -388,7 +398,7 @@ public final class RatisServer {
         endLogThreads(Thread.currentThread());
         try (network) {
             if (network != null) {
-                network.peers().close();
+                network.peers().close(); // reads that wait for other members fail at once
             }
             server.close();
             threads.join();

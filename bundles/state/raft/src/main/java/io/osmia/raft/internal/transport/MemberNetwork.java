@@ -42,10 +42,9 @@ public final class MemberNetwork implements AutoCloseable {
         return appenders.catchUps();
     }
 
-    /** Call it after Ratis has closed its port. */
+    /** Stops the threads. Call it after the {@link #peers} and Ratis are closed. */
     @Override
     public void close() {
-        peers.close();
         loops.stop();
     }
 }
