@@ -5,9 +5,9 @@ import com.google.common.io.MoreFiles;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.osmia.wire.osmia.GetUploadRequest;
+import io.osmia.wire.osmia.GetUploadResponse;
 import io.osmia.wire.osmia.JarUpload;
-import io.osmia.wire.osmia.ReadPluginRequest;
-import io.osmia.wire.osmia.ReadPluginResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +28,10 @@ public final class JarSender {
         T send(JarUpload upload) throws StatusException, IOException, InterruptedException;
     }
 
-    /** The receiver's method {@code ReadPlugin}. */
+    /** The receiver's method {@code GetUpload}. */
     @FunctionalInterface
     public interface Query {
-        ReadPluginResponse ask(ReadPluginRequest request) throws StatusException, InterruptedException;
+        GetUploadResponse ask(GetUploadRequest request) throws StatusException, InterruptedException;
     }
 
     private JarSender() {}
@@ -45,7 +45,7 @@ public final class JarSender {
     public static <T> T send(Path jar, Call<T> call, Query query)
             throws StatusException, IOException, InterruptedException {
         JarUpload.Builder upload = JarUpload.newBuilder().setId(UUID.randomUUID().toString()).setDigest(digest(jar));
-        ReadPluginRequest question = ReadPluginRequest.newBuilder().setUploadId(upload.getId()).build();
+        GetUploadRequest question = GetUploadRequest.newBuilder().setId(upload.getId()).build();
         if (Files.size(jar) <= CHUNK) {
             return call.send(upload.build());
         }

@@ -50,7 +50,8 @@ class ClientRightsTest {
     private static final List<String> CHANGES = List.of(
             CONTROL + "CreateService", CONTROL + "UpdateNode", "osmia.v1.Audit/ListAuditRecords",
             "osmia.v1.PluginSettings/ChangePluginSettings",
-            "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/RollOut", "osmia.v1.NodePlugins/ReadPlugin",
+            "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/RollOut", "osmia.v1.NodePlugins/GetUpload",
+            "osmia.v1.Plugins/GetUpload",
             "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership", "osmia.v1.Rebalancing/Rebalance",
             "osmia.v1.Containers/CreateContainer", "osmia.v1.Containers/RenameContainer",
             "osmia.v1.Containers/RemoveContainer",
@@ -69,7 +70,7 @@ class ClientRightsTest {
     private static final List<String> OTHERS = List.of(
             "osmia.v1.Managers/Join", "osmia.v1.Managers/Leave", "osmia.v1.ManagerState/GetLogKeys",
             "osmia.v1.ManagerState/InstallLogKey", "osmia.v1.ManagerState/Backup", "osmia.v1.NodePlugins/Attend",
-            "osmia.v1.TaskExecs/Attend", "osmia.v1.TaskExecs/Answer",
+            "osmia.v1.NodePlugins/ReadPlugin", "osmia.v1.TaskExecs/Attend", "osmia.v1.TaskExecs/Answer",
             "osmia.v1.NodeNetworks/Follow", "osmia.v1.NodeNetworks/ReportPaths",
             "osmia.v1.ClientCertificates/IssueClientCertificate",
             "osmia.v1.Containers/Report", "osmia.v1.Machines/Report", "osmia.v1.Machines/CheckImages",

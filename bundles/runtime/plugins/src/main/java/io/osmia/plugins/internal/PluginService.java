@@ -19,6 +19,8 @@ import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.text.ErrorText;
 import io.osmia.transport.JarSender;
 import io.osmia.wire.RefusalCode;
+import io.osmia.wire.osmia.GetUploadRequest;
+import io.osmia.wire.osmia.GetUploadResponse;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.JarUpload;
 import io.osmia.wire.osmia.ListPluginsRequest;
@@ -114,12 +116,13 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
     }
 
     @Override
+    public void getUpload(GetUploadRequest request, StreamObserver<GetUploadResponse> response) {
+        response.onNext(GetUploadResponse.newBuilder().setSize(uploads.size(request.getId())).build());
+        response.onCompleted();
+    }
+
+    @Override
     public void readPlugin(ReadPluginRequest request, StreamObserver<ReadPluginResponse> response) {
-        if (!request.getUploadId().isEmpty()) {
-            response.onNext(ReadPluginResponse.newBuilder().setSize(uploads.size(request.getUploadId())).build());
-            response.onCompleted();
-            return;
-        }
         try {
             Optional<Path> jar = jar(request.getDigest());
             if (jar.isEmpty()) {

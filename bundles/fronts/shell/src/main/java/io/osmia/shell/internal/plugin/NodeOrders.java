@@ -82,7 +82,7 @@ final class NodeOrders {
             rollOut(rollout, jar, upload, progress);
             return true;
         }, question -> NodePluginsGrpc.newBlockingStub(session.client().channel())
-                .withDeadlineAfter(LIST_SECONDS, TimeUnit.SECONDS).readPlugin(question));
+                .withDeadlineAfter(LIST_SECONDS, TimeUnit.SECONDS).getUpload(question));
     }
 
     private void rollOut(PluginRollout rollout, Path jar, JarUpload upload, Consumer<RollOutProgress> progress) {

@@ -51,7 +51,7 @@ abstract class PluginUpload extends SessionCommand {
         // Without this call, the upload would wait for a node that was never there.
         session.plugins().listPlugins(ListPluginsRequest.getDefaultInstance());
         PluginChange made = Upload.resuming(checked, upload -> sendToNode(install, upload),
-                question -> session.plugins().readPlugin(question));
+                question -> session.plugins().getUpload(question));
         rollout.trial.print(session, made);
     }
 

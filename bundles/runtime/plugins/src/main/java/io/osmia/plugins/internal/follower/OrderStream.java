@@ -7,6 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
+import io.osmia.wire.osmia.GetUploadResponse;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginSettingsResponse;
 import io.osmia.wire.osmia.ListPluginsResponse;
@@ -148,6 +149,8 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
                         said.getRemove(), this.<PluginChange>answer(PluginReport.Builder::setChange));
                 case READ -> plugins.readPlugin(
                         said.getRead(), this.<ReadPluginResponse>answer(PluginReport.Builder::setPiece));
+                case UPLOAD -> plugins.getUpload(said.getUpload(),
+                        this.<GetUploadResponse>answer(PluginReport.Builder::setUpload));
                 case SETTINGS -> listSettings(said.getSettings().getName());
                 case TRIAL -> trial(said.getTrial(), answer(PluginReport.Builder::setChange));
                 default -> this.<PluginChange>answer(PluginReport.Builder::setChange)

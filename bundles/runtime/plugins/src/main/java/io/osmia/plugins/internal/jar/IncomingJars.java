@@ -95,12 +95,9 @@ public final class IncomingJars {
         }
     }
 
-    private synchronized Path take(String id, String digest) throws IOException, StatusException {
+    /** No call writes to the file after this, so it can be hashed without the lock. */
+    private synchronized Path take(String id) throws IOException {
         Path file = file(id);
-        if (!digest.isEmpty() && !digest.equals(JarSender.digest(file))) {
-            delete(id);
-            throw Status.FAILED_PRECONDITION.withDescription("the jar has arrived with a wrong digest").asException();
-        }
         files.remove(id);
         return file;
     }
@@ -130,7 +127,17 @@ public final class IncomingJars {
 
         /** The whole jar, which the caller has to delete. */
         public Path complete() throws IOException, StatusException {
-            return take(id, upload.getDigest());
+            Path file = take(id);
+            try {
+                if (!upload.getDigest().isEmpty() && !upload.getDigest().equals(JarSender.digest(file))) {
+                    throw Status.FAILED_PRECONDITION.withDescription("the jar has arrived with a wrong digest")
+                            .asException();
+                }
+                return file;
+            } catch (IOException | StatusException e) {
+                Files.deleteIfExists(file);
+                throw e;
+            }
         }
 
         /** The call has broken off. Its bytes stay if the sender can continue. */

@@ -3,6 +3,8 @@ package io.osmia.plugins.internal.leader;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.osmia.transport.JarSender;
+import io.osmia.wire.osmia.GetUploadRequest;
+import io.osmia.wire.osmia.GetUploadResponse;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.Plugin;
@@ -10,8 +12,6 @@ import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginRefusal;
 import io.osmia.wire.osmia.PluginReport;
 import io.osmia.wire.osmia.PluginRollout;
-import io.osmia.wire.osmia.ReadPluginRequest;
-import io.osmia.wire.osmia.ReadPluginResponse;
 import io.osmia.wire.osmia.RollOutProgress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -166,15 +166,15 @@ final class ClusterRollout {
         }, question -> askAfterOutage(id, question));
     }
 
-    private ReadPluginResponse askAfterOutage(String id, ReadPluginRequest question)
+    private GetUploadResponse askAfterOutage(String id, GetUploadRequest question)
             throws StatusException, InterruptedException {
         if (isStopped()) {
             throw Status.CANCELLED.asException();
         }
         try {
             return LeaderOrder
-                    .give(nodes.find(id), PluginOrder.newBuilder().setRead(question).build(), Path.of(""), LIST_BOUND)
-                    .getPiece();
+                    .give(nodes.find(id), PluginOrder.newBuilder().setUpload(question).build(), Path.of(""), LIST_BOUND)
+                    .getUpload();
         } catch (StatusException | IOException away) {
             throw Status.UNAVAILABLE.withCause(away).asException();
         }

@@ -7,6 +7,8 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.settings.RemoteSettings;
 import io.osmia.transport.NodeCallRegistry;
+import io.osmia.wire.osmia.GetUploadRequest;
+import io.osmia.wire.osmia.GetUploadResponse;
 import io.osmia.wire.osmia.ListPluginSettingsRequest;
 import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.PluginOrder;
@@ -87,12 +89,13 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
     }
 
     @Override
+    public void getUpload(GetUploadRequest request, StreamObserver<GetUploadResponse> response) {
+        response.onNext(GetUploadResponse.newBuilder().setSize(rollouts.arrived(request.getId())).build());
+        response.onCompleted();
+    }
+
+    @Override
     public void readPlugin(ReadPluginRequest request, StreamObserver<ReadPluginResponse> response) {
-        if (!request.getUploadId().isEmpty()) {
-            response.onNext(ReadPluginResponse.newBuilder().setSize(rollouts.arrived(request.getUploadId())).build());
-            response.onCompleted();
-            return;
-        }
         Thread.ofVirtual().name("plugin-jar").start(() -> {
             try {
                 jars.read(request).ifPresentOrElse(piece -> {
