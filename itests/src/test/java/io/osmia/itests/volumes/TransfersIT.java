@@ -44,6 +44,7 @@ class TransfersIT {
 
     private static final int SIZE = 30 << 20;
     private static final Duration SHORT = Duration.ofSeconds(8);
+    private static final String PART_OF_JAR = "plugin, [12]\\d.\\d of 30.0 MiB";
     private static final String LISTING = "find . -type f -printf '%p %n %T@ ' -exec md5sum {} ';' | sort";
 
     @TempDir(factory = OnDisk.class)
@@ -132,7 +133,7 @@ class TransfersIT {
     @Test
     void imagesAndPluginsOutlastOutagesOfWorkers() throws Throwable {
         hosts.start();
-        transfer(3, 1, push(1, "first"), () -> cut(3, SHORT, 1));
+        transfer(3, 1, push(1, "first"), () -> cutWhileShown(3, "image, \\d+.\\d MiB"));
         assertSameImage("first", 1, 3);
 
         // Here the image comes from a node, and that loses its link.
@@ -143,17 +144,18 @@ class TransfersIT {
         cluster.on(3).kill();
         long before = received(2);
         Future<Distribution.Result> rollout = begin(1, update);
-        interrupt(2, before, () -> cut(2, SHORT, 1));
+        interrupt(2, before, () -> cutWhileShown(2, PART_OF_JAR));
         assertThat(rollout.get().out()).as(rollout.get().err()).containsPattern("n2: .*9\\.0\\.0");
         assertSentOnce(2, before);
 
         before = received(3);
         cluster.on(3).launch();
-        interrupt(3, before, () -> cut(3, SHORT, 1));
+        interrupt(3, before, () -> cutWhileShown(3, PART_OF_JAR));
         await("the node has fetched the jar",
                 () -> cluster.manager().cli("plugin", "ls", "--node", "n3").lines().stream()
                         .anyMatch(line -> line.contains("9.0.0") && line.contains("active")));
         assertSentOnce(3, before);
+        assertThat(hosts.osmia("status")).doesNotContain("Transfers:");
     }
 
     @Test
@@ -226,6 +228,12 @@ class TransfersIT {
                 .until(() -> state(host, manager) == NodeStatus.State.DOWN);
         cluster.hosts().plugIn(host);
         await("node " + host + " is back", () -> state(host, manager) == NodeStatus.State.READY);
+    }
+
+    private void cutWhileShown(int host, String progress) throws Exception {
+        cluster.hosts().unplug(host);
+        assertThat(hosts.osmia("status")).containsPattern("node n" + host + ": " + progress + " copied");
+        cut(host, SHORT, 1);
     }
 
     private NodeStatus.State state(int host, int manager) {

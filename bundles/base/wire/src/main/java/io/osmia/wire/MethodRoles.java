@@ -38,6 +38,7 @@ import io.osmia.wire.osmia.StopsProto;
 import io.osmia.wire.osmia.TasksProto;
 import io.osmia.wire.osmia.TeamAccess;
 import io.osmia.wire.osmia.TeamsProto;
+import io.osmia.wire.osmia.TransfersProto;
 import io.osmia.wire.osmia.TrialProto;
 import io.osmia.wire.plugin.PluginProto;
 import io.osmia.wire.plugin.TLSAuthorization;
@@ -93,6 +94,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             TeamsProto.getDescriptor(),
             RegistryProto.getDescriptor(),
             TrialProto.getDescriptor(),
+            TransfersProto.getDescriptor(),
             AuditProto.getDescriptor(),
             AttachmentsProto.getDescriptor(),
             DashboardProto.getDescriptor(),

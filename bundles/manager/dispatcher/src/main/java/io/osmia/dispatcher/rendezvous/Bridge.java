@@ -58,6 +58,7 @@ final class Bridge<I, O> {
 
     synchronized void fromClient(I message) {
         if (!over && input != null) {
+            protocol.onInput(start, message);
             input.pass(message);
         }
     }
@@ -73,6 +74,7 @@ final class Bridge<I, O> {
         if (over || output == null) {
             return;
         }
+        protocol.onOutput(start, message);
         Optional<Status> failure = protocol.failure(message);
         if (failure.isPresent()) {
             end(failure.get());

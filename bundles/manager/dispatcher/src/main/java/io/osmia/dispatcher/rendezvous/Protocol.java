@@ -22,6 +22,12 @@ public interface Protocol<I, O> {
 
     boolean isLast(O message);
 
+    /** Sees each further message of the client whose call began with {@code start}. Must not block. */
+    default void onInput(I start, I message) {}
+
+    /** Sees each message of the node for that client. Must not block. */
+    default void onOutput(I start, O message) {}
+
     /** The error for the client when the node's call ends too early. */
     Status lost(String nodeId);
 

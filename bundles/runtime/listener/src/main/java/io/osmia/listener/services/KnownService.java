@@ -41,6 +41,7 @@ import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
 import io.osmia.wire.osmia.TasksGrpc;
 import io.osmia.wire.osmia.TeamsGrpc;
+import io.osmia.wire.osmia.TransfersGrpc;
 import io.osmia.wire.osmia.TrialsGrpc;
 import io.osmia.wire.osmia.VolumeOrdersGrpc;
 import io.osmia.wire.osmia.VolumesGrpc;
@@ -111,6 +112,7 @@ public record KnownService(
             led(NodePluginsGrpc.SERVICE_NAME, NodePluginsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TaskExecsGrpc.SERVICE_NAME, TaskExecsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(EnginesGrpc.SERVICE_NAME, EnginesGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(TransfersGrpc.SERVICE_NAME, TransfersGrpc::getServiceDescriptor, KnownService::unavailable),
             led(LocalVolumesGrpc.SERVICE_NAME, LocalVolumesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(VolumeOrdersGrpc.SERVICE_NAME, VolumeOrdersGrpc::getServiceDescriptor, KnownService::unavailable),
             here(ManagerStateGrpc.SERVICE_NAME, ManagerStateGrpc::getServiceDescriptor, KnownService::unavailable),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.client.engine.EngineCall;
+import io.osmia.wire.osmia.Transfer;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -156,6 +157,29 @@ class EngineServingTest {
             call.body().transferTo(saved);
         }
         assertThat(Arrays.mismatch(saved.toByteArray(), image)).isEqualTo(-1);
+    }
+
+    @Test
+    void theLeaderCountsAnImageOverALostConnectionUntilItsEnd() throws IOException {
+        Semaphore next = new Semaphore(0);
+        cluster.engine.on("/images/get", (_, out) -> {
+            out.write("HTTP/1.1 200 OK\r\n\r\nab".getBytes(UTF_8));
+            next.acquireUninterruptibly();
+            out.write("cde".getBytes(UTF_8));
+            next.acquireUninterruptibly();
+        });
+        try (EngineCall call = EngineCall.open(cluster.operator, request("GET /images/get"))) {
+            call.body().readNBytes(2);
+            cluster.reconnect();
+            next.release();
+            call.body().readNBytes(3);
+            assertThat(cluster.progress.list()).extracting(Transfer::getCopiedBytes).containsExactly(5L);
+            next.release();
+            assertThat(call.text()).isEmpty();
+            assertThat(cluster.progress.list()).isEmpty();
+        } finally {
+            next.release(2);
+        }
     }
 
     @Test

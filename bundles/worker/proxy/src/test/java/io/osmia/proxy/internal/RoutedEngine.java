@@ -30,6 +30,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.store.Table;
 import io.osmia.store.machine.LocalStore;
 import io.osmia.transport.Caller;
+import io.osmia.transport.TransferProgress;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeDescription;
@@ -58,8 +59,9 @@ final class RoutedEngine implements AutoCloseable {
     final ManagedChannel operator;
     final ManagedChannel viewer;
     private final LocalStore store = new LocalStore(Instant::now);
+    final TransferProgress progress = new TransferProgress(() -> TERM, Instant::now);
     final EnginesService leader =
-            new EnginesService(() -> TERM, store, () -> UUID.randomUUID().toString(), Policies.NONE);
+            new EnginesService(() -> TERM, store, () -> UUID.randomUUID().toString(), Policies.NONE, progress);
     private final Path socket;
     final OpenTransfers transfers = new OpenTransfers();
     private final SessionCall serving =

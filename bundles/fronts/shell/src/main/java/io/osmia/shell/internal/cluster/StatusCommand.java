@@ -113,6 +113,9 @@ public final class StatusCommand extends SessionCommand {
         ScheduledBackups backups = new ScheduledBackups(session);
         session.readAhead(List.of(session.client().services()::list, new TaskReader(session)::all, backups::summary,
                 () -> OptionalQueries.problems(session, false), () -> DeploymentNotes.ask(session)));
+        session.readAhead(List.of(session.client().services()::list, session.client().tasks()::list, backups::summary,
+                () -> OptionalQueries.problems(session, false), () -> DeploymentNotes.ask(session),
+                () -> TransferNotes.ask(session)));
         List<Node> nodes = listNodes().stream()
                 .sorted(Comparator.comparing(NodeName::of))
                 .toList();
@@ -136,6 +139,7 @@ public final class StatusCommand extends SessionCommand {
                     printNotes("Deployments:", DeploymentNotes.ask(session));
                 }
                 printNotes("Volumes:", new VolumeOperations(session).moves(services));
+                printNotes("Transfers:", TransferNotes.lines(TransferNotes.ask(session), nodes));
             }
             print(list.get());
             return;

@@ -18,10 +18,12 @@ import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
+import io.osmia.transport.TransferProgress;
 import io.osmia.wire.osmia.AttendExecsRequest;
 import io.osmia.wire.osmia.EngineInput;
 import io.osmia.wire.osmia.EngineInput.Rights;
 import io.osmia.wire.osmia.EngineOutput;
+import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.osmia.EnginesGrpc;
 import io.osmia.wire.osmia.WaitingExec;
 import io.osmia.wire.swarmkit.Node;
@@ -43,11 +45,13 @@ public final class EnginesService extends EnginesGrpc.EnginesImplBase implements
 
     private final Supplier<View> state;
     private final Admission admission;
+    private final TransferProgress transfers;
     private final Rendezvous<EngineInput, EngineOutput> rendezvous;
 
     @Activate
     public EnginesService(@Reference Leadership leadership, @Reference Store store, @Reference Ids ids,
-            @Reference Policies policies) {
+            @Reference Policies policies, @Reference TransferProgress transfers) {
+        this.transfers = transfers;
         state = store::view;
         admission = Admission.of(policies);
         rendezvous = new Rendezvous<>(this, state, ids::next);
@@ -136,6 +140,26 @@ public final class EnginesService extends EnginesGrpc.EnginesImplBase implements
     @Override
     public boolean isLast(EngineOutput message) {
         return message.getEnd();
+    }
+
+    @Override
+    public void onInput(EngineInput start, EngineInput message) {
+        transferOf(start).ifPresent(transfer -> transfers.add(transfer, message.getData().size()));
+    }
+
+    @Override
+    public void onOutput(EngineInput start, EngineOutput message) {
+        if (message.getEnd() || message.hasFailure()) {
+            transferOf(start).ifPresent(transfers::end);
+        } else {
+            transferOf(start).ifPresent(transfer -> transfers.add(transfer, message.getData().size()));
+        }
+    }
+
+    private static Optional<TransferProgress.Key> transferOf(EngineInput start) {
+        EngineRequest request = start.getStart();
+        return request.getTransferId().isEmpty() || start.getRights() != Rights.ALL ? Optional.empty()
+                : Optional.of(TransferProgress.Key.ofImage(request.getNodeId(), request.getTransferId()));
     }
 
     @Override

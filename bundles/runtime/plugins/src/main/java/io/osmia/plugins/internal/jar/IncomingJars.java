@@ -120,6 +120,10 @@ public final class IncomingJars {
             position += chunk.size();
         }
 
+        public String id() {
+            return id;
+        }
+
         /** The position of the next byte in the jar. */
         public long position() {
             return position;

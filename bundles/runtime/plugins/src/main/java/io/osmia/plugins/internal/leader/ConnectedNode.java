@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.osmia.transport.NodeCall;
+import io.osmia.transport.TransferProgress;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
 import io.osmia.wire.osmia.PluginRules;
@@ -27,6 +28,8 @@ final class ConnectedNode extends NodeCall<PluginReport, PluginOrder> {
         void failed(Status why);
     }
 
+    private final TransferProgress transfers;
+
     // guarded by this
     private final Map<Long, Waiting> waiting = new HashMap<>();
     private long last;
@@ -34,8 +37,14 @@ final class ConnectedNode extends NodeCall<PluginReport, PluginOrder> {
     /** Why the stream has ended; null while it is open. */
     private @Nullable Status gone;
 
-    ConnectedNode(StreamObserver<PluginOrder> orders) {
+    ConnectedNode(StreamObserver<PluginOrder> orders, TransferProgress transfers) {
         super(orders);
+        this.transfers = transfers;
+    }
+
+    /** Records how much of a jar is on its way to the node. */
+    void sentJar(String digest, long bytes, long total) {
+        transfers.set(TransferProgress.Key.ofPlugin(nodeId(), digest), bytes, total);
     }
 
     /** Sends the cluster's plugin rules, unless the node already has them. */

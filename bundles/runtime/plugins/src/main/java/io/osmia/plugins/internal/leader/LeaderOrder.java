@@ -5,10 +5,13 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.osmia.transport.JarSender;
 import io.osmia.wire.osmia.InstallPluginRequest;
+import io.osmia.wire.osmia.JarUpload;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +49,7 @@ final class LeaderOrder implements ConnectedNode.Waiting {
         try {
             own.send(order);
             if (!jar.toString().isEmpty()) {
-                own.send(jar, order.getInstall().getUpload().getOffset());
+                own.send(jar, order.getInstall().getUpload());
             }
             own.send(PluginOrder.newBuilder().setLast(true).build());
             return own.answer.get(bound.toNanos(), TimeUnit.NANOSECONDS);
@@ -61,14 +64,13 @@ final class LeaderOrder implements ConnectedNode.Waiting {
         }
     }
 
-    private void send(Path jar, long offset) throws IOException, InterruptedException {
-        try (InputStream in = Files.newInputStream(jar)) {
-            in.skipNBytes(offset);
-            for (byte[] chunk = in.readNBytes(JarSender.CHUNK); chunk.length > 0; chunk =
-                    in.readNBytes(JarSender.CHUNK)) {
-                send(PluginOrder.newBuilder()
-                        .setInstall(InstallPluginRequest.newBuilder().setChunk(ByteString.copyFrom(chunk)))
-                        .build());
+    private void send(Path jar, JarUpload upload) throws IOException, InterruptedException {
+        try (SeekableByteChannel file = Files.newByteChannel(jar)) {
+            InputStream in = Channels.newInputStream(file.position(upload.getOffset()));
+            while (file.position() < file.size() && !answer.isCompletedExceptionally()) {
+                ByteString chunk = ByteString.copyFrom(in.readNBytes(JarSender.CHUNK));
+                send(PluginOrder.newBuilder().setInstall(InstallPluginRequest.newBuilder().setChunk(chunk)).build());
+                node.sentJar(upload.getDigest(), file.position(), file.size());
             }
         }
     }

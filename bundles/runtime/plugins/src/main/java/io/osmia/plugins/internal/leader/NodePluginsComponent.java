@@ -11,6 +11,7 @@ import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.PluginPolicy;
 import io.osmia.store.Store;
+import io.osmia.transport.TransferProgress;
 import io.osmia.wire.osmia.PluginRules;
 import io.osmia.wire.osmia.PluginSetting;
 import io.osmia.wire.osmia.PluginValues;
@@ -38,11 +39,11 @@ public final class NodePluginsComponent implements BindableService, RemoteSettin
     @Activate
     public NodePluginsComponent(
             @Reference Leadership leadership, @Reference PluginPolicy policy, @Reference DesiredPlugins desired,
-            @Reference Ids ids, @Reference Store store) {
+            @Reference Ids ids, @Reference Store store, @Reference TransferProgress transfers) {
         service = new NodePluginsService(
                 () -> PluginRules.newBuilder().setSigned(policy.signed()).addAllDesired(desired.list())
                         .addAllSettings(StoredSettings.in(store.view())).build(),
-                new DesiredPluginWriter(leadership.term(), desired, ids::next), GATHERING, COMING);
+                new DesiredPluginWriter(leadership.term(), desired, ids::next), transfers, GATHERING, COMING);
         rules = new Ticker("plugin-rules", LATE, service::tellRules);
     }
 

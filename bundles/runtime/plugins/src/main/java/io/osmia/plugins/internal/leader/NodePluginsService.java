@@ -6,7 +6,9 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.plugins.internal.settings.RemoteSettings;
+import io.osmia.transport.Caller;
 import io.osmia.transport.NodeCallRegistry;
+import io.osmia.transport.TransferProgress;
 import io.osmia.wire.osmia.GetUploadRequest;
 import io.osmia.wire.osmia.GetUploadResponse;
 import io.osmia.wire.osmia.ListPluginSettingsRequest;
@@ -43,6 +45,7 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
     private final NodeCallRegistry<ConnectedNode> nodes = new NodeCallRegistry<>();
     private final JarFinder jars = new JarFinder(nodes::all);
     private final Rollouts rollouts;
+    private final TransferProgress transfers;
 
     /**
      * @param rules supplies the cluster's plugin rules
@@ -50,9 +53,11 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
      * @param gathering how long after its start a new leader waits for nodes to connect
      * @param coming how long an order waits for a node that has just registered
      */
-    NodePluginsService(Supplier<PluginRules> rules, DesiredPluginWriter wishes, Duration gathering, Duration coming) {
+    NodePluginsService(Supplier<PluginRules> rules, DesiredPluginWriter wishes, TransferProgress transfers,
+            Duration gathering, Duration coming) {
+        this.transfers = transfers;
         this.rules = rules;
-        this.rollouts = new Rollouts(this::find, wishes, jars);
+        this.rollouts = new Rollouts(this::find, wishes, jars, transfers);
         this.coming = coming;
         this.gathered = System.nanoTime() + gathering.toNanos();
     }
@@ -65,7 +70,7 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
 
     @Override
     public StreamObserver<PluginReport> attend(StreamObserver<PluginOrder> orders) {
-        ConnectedNode node = nodes.add(new ConnectedNode(orders));
+        ConnectedNode node = nodes.add(new ConnectedNode(orders, transfers));
         LOG.debug("node {} has opened its order stream for plugins", node.nodeId());
         if (!nodes.isClosed()) {
             node.rules(rules.get());
@@ -96,9 +101,11 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
 
     @Override
     public void readPlugin(ReadPluginRequest request, StreamObserver<ReadPluginResponse> response) {
+        TransferProgress.Key transfer = TransferProgress.Key.ofPlugin(Caller.current().nodeId(), request.getDigest());
         Thread.ofVirtual().name("plugin-jar").start(() -> {
             try {
                 jars.read(request).ifPresentOrElse(piece -> {
+                    transfers.set(transfer, request.getOffset() + piece.getData().size(), piece.getSize());
                     response.onNext(piece);
                     response.onCompleted();
                 }, () -> response.onError(Status.NOT_FOUND

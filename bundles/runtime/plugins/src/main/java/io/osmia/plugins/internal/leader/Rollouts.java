@@ -8,6 +8,7 @@ import io.osmia.plugins.internal.jar.IncomingJars;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.NotAPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.transport.TransferProgress;
 import io.osmia.wire.osmia.JarUpload;
 import io.osmia.wire.osmia.PluginRollout;
 import io.osmia.wire.osmia.PluginRollout.ChangeCase;
@@ -33,15 +34,17 @@ final class Rollouts implements AutoCloseable {
     private final ConnectedNodes nodes;
     private final DesiredPluginWriter wishes;
     private final JarFinder jars;
+    private final TransferProgress transfers;
     private final IncomingJars uploads = new IncomingJars(() -> Files.createTempFile("osmia-rollout-", ".jar"));
     // guarded by this
     private final List<ClusterRollout> underWay = new ArrayList<>();
     private boolean closed;
 
-    Rollouts(ConnectedNodes nodes, DesiredPluginWriter wishes, JarFinder jars) {
+    Rollouts(ConnectedNodes nodes, DesiredPluginWriter wishes, JarFinder jars, TransferProgress transfers) {
         this.nodes = nodes;
         this.wishes = wishes;
         this.jars = jars;
+        this.transfers = transfers;
     }
 
     StreamObserver<RollOutRequest> begin(StreamObserver<RollOutProgress> observer) {
@@ -128,9 +131,14 @@ final class Rollouts implements AutoCloseable {
         private void keep(RollOutRequest part) {
             try {
                 upload.append(part.getChunk());
+                transfers.set(transfer(), upload.position(), 0);
             } catch (IOException | StatusException e) {
                 refuseJar(e);
             }
+        }
+
+        private TransferProgress.Key transfer() {
+            return TransferProgress.Key.ofPlugin("", upload.id());
         }
 
         private void refuseJar(Exception cause) {
@@ -141,6 +149,7 @@ final class Rollouts implements AutoCloseable {
         private void refuse(Status why) {
             refused = true;
             upload.discard();
+            transfers.end(transfer());
             forget();
             caller.onError(why.asException());
         }
@@ -181,6 +190,7 @@ final class Rollouts implements AutoCloseable {
                 refuseJar(e);
                 return;
             }
+            transfers.end(transfer());
             ClusterRollout coming = new ClusterRollout(wanted, plugin(), jar, nodes, this::tell);
             Optional<Status> refusal = enter(coming);
             if (refusal.isPresent()) {

@@ -7,6 +7,7 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.plugins.internal.follower.PluginOrders;
+import io.osmia.transport.TransferProgress;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.ListPluginsResponse;
@@ -20,6 +21,7 @@ import io.osmia.wire.osmia.PluginRules;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.osmia.RollbackPluginRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +45,7 @@ class NodePluginsServiceTest {
     private final AtomicBoolean signed = new AtomicBoolean();
     private final NodePluginsService leading = new NodePluginsService(
             () -> PluginRules.newBuilder().setSigned(signed.get()).build(), new DesiredInMemory().wishes(),
+            new TransferProgress(() -> 1, Instant::now),
             Duration.ZERO, Duration.ofMillis(300));
     private final NodeHands receivers = new NodeHands();
     private final PluginOrders orders = new PluginOrders();

@@ -9,6 +9,7 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.plugins.internal.follower.PluginOrders;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.TestJars;
+import io.osmia.transport.TransferProgress;
 import io.osmia.wire.osmia.DesiredPlugin;
 import io.osmia.wire.osmia.DesiredPlugin.Wish;
 import io.osmia.wire.osmia.InstallPluginRequest;
@@ -28,6 +29,7 @@ import io.osmia.wire.osmia.RollOutProgress;
 import io.osmia.wire.osmia.RollOutRequest;
 import io.osmia.wire.osmia.RollbackPluginRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +52,9 @@ class RolloutsTest {
     private static final int CHUNK = 1 << 19;
 
     private final DesiredInMemory desired = new DesiredInMemory();
+    private final TransferProgress transfers = new TransferProgress(() -> 1, Instant::now);
     private final NodePluginsService leading = new NodePluginsService(
-            PluginRules::getDefaultInstance, desired.wishes(), Duration.ZERO, Duration.ofMillis(300));
+            PluginRules::getDefaultInstance, desired.wishes(), transfers, Duration.ZERO, Duration.ofMillis(300));
     private final List<PluginOrders> nodes = new ArrayList<>();
     /** The orders that nodes received, in order: the node, and the size of the jar or the plugin to remove. */
     private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
@@ -235,6 +238,7 @@ class RolloutsTest {
         int size = 3 * CHUNK;
         assertThat(told).containsExactly("b " + size, "a " + size, "c " + size);
         assertThat(watched.progress).containsExactly("b process", "a process", "c process");
+        assertThat(transfers.list()).isEmpty();
     }
 
     @Test
