@@ -122,6 +122,9 @@ public final class EngineCall implements AutoCloseable {
 
             @Override
             public int read(byte[] into, int offset, int length) throws IOException {
+                if (length == 0) {
+                    return 0; // readNBytes ends with such a read, and must not wait for further bytes
+                }
                 return fill() ? unread.read(into, offset, length) : -1;
             }
 
