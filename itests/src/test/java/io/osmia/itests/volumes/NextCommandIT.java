@@ -110,9 +110,10 @@ class NextCommandIT {
         hosts.useRepository(dir);
     }
 
-    /** The manual of 1.0.0 has no Compose file, so that of 1.1.0 serves for all. */
+    /** The manual of 1.0.0 has no Compose file, so that of 1.1.0 serves for it. */
     private void deployByHand(Release release) throws Exception {
-        write("shop/compose.yaml", example(Release.named("1.1.0"), "compose.md"));
+        Release withCompose = release.name().equals("1.0.0") ? Release.named("1.1.0") : release;
+        write("shop/compose.yaml", example(withCompose, "compose.md"));
         run("shop", page("first") + UP, 0, "shop_db", "shop_web");
         write("site/stack.yml",
                 withHealthCheck("wget -qO- 127.0.0.1", example(release, "stacks.md")).replace("8080", "8081"));
