@@ -1,7 +1,7 @@
 package io.osmia.client;
 
-import io.grpc.Status;
 import com.google.common.util.concurrent.Futures;
+import io.grpc.Status;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.ConditionRules;
 import io.osmia.wire.ExpectedStatus;

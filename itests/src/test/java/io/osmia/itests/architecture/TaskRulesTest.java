@@ -35,6 +35,8 @@ class TaskRulesTest {
                 "StopCause",
                 // It writes the mark of an unconfirmed task, once.
                 "NodeWrite",
+                // The released counts of running tasks, and the problem tasks-unobserved, single out one mark.
+                "RunningTasks", "TaskIndex",
                 // They decide whether a slot waits for a lost node, whatever the condition of its task.
                 "LostNodes", "PendingWrites",
                 // They carry evictions out, and place data around them, also for tasks that have not started.

@@ -39,7 +39,7 @@ class ClientRightsTest {
             "osmia.v1.Containers/GetContainer", "osmia.v1.Containers/ListContainers",
             "osmia.v1.Revisions/ListRevisions", "osmia.v1.Promotions/ListStagedUpdates",
             "osmia.v1.Stops/ListDrainVetoes", "osmia.v1.Tasks/ListTaskConditions",
-            "osmia.v1.Stops/ListDrainVetoes", "osmia.v1.Transfers/ListTransfers",
+            "osmia.v1.Transfers/ListTransfers",
             "osmia.v1.Containers/CountContainers", "osmia.v1.Containers/RefreshContainer",
             "osmia.v1.Dashboards/CreateLink", "osmia.v1.Overviews/WatchSummary", "osmia.v1.Overviews/WatchNodes",
             "osmia.v1.Overviews/WatchServices", "osmia.v1.Overviews/WatchTasks", "osmia.v1.Overviews/WatchEvents",

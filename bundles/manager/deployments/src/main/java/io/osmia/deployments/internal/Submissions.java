@@ -129,10 +129,9 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                 .setSubmitted(parts.access().now()).setAtomic(request.getAtomic())
                 .setUnattended(request.getUnattended())
                 .addAllChanges(Specs.summary(request.getWritesList())).setChangesLeft(request.getWritesCount())
-                .addAllWarnings(Lines.cut(request.getWarningsList())).addAllMounts(Lines.cut(request.getMountsList()));
-        stored.getRestBuilder().addAllMissingBefore(new StackFaults(parts, view, stored).notNeeded());
                 .addAllWarnings(Lines.cut(OlderWarnings.withoutValues(request.getWarningsList())))
                 .addAllMounts(Lines.cut(request.getMountsList()));
+        stored.getRestBuilder().addAllMissingBefore(new StackFaults(parts, view, stored).notNeeded());
         return stored.build();
     }
 

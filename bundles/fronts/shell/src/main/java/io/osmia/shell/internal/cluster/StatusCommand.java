@@ -112,8 +112,6 @@ public final class StatusCommand extends SessionCommand {
     private void show() {
         ScheduledBackups backups = new ScheduledBackups(session);
         session.readAhead(List.of(session.client().services()::list, new TaskReader(session)::all, backups::summary,
-                () -> OptionalQueries.problems(session, false), () -> DeploymentNotes.ask(session)));
-        session.readAhead(List.of(session.client().services()::list, session.client().tasks()::list, backups::summary,
                 () -> OptionalQueries.problems(session, false), () -> DeploymentNotes.ask(session),
                 () -> TransferNotes.ask(session)));
         List<Node> nodes = listNodes().stream()
