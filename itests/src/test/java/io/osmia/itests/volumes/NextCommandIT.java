@@ -139,7 +139,9 @@ class NextCommandIT {
         open.addFirst(git);
         git.serve(hosts.cluster().hosts().node(1));
 
-        String commit = git.commit("blog", "compose.yaml", withImage("fixed", example(release, "git.md")));
+        // Since 1.2.0 the example leaves the rollback to --atomic, which older releases lack.
+        String blog = example(release, "git.md").replace("start-first}", "start-first, failure_action: rollback}");
+        String commit = git.commit("blog", "compose.yaml", withImage("fixed", blog));
         shell("git").sh("osmia plugin set git seconds=2 polls=60; osmia secret create token token; osmia git add blog "
                 + git.source("blog"));
         osmia.awaits("git ls", commit + " +deployed");
