@@ -2,7 +2,6 @@ package io.osmia.orchestrator;
 
 import static io.osmia.store.RecordKind.FORMER_SPECS;
 import static io.osmia.store.RecordKind.REVISIONS;
-
 import com.google.protobuf.CodedOutputStream;
 import io.osmia.model.TaskCredentials;
 import io.osmia.settings.StoppedSpecs;
