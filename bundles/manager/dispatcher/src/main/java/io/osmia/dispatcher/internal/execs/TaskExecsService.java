@@ -73,7 +73,7 @@ public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase impl
 
     private String objection(Task task, TaskCondition condition) {
         if (!condition.allowsExec()) {
-            return " has the condition '" + condition.word()
+            return " is " + task.getStatus().getState() + ", and has the condition '" + condition.word()
                     + "'; a program needs a started container or process on a node that is up; see 'osmia task why "
                     + task.getId() + "'";
         }

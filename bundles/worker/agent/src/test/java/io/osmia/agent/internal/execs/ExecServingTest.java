@@ -34,6 +34,8 @@ import io.osmia.wire.osmia.ExecOutput;
 import io.osmia.wire.osmia.ExecStart;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TerminalSize;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.ByteArrayOutputStream;
@@ -107,6 +109,10 @@ class ExecServingTest {
         worker.start();
         worker.update(Tasks.assigned("t1"));
         machine.awaitVerb("await t1", 1);
+        for (String node : List.of("n1", "stock")) {
+            store.update(TERM, tx -> tx.create(Table.NODES, Node.newBuilder().setId(node)
+                    .setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.READY)).build()));
+        }
         task("t1", "n1", TaskState.RUNNING);
         programs = ExecServing.of(worker, executors);
         programs.up(way);
