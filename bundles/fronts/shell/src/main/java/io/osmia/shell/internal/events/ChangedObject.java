@@ -5,8 +5,11 @@ import io.osmia.client.NodeName;
 import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.Autoscale;
+import io.osmia.settings.ConditionRules;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.ScaleChange;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.swarmkit.Annotations;
@@ -114,12 +117,15 @@ record ChangedObject(String kind, String name, String id, Meta meta, String stat
     private static String state(Task task, String node) {
         TaskState state = task.getStatus().getState();
         boolean shallEnd = !TaskFacts.isWanted(task) && state.compareTo(task.getDesiredState()) < 0;
+        boolean hasPassedProbe = ProbeLabels.readiness(task.getSpec()).isPresent()
+                && ConditionRules.reported(task) == TaskCondition.READY;
         return state
                 + (node.isEmpty() ? "" : " on " + node)
                 + (shallEnd ? ", desired " + task.getDesiredState() : "")
                 + Displacement.describe(task).map(text -> ", " + text).orElse("")
-                + TaskTexts.stoppedBy(task)
-                + because(task.getStatus().getErr());
+                + (hasPassedProbe ? ", " + TaskCondition.READY.word() : "")
+                + because(task.getStatus().getErr())
+                + TaskTexts.stoppedBy(task);
     }
 
     private static String because(String reason) {

@@ -14,6 +14,7 @@ import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.ListObjectionsRequest;
 import io.osmia.wire.osmia.ListObjectionsResponse;
 import io.osmia.wire.osmia.NodeObjections;
@@ -61,7 +62,7 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
                 TaskTexts.state(task, names, session.now()));
         Displacement.describe(task)
                 .ifPresent(text -> Words.print(session.out(), "Priority: ", VisibleText.line("it " + text)));
-        Words.print(session.out(), "Condition: ", reader.condition(task).word() + TaskTexts.stoppedBy(task));
+        Words.print(session.out(), "Condition: ", describe(reader.condition(task)));
         replaced(slot).ifPresent(
                 former -> Words.print(session.out(), "Replaces: ", former.getId() + TaskTexts.stoppedBy(former)));
         if (!isPlaced()) {
@@ -70,6 +71,18 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
             printRanks(found, names);
         }
         new LastFailure(session, names, slot).print(task);
+    }
+
+    /** The condition, with the reason that the task's own status lacks. */
+    private String describe(TaskCondition condition) {
+        return condition.word() + switch (condition) {
+            case WAITING -> task.getStatus().getState() == TaskState.READY && task.getDesiredState() == TaskState.READY
+                    ? ", for the restart delay or the end of the slot's former task"
+                    : "";
+            case UNCONFIRMED -> ", because its node has not confirmed that it runs";
+            case KEPT, KEPT_IDLE, LOST -> ", because its node is DOWN";
+            case STARTING, UNREADY, READY, STANDBY, EVICTED, WITHDRAWN, STOPPING, ENDED -> TaskTexts.stoppedBy(task);
+        };
     }
 
     /** The slot's former task, if it was stopped. {@link LastFailure} shows one that has ended by itself. */
