@@ -7,10 +7,9 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
-import io.osmia.settings.ServiceSettings;
-import io.osmia.settings.StagingLabels;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackOperation;
+import io.osmia.stack.StackPromotion;
 import io.osmia.stack.StackRollback;
 import io.osmia.stack.Stacks;
 import io.osmia.stack.model.DeployOptions;
@@ -25,9 +24,8 @@ import io.osmia.wire.osmia.PageStackResponse;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.ServiceSpec;
-import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Plans or makes one change of a stack, as a client with the rights of the page's user. */
 final class StackAction {
@@ -54,11 +52,10 @@ final class StackAction {
             Stacks.checkedName(name);
             switch (request.getAction()) {
                 case EXPORT -> export();
-                case DEPLOY -> planOrApply(deployment());
-                case ROLL_BACK -> planOrApply(rollback());
-                case PROMOTE -> planOrApply(new StackChanges(
-                        Stacks.promotable(name, services()).stream().map(StackAction::promotion).toList()));
-                case REMOVE -> planOrApply(new StackChanges(found(stacks.removal(name).changes())));
+                case DEPLOY -> planOrApply(deployment(), this::deploy);
+                case ROLL_BACK -> planOrApply(rollback(), this::deploy);
+                case PROMOTE -> promote(StackPromotion.of(name, services()));
+                case REMOVE -> planOrApply(new StackChanges(found(stacks.removal(name).changes())), operation::apply);
                 case UNRECOGNIZED -> throw new StackException("the action is unknown; load the page again");
             }
         } catch (StackException e) {
@@ -95,23 +92,17 @@ final class StackAction {
         return operation.toRevision(history, request.getRevision() == 0 ? history.previous() : request.getRevision());
     }
 
-    /** Unlike PromoteService, an update with this label can be planned, and promotes only the planned spec. */
-    private static StackChange promotion(Service service) {
-        ServiceSpec.Builder spec = service.getSpec().toBuilder();
-        spec.getAnnotationsBuilder().putLabels(ServiceSettings.PROMOTE.key(), StagingLabels.NOW);
-        return new StackChange(spec.getAnnotations().getName(), "",
-                TrialRequest.newBuilder().setUpdateService(UpdateServiceRequest.newBuilder()
-                        .setServiceId(service.getId()).setServiceVersion(service.getMeta().getVersion()).setSpec(spec))
-                        .build(),
-                service.getSpec());
+    private void promote(StackPromotion promotion) {
+        planOrApply(promotion.asUpdates(), _ -> promotion.run(client, _ -> {}));
     }
 
-    private void planOrApply(StackChanges changes) {
+    private void planOrApply(StackChanges changes, Consumer<StackChanges> apply) {
         response.setFingerprint(fingerprint(changes)).addAllMounts(changes.mounts());
         if (request.getFingerprint().isEmpty()) {
             response.setPlan(plan(changes));
         } else if (request.getFingerprint().equals(response.getFingerprint())) {
-            apply(changes);
+            apply.accept(changes);
+            response.setApplied(true);
         }
     }
 
@@ -143,14 +134,6 @@ final class StackAction {
             plan.clearOutcome(); // the leader plans as if every task could start, which a warning may deny
         }
         return plan.build();
-    }
-
-    private void apply(StackChanges changes) {
-        switch (request.getAction()) {
-            case DEPLOY, ROLL_BACK -> deploy(changes);
-            default -> operation.apply(changes);
-        }
-        response.setApplied(true);
     }
 
     private void deploy(StackChanges changes) {

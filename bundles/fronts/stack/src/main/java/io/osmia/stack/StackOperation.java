@@ -55,13 +55,7 @@ public final class StackOperation {
 
     /** The changes that lead back to a revision, unless they would remove the whole stack. */
     public StackChanges toRevision(StackRollback history, long revision) {
-        StackChanges changes = history.to(revision, warnings::add);
-        if (changes.changes().size() == stacks.services(name).size()
-                && changes.changes().stream().allMatch(change -> change.request().hasRemoveService())) {
-            throw new StackException(
-                    "stack " + name + " had no services in revision " + revision + "; remove it instead");
-        }
-        return changes;
+        return history.keepingStack(history.to(revision, warnings::add), revision);
     }
 
     public GetPlanResponse plan(StackChanges changes) {

@@ -101,6 +101,16 @@ public final class StackRollback {
         return new StackChanges(StackDiff.checked(client, changes, new Findings(warnings)));
     }
 
+    /** Returns the changes of {@link #to}, and refuses them if they would remove the whole stack. */
+    public StackChanges keepingStack(StackChanges changes, long number) {
+        if (changes.changes().stream().allMatch(change -> change.request().hasRemoveService())
+                && changes.changes().size() == services().size()) {
+            throw new StackException(
+                    "stack " + stack + " had no services in revision " + number + "; 'osmia stack rm' removes it");
+        }
+        return changes;
+    }
+
     private Map<String, Service> services() {
         return new StoredStack(client, new Namespace(stack)).services();
     }

@@ -3,7 +3,6 @@ package io.osmia.stack;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.trial.PayloadKind;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.settings.StagingLabels;
 import io.osmia.stack.internal.deploy.Payloads;
 import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.deploy.StoredStack;
@@ -14,9 +13,7 @@ import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.model.StackChange;
 import io.osmia.stack.model.StackException;
 import io.osmia.stack.model.StackInput;
-import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.TrialRequest;
-import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ListConfigsRequest;
@@ -28,7 +25,6 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
-import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -61,34 +57,6 @@ public final class Stacks {
     /** The name in the cluster of the service with this key in a Compose file. */
     public static String serviceName(String stack, String key) {
         return new Namespace(stack).serviceName(key);
-    }
-
-    /**
-     * Those services of a stack that wait for a promotion.
-     *
-     * @throws StackException if there is none, or another one is not ready
-     */
-    public static List<Service> promotable(String stack, List<Service> services) {
-        services.stream().filter(Stacks::blocksPromotion).findFirst().ifPresent(service -> {
-            throw new StackException("service " + service.getSpec().getAnnotations().getName() + " is not ready: "
-                    + service.getUpdateStatus().getMessage() + "; nothing was promoted");
-        });
-        List<Service> ready = services.stream()
-                .filter(service -> UpdateCodes.of(service.getUpdateStatus()) == UpdateCode.PROMOTABLE).toList();
-        if (ready.isEmpty()) {
-            throw new StackException(
-                    "no service of stack " + stack + " waits for a promotion; see 'osmia stack services " + stack
-                            + "'");
-        }
-        return ready;
-    }
-
-    /** Whether the update of the service has failed, or its new tasks do not run yet. */
-    private static boolean blocksPromotion(Service service) {
-        return service.getUpdateStatus().getState() == UpdateState.PAUSED
-                || UpdateCodes.of(service.getUpdateStatus()) == UpdateCode.STAGING
-                || (StagingLabels.isStaged(service.getSpec())
-                        && UpdateCodes.of(service.getUpdateStatus()) == UpdateCode.AWAITING_DEPENDENCY);
     }
 
     /** The number of services by the name of the stack, sorted. */

@@ -4,10 +4,8 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.service.progress.WaitOptions;
-import io.osmia.stack.Stacks;
+import io.osmia.stack.StackPromotion;
 import io.osmia.stack.model.StackException;
-import io.osmia.text.VisibleText;
-import io.osmia.wire.osmia.PromoteServiceRequest;
 import io.osmia.wire.swarmkit.Service;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -31,21 +29,16 @@ final class StackPromote extends SessionCommand {
     protected void run() {
         wait.check();
         List<Service> services = StackName.services(session, name);
-        List<Service> ready;
+        StackPromotion promotion;
         try {
-            ready = Stacks.promotable(name, services);
+            promotion = StackPromotion.of(name, services);
         } catch (StackException e) {
             throw Failure.refused(e.problems().getFirst());
         }
-        for (Service service : ready) {
-            session.promotions()
-                    .promoteService(PromoteServiceRequest.newBuilder().setServiceId(service.getId()).build());
-            session.out()
-                    .println(VisibleText.line("service " + service.getSpec().getAnnotations().getName() + " promoted"));
-        }
-        session.out().flush();
+        promotion.run(session.client(), service -> new StackRun(session, name).say("service " + service + " promoted"));
         if (wait.isAsked()) {
-            StackWait.await(session, ready, service -> wait.waitFor(session, service), session.err(), false);
+            StackWait.await(session, promotion.services(), service -> wait.waitFor(session, service), session.err(),
+                    false);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.stack;
 
-import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.PlanOptions;
@@ -38,7 +37,7 @@ final class StackRollbackCommand extends SessionCommand {
     protected void run() {
         wait.check();
         boolean planned = plan.isAsked(wait.isAsked());
-        int services = StackName.services(session, name).size();
+        StackName.services(session, name); // refuses an unknown stack
         StackRun steps = new StackRun(session, name);
         StackRollback history = steps.history();
         long target = revision != null ? revision : steps.prepare(history::previous);
@@ -47,13 +46,7 @@ final class StackRollbackCommand extends SessionCommand {
             exitWith(plan.show(session, () -> preparation.get().changes().stream().map(StackChange::planned).toList()));
             return;
         }
-        StackChanges changes = preparation.get();
-        if (changes.changes().size() == services
-                && changes.changes().stream().allMatch(change -> change.action().equals("remove"))) {
-            throw Failure.refused(
-                    "stack " + name + " had no services in revision " + target + "; 'osmia stack rm' removes it");
-        }
-        steps.rollBack(changes, target);
+        steps.rollBack(steps.prepare(() -> history.keepingStack(preparation.get(), target)), target);
         session.out().println("stack " + name + " has the specs of revision " + target);
         session.out().flush();
         if (wait.isAsked()) {
