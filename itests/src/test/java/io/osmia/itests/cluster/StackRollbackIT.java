@@ -139,6 +139,16 @@ class StackRollbackIT {
     }
 
     @Test
+    void aFormerMigrationThatRefusesTheSchemaDoesNotChangeTheExitCode() throws IOException {
+        Path schema = dir.resolve("newer-schema");
+        deploy(0, "--atomic", FILE.formatted("v1", "test ! -e " + schema));
+        Files.createFile(schema);
+
+        assertThat(deploy(5, "--atomic", FILE.formatted("v2", "false")).err())
+                .contains("was taken back; job s_migrate has not completed with its former spec");
+    }
+
+    @Test
     void aRollbackAfterScalingSaysThatTheImageStays() throws IOException {
         deploy(0, "--detach=true", FILE.formatted("v1", "true"));
         osmia(0, "service scale s_only-v1=1");

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.stack;
 
 import io.grpc.Status;
+import io.osmia.client.DeploymentCatalog;
 import io.osmia.client.OsmiaClient;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -37,15 +38,24 @@ record StackRun(NodeConnection session, String name) {
                         "the managers keep no history of stacks: they run SwarmKit or an older Osmia; nothing was changed"));
     }
 
+    /** A client that outlasts a change of the leader. */
+    OsmiaClient retrying() {
+        return session.client().retryingFor(OsmiaClient.RETRY_TIME);
+    }
+
+    DeploymentCatalog deployments() {
+        return retrying().deployments();
+    }
+
     /** The services after a write. */
     List<Service> services() {
-        OsmiaClient client = session.client().linearizable().retryingFor(OsmiaClient.RETRY_TIME);
+        OsmiaClient client = retrying().linearizable();
         return client.retry(() -> new Stacks(client).services(name));
     }
 
     /** Waits until no task of the services with these names is left on a node. */
     void awaitStop(Predicate<String> services, Instant end) {
-        OsmiaClient client = session.client().linearizable().retryingFor(OsmiaClient.RETRY_TIME);
+        OsmiaClient client = retrying().linearizable();
         while (client.retry(() -> new Stacks(client).tasks(name)).stream()
                 .anyMatch(task -> services.test(task.getServiceAnnotations().getName()) && !task.getNodeId().isEmpty()
                         && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)) {

@@ -22,7 +22,7 @@ import java.util.stream.Gatherers;
 final class StackWait {
 
     /** Each wait keeps a call open, and a manager limits the open calls of a caller. */
-    private static final int PARALLEL_WAITS = 128;
+    static final int PARALLEL_WAITS = 128;
 
     /** The exit codes of failed waits. The first one that occurs is that of the command. */
     private static final List<Integer> CODES = List.of(ExitCode.NOT_UPDATED, ExitCode.REFUSED, ExitCode.TIMED_OUT);

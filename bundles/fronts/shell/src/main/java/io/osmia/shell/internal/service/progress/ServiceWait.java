@@ -10,6 +10,7 @@ import io.osmia.wire.osmia.WaitingTask;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Runs a {@link ConvergenceWait}, prints its progress, and turns every outcome but convergence into a {@link Failure}. */
@@ -36,6 +37,11 @@ public final class ServiceWait {
     /** For one of several services: the progress begins with its name. */
     public static void runNamed(String name, ConvergenceWait wait, PrintStream err) {
         new ServiceWait(wait, new ServiceProgress(err, name + ": ", "")).run();
+    }
+
+    /** Prints each state as {@link #runNamed} does, for a caller that gets its verdict elsewhere. */
+    public static Consumer<ServiceConvergence> printer(String name, ConvergenceWait wait, PrintStream err) {
+        return new ServiceWait(wait, new ServiceProgress(err, name + ": ", ""))::show;
     }
 
     private void run() {

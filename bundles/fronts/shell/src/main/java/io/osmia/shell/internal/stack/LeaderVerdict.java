@@ -1,0 +1,112 @@
+package io.osmia.shell.internal.stack;
+
+import io.osmia.client.OsmiaClient;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.Deployment.State;
+import io.osmia.wire.swarmkit.Service;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Follows an atomic deployment, and turns the leader's verdict into the command's output and exit code. */
+final class LeaderVerdict {
+    private final StackRollout rollout;
+    private final StackRun steps;
+
+    LeaderVerdict(StackRollout rollout) {
+        this.rollout = rollout;
+        this.steps = rollout.steps();
+    }
+
+    void show(Deployment submitted) {
+        List<Service> services = rollout.services();
+        missingImage(services).ifPresent(reason -> steps.deployments().cancel(submitted, reason));
+        Deployment verdict;
+        try (StackProgress progress = new StackProgress(steps, services, rollout.progress(), false)) {
+            verdict = progress.await(submitted, state -> state.hasFailure() || state.getPromotable());
+        }
+        if (verdict.hasFailure()) {
+            steps.deployments().cancel(verdict, ""); // the user sees the failure, so it is no problem of the cluster
+            throw verdict.getState() == State.FAILED ? failure(verdict) : showRollback(verdict);
+        }
+        if (verdict.getPromotable()) {
+            rollout.progress().printf(
+                    "'osmia stack promote %1$s' continues the update, 'osmia stack rollback %1$s' takes it back%n",
+                    steps.name());
+        } else if (verdict.getState() == State.SUPERSEDED) {
+            awaitLaterChange();
+        }
+    }
+
+    /** The leader would wait for the image until the timeout. */
+    private Optional<String> missingImage(List<Service> services) {
+        return services.stream()
+                .flatMap(service -> steps.session().missingImages().obstacle(steps.retrying(), service.getSpec())
+                        .map(why -> "no new task of service " + StackPart.name(service) + " can start: " + why)
+                        .stream())
+                .findFirst();
+    }
+
+    /** A superseded deployment has no verdict, and a script has to learn whether the stack runs. */
+    private void awaitLaterChange() {
+        try {
+            rollout.awaitServices(true);
+        } catch (Failure failure) {
+            throw notTakenBack(steps.name(), failure);
+        }
+    }
+
+    /** With nothing to take back, the exit codes are those of {@code --wait}. */
+    private static Failure failure(Deployment failed) {
+        return switch (failed.getFailure().getCause()) {
+            case ENDED -> Failure.refused(failureText(failed));
+            case NOT_READY -> Failure.timedOut(failureText(failed));
+            default -> Failure.notUpdated(failureText(failed));
+        };
+    }
+
+    private Failure showRollback(Deployment failed) {
+        steps.warn(failed.getFailure().getReason() + "; taking the deployment back");
+        Deployment written =
+                steps.deployments().await(failed, state -> state.getChangesLeft() == 0 || !state.getReason().isEmpty());
+        written.getTakenBackList().subList(0, written.getTakenBackCount() - written.getChangesLeft())
+                .forEach(change -> steps.say("service " + change.getName() + " "
+                        + change.getAction().name().toLowerCase(Locale.ROOT) + "d"));
+        if (written.getChangesLeft() == 0) {
+            return awaitRollback(written);
+        }
+        return written.hasEnded()
+                ? Failure.refused("stack " + steps.name() + " was not taken back as a whole: " + written.getReason())
+                : takenBack(written);
+    }
+
+    /** A rollback can wait for a node without limit, so the command's timeout applies to it too. */
+    private Failure awaitRollback(Deployment written) {
+        List<Service> services = steps.services();
+        Duration limit = rollout.waits().timeout().orElseGet(() -> services.stream()
+                .map(service -> steps.retrying().waitFor(service).expectRollback().timeout())
+                .max(Duration::compareTo).orElse(OsmiaClient.RETRY_TIME));
+        try (StackProgress progress = new StackProgress(steps, services, rollout.progress(), true)) {
+            return progress.awaitEnd(written, limit).map(this::takenBack).orElseGet(() -> Failure.timedOut(
+                    "the rollback of stack " + steps.name() + " goes on after " + limit.toSeconds()
+                            + " s; see 'osmia status'"));
+        }
+    }
+
+    private Failure takenBack(Deployment deployment) {
+        return Failure.notUpdated("the deployment of stack " + steps.name() + " was taken back"
+                + (deployment.getReason().isEmpty() ? "" : "; " + deployment.getReason()));
+    }
+
+    static String failureText(Deployment failed) {
+        return "the deployment of stack " + failed.getStack() + " has failed: " + failed.getFailure().getReason();
+    }
+
+    static Failure notTakenBack(String stack, Failure cause) {
+        return Failure.refused(
+                cause.getMessage() + "; the stack was not taken back, because somebody else has changed it meanwhile;"
+                        + " see 'osmia stack history " + stack + "'");
+    }
+}
