@@ -76,7 +76,7 @@ public final class StopGate {
         return switch (limit) {
             case NONE -> false;
             case STRICT -> true;
-            case MAXIMUM -> ServiceSettings.MAX_UNAVAILABLE.find(spec).isPresent();
+            case MAXIMUM -> spec.hasReplicated() && ServiceSettings.MAX_UNAVAILABLE.find(spec).isPresent();
             case BOTH, BOTH_FOR_ONE_SLOT ->
                 limits(spec, Limit.MAXIMUM) || ServiceSettings.MIN_RUNNING.find(spec).isPresent();
         };
