@@ -12,7 +12,6 @@ import io.osmia.store.View;
 import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -35,12 +34,13 @@ record WorkingJobs(List<String> names, Set<String> withDependencies) {
         Instant overdue = ServiceSettings.DEADLINE.find(job.getSpec()).filter(Duration::isPositive).map(now::minus)
                 .orElse(Instant.MIN);
         return view.find(Table.TASKS, By.service(job.getId())).stream()
-                .anyMatch(task -> hasBegun(task, TaskConditions.of(view, task))
+                .anyMatch(task -> hasBegun(TaskConditions.of(view, task))
                         && TaskStates.reported(task).isAfter(overdue));
     }
 
-    private static boolean hasBegun(Task task, TaskCondition condition) {
-        return condition.isWorking() || (condition == TaskCondition.STARTING && task.getStatus().getErr().isEmpty());
+    /** A job with the health check of a server's image stays STARTING while it works. */
+    private static boolean hasBegun(TaskCondition condition) {
+        return condition.isWorking() || condition == TaskCondition.STARTING;
     }
 
     boolean holdBack(ServiceWrite write) {
