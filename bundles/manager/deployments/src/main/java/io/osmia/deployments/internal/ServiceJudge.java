@@ -1,5 +1,6 @@
 package io.osmia.deployments.internal;
 
+import com.google.common.base.Suppliers;
 import com.google.protobuf.Timestamp;
 import io.osmia.data.TaskConditions;
 import io.osmia.model.ServiceDefaults;
@@ -32,6 +33,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Judges one service of a deployment in one state of the store (rules 3.18.3 to 3.18.5), and advances its timers. */
@@ -47,7 +49,8 @@ final class ServiceJudge {
     private final ServiceProgress.Builder progress;
     private final ServiceView tasks;
     private final Service service;
-    private final ServiceConvergence state;
+    /** Lazy: a service that is ready needs it only after a crash. */
+    private final Supplier<ServiceConvergence> convergence;
     private final UpdateTimes times;
     private final boolean rollsBack;
 
@@ -56,7 +59,7 @@ final class ServiceJudge {
         this.progress = progress;
         this.tasks = tasks;
         this.service = tasks.service();
-        this.state = tasks.convergence();
+        this.convergence = Suppliers.memoize(tasks::convergence);
         this.rollsBack = stored.getDeployment().getState() == Deployment.State.ROLLING_BACK;
         this.times = new UpdateTimes(service.getSpec(), stored.getDeployment().getUnattended() || rollsBack);
     }
@@ -80,7 +83,7 @@ final class ServiceJudge {
             return Finding.DONE;
         }
         Finding finding = awaitReady(passed, now);
-        if (rollsBack && state.getJob() && finding instanceof Finding.Failed) {
+        if (rollsBack && state().getJob() && finding instanceof Finding.Failed) {
             progress.setReady(now); // an old migration may refuse the newer schema; its services decide the rollback
             return Finding.DONE;
         }
@@ -88,7 +91,7 @@ final class ServiceJudge {
     }
 
     private Finding awaitReady(long passed, Timestamp now) {
-        return switch (UpdateVerdict.of(state, unchanged(passed), stableFor(), true)) {
+        return switch (UpdateVerdict.of(state(), unchanged(passed), stableFor(), true)) {
             case READY -> {
                 progress.setReady(now).clearWaited();
                 yield Finding.DONE;
@@ -99,14 +102,14 @@ final class ServiceJudge {
                         : new Finding.Waiting("service " + progress.getName() + " waits for its promotion", true);
             }
             case PAUSED, ROLLED_BACK -> failedUpdate("its new tasks have failed");
-            case ENDED -> failed(Cause.ENDED, state.getJob() ? "the job has not completed" : "its tasks have ended");
+            case ENDED -> failed(Cause.ENDED, state().getJob() ? "the job has not completed" : "its tasks have ended");
             case PENDING -> timedOut().orElseGet(() -> pending(passed));
         };
     }
 
     /** An observation follows an unattended update, so the time that the update has monitored its tasks counts. */
     private Duration stableFor() {
-        if (!stored.getDeployment().getUnattended() || state.getJob()) {
+        if (!stored.getDeployment().getUnattended() || state().getJob()) {
             return times.monitor();
         }
         boolean monitored = service.getUpdateStatus().getState() == UpdateStatus.UpdateState.COMPLETED;
@@ -115,7 +118,7 @@ final class ServiceJudge {
 
     /** Stops counting where no verdict depends on it, so that a deployment that waits for days writes nothing. */
     private Duration unchanged(long passed) {
-        long digest = state.getTasksDigest() + state.getStateValue() + 1;
+        long digest = state().getTasksDigest() + state().getStateValue() + 1;
         long enough = Math.max(stableFor().toMillis(), UpdateVerdict.ENDED_FOR_GOOD.toMillis());
         progress.setUnchanged(digest == progress.getDigest() ? Math.min(enough, progress.getUnchanged() + passed) : 0)
                 .setDigest(digest);
@@ -148,7 +151,7 @@ final class ServiceJudge {
     private boolean areTooMany(List<Task> failed) {
         float slots = failed.stream().map(task -> TaskFacts.name(task, service)).distinct().count();
         return !failed.isEmpty()
-                && slots / Math.max(1, state.getDesired()) > service.getSpec().getUpdate().getMaxFailureRatio();
+                && slots / Math.max(1, state().getDesired()) > service.getSpec().getUpdate().getMaxFailureRatio();
     }
 
     private Finding failedTask(Cause cause, Task task, String what) {
@@ -181,13 +184,14 @@ final class ServiceJudge {
     }
 
     private Finding pending(long passed) {
-        if (state.getDone() > progress.getDone()) {
-            progress.setDone(state.getDone()).clearWaited();
+        if (state().getDone() > progress.getDone()) {
+            progress.setDone(state().getDone()).clearWaited();
         }
         Optional<Finding> excuse = excuse();
-        if (excuse.isPresent() || !(times.deadline().orElse(null) instanceof Duration deadline)) {
+        if (excuse.isPresent() || times.deadline().isEmpty()) {
             return excuse.orElse(Finding.BUSY);
         }
+        Duration deadline = times.deadline().orElseThrow();
         progress.setWaited(progress.getWaited() + passed);
         return progress.getWaited() < deadline.plus(times.pauses()).toMillis() ? Finding.BUSY
                 : failed(Cause.NOT_READY, "it was not ready within " + Lines.of(deadline));
@@ -199,14 +203,14 @@ final class ServiceJudge {
         if (code == UpdateCode.PROMOTABLE || isWorkingJob()) {
             return Optional.of(Finding.BUSY);
         }
-        if (!state.getStopVeto().isEmpty()) {
-            return Optional.of(new Finding.Waiting("service " + state.getStopVeto(), false));
+        if (!state().getStopVeto().isEmpty()) {
+            return Optional.of(new Finding.Waiting("service " + state().getStopVeto(), false));
         }
         List<String> awaited = new ArrayList<>();
         if (code == UpdateCode.AWAITING_DEPENDENCY || tasks.counted().stream().anyMatch(Dependencies::isHeld)) {
             awaited.addAll(ServiceSettings.DEPENDS_ON.of(service.getSpec()));
-        } else if (state.getWaitingTotal() > 0
-                && state.getWaitingList().stream().allMatch(task -> task.getPreviousErr().isEmpty())) {
+        } else if (state().getWaitingTotal() > 0
+                && state().getWaitingList().stream().allMatch(task -> task.getPreviousErr().isEmpty())) {
             awaited.add(progress.getName());
         }
         if (stored.getServicesList().stream().anyMatch(other -> !other.hasReady() && other.getSpec() != 0
@@ -222,8 +226,8 @@ final class ServiceJudge {
 
     /** A migration may take any time, and must not be stopped halfway, unless its own label asks for that. */
     private boolean isWorkingJob() {
-        return state.getJob() && !ServiceSettings.DEADLINE.isSet(service.getSpec())
-                && state.getWaitingList().stream()
+        return state().getJob() && !ServiceSettings.DEADLINE.isSet(service.getSpec())
+                && state().getWaitingList().stream()
                         .anyMatch(task -> task.getState() == TaskState.RUNNING && task.getPreviousErr().isEmpty());
     }
 
@@ -241,13 +245,17 @@ final class ServiceJudge {
     }
 
     private Finding failed(Cause cause, String why) {
-        Optional<WaitingTask> example = state.getWaitingList().stream().filter(task -> !task.getOutdated())
+        Optional<WaitingTask> example = state().getWaitingList().stream().filter(task -> !task.getOutdated())
                 .max(Comparator.comparing(WaitingTasks::hasReason));
         String detail = example.map(task -> task.getName() + " is " + task.getState()
                 + suffix(task.getErr().isEmpty() ? task.getPreviousErr() : task.getErr()))
                 .orElse(service.getUpdateStatus().getMessage());
         return new Finding.Failed(cause, progress.getName(), example.map(WaitingTask::getTaskId).orElse(""),
                 why + suffix(detail));
+    }
+
+    private ServiceConvergence state() {
+        return convergence.get();
     }
 
     private static String suffix(String detail) {

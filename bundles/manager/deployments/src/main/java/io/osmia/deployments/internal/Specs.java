@@ -1,5 +1,6 @@
 package io.osmia.deployments.internal;
 
+import com.google.common.collect.MapMaker;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.ServiceWrites;
@@ -15,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +26,9 @@ final class Specs {
 
     private static final long EXISTS = 1L << Integer.SIZE;
     private static final long STOPPED = EXISTS << 1;
+
+    /** By the identity of the spec. Each step of a deployment asks several times for each service. */
+    private static final Map<ServiceSpec, Integer> CHECKSUMS = new MapMaker().weakKeys().makeMap();
 
     private Specs() {}
 
@@ -41,7 +46,7 @@ final class Specs {
         if (spec.getAnnotations().getName().isEmpty()) {
             return 0;
         }
-        return Integer.toUnsignedLong(SpecHistory.checksum(spec)) | EXISTS
+        return Integer.toUnsignedLong(CHECKSUMS.computeIfAbsent(spec, SpecHistory::checksum)) | EXISTS
                 | (ServiceSettings.STOPPED.isSet(spec) ? STOPPED : 0);
     }
 
