@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  * All that the cluster stores about a stack that follows git. Commands write the first three parts; the leader answers the request.
  * Older releases share this JSON and drop the fields that they do not know, so the constructors fill those in.
  */
-record Followed(Source source, boolean paused, Request request, LastCommit deployment, Outage outage, Notes notes,
+public record Followed(Source source, boolean paused, Request request, LastCommit deployment, Outage outage,
+        Notes notes,
         Reading reading) {
 
     static final String KIND = "git.stack";
 
-    Followed {
+    public Followed {
         notes = Objects.requireNonNullElse(notes, Notes.NONE);
         reading = Objects.requireNonNullElse(reading, Reading.NONE);
     }
@@ -95,7 +96,12 @@ record Followed(Source source, boolean paused, Request request, LastCommit deplo
         }
     }
 
-    static Records<Followed> in(OsmiaClient client) {
+    /** A stack that has no commit yet. */
+    public static Followed of(Source source) {
+        return new Followed(source, false, Request.NONE, LastCommit.NONE, Outage.NONE, Notes.NONE, Reading.NONE);
+    }
+
+    public static Records<Followed> in(OsmiaClient client) {
         return new Records<>(client, KIND, Followed.class, true);
     }
 

@@ -1,10 +1,7 @@
 package io.osmia.addon.git;
 
 import io.osmia.addon.git.Followed.Answer;
-import io.osmia.addon.git.Followed.Notes;
 import io.osmia.addon.git.Followed.Obstacle;
-import io.osmia.addon.git.Followed.Outage;
-import io.osmia.addon.git.Followed.Reading;
 import io.osmia.addon.git.Followed.Request;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.Command;
@@ -103,7 +100,7 @@ public final class GitCommand implements Command {
         boolean paused = call.isSet("--paused");
         Request first = paused ? Request.NONE : newRequest(call);
         records.put(source.stack(),
-                new Followed(source, paused, first, LastCommit.NONE, Outage.NONE, Notes.NONE, Reading.NONE));
+                Followed.of(source).withPaused(paused).with(first));
         String follows =
                 "stack " + source.stack() + " follows " + source.remote().branch() + " of " + source.remote().url();
         if (paused) {

@@ -1,6 +1,5 @@
 package io.osmia.addon.git;
 
-import io.osmia.api.notification.Problem;
 import io.osmia.client.Event;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.Controller;
@@ -10,9 +9,7 @@ import io.osmia.wire.swarmkit.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -29,15 +26,6 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @Component(configurationPid = "io.osmia.addon.git")
 @Designate(ocd = GitController.Config.class)
 public final class GitController implements Controller {
-
-    /** Problem: the last commit of a stack was refused, or its services have failed. */
-    private static final String GIT_COMMIT_FAILED = "git-commit-failed";
-
-    /** Problem: three polls in a row could not read or deploy the branch of a stack. */
-    private static final String GIT_SYNC_FAILING = "git-sync-failing";
-
-    /** Problem: a stack reads a variable of its secret as an older release did, and a new stack would get another value. */
-    private static final String GIT_VARIABLES_DIFFER = "git-variables-differ";
 
     @ObjectClassDefinition(name = "Git", description = "Stacks that follow git")
     @interface Config {
@@ -81,52 +69,14 @@ public final class GitController implements Controller {
                 if (changes.tryAcquire(1, TimeUnit.SECONDS)) {
                     changes.drainPermits();
                     stacks = records.all();
-                    context.report(stacks.stream().flatMap(stack -> problems(context, stack).stream()).toList());
+                    context.report(
+                            stacks.stream().flatMap(stack -> StackStatus.problems(context, stack).stream()).toList());
                 } else {
-                    stacks.forEach(stack -> copyVerdict(client, records, stack));
+                    stacks.forEach(stack -> StackStatus.copyVerdict(client, stack));
                 }
                 polls.startDue(stacks);
             }
             throw new IllegalStateException("the watch of the stacks has ended");
         }
-    }
-
-    private static void copyVerdict(OsmiaClient client, Records<Followed> records, Followed stack) {
-        LastCommit before = stack.deployment();
-        if (before.state() != LastCommit.State.WRITING && !before.verdict().isFinal()) {
-            LastCommit after =
-                    before.with(client.retry(() -> new CommitDeployments(client, stack.name()).verdict(before)));
-            records.update(stack.name(), stored -> stored.deployment().equals(before) ? stored.with(after) : stored);
-        }
-    }
-
-    private static List<Problem> problems(ControllerContext context, Followed stack) {
-        List<Problem> problems = new ArrayList<>();
-        String name = stack.name();
-        LastCommit last = stack.deployment();
-        if (!last.reason().isEmpty()) {
-            String cause = "Commit " + LastCommit.abbreviated(last.commit())
-                    + (last.state() == LastCommit.State.REFUSED ? " is refused: " : " has failed: ") + last.problem();
-            problems.add(Problem.warning(GIT_COMMIT_FAILED, "stack", name, name, cause)
-                    .afterFailureOf(last.state() == LastCommit.State.FAILED ? last.verdict().failedService() : "")
-                    .next("Push a correction, or try this commit again.", "osmia git sync " + name));
-        }
-        if (stack.outage().lasts() && !stack.paused()) {
-            String cause = "New commits are not deployed: " + stack.outage().reason();
-            problems.add(Problem.warning(GIT_SYNC_FAILING, "stack", name, name, cause)
-                    .next("The stack keeps running. Remove the cause; this tries at once.", "osmia git sync " + name));
-        }
-        Set<String> differing = new SecretVariables(context, stack.source()).differing();
-        if (!differing.isEmpty()) {
-            String how = stack.source().dotEnv() ? " is read as UTF-8, and Latin-1"
-                    : " is read literally, and the syntax of .env";
-            String cause = "Secret " + stack.source().variables() + how + " gives another value for "
-                    + String.join(", ", differing) + ".";
-            problems.add(Problem.warning(GIT_VARIABLES_DIFFER, "stack", name, name, cause).next(
-                    "Put a value that has to stay, such as the password of a database, in single quotes,"
-                            + " as the services have it and in UTF-8. Then switch.",
-                    "osmia git set --dotenv " + name));
-        }
-        return problems;
     }
 }

@@ -6,6 +6,7 @@ import io.osmia.client.plugin.Records;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -88,14 +89,15 @@ final class Polls implements AutoCloseable {
     private List<StackSync> read(Remote remote, List<Followed> users) {
         Records<Followed> records = Followed.in(context.client());
         return users.stream().flatMap(user -> records.find(user.name()).stream())
-                .filter(stack -> stack.source().remote().equals(remote)).map(stack -> new StackSync(context, stack))
+                .filter(stack -> stack.source().remote().equals(remote))
+                .map(stack -> new StackSync(context, stack, InstantSource.system()))
                 .toList();
     }
 
     private void poll(Remote remote, List<StackSync> stacks) throws InterruptedException {
         try (GitProgram git = new GitProgram(folder)) {
             git.logIn(remote, Secrets.read(context, remote.secret(), _ -> {}));
-            Commit head = Commit.head(git, remote, config.megabytes());
+            Commit head = RemoteCommit.head(git, remote, config.megabytes());
             for (StackSync stack : stacks) {
                 if (stack.isNeededFor(head)) {
                     sync(stack, head);

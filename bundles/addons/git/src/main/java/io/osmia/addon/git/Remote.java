@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param ca for HTTPS: the certificate of a private CA; may be empty
  * @param user for HTTPS: the name that the URL had; may be empty. Never shown, because it may be a token
  */
-record Remote(String url, String branch, String secret, String hostKey, String ca, String user) {
+public record Remote(String url, String branch, String secret, String hostKey, String ca, String user) {
 
     private static final String TAG = "tag:";
     private static final Pattern HTTPS_USER = Pattern.compile("^https://((?:[\\w.~-]|%\\p{XDigit}{2})++)@");
@@ -27,7 +27,7 @@ record Remote(String url, String branch, String secret, String hostKey, String c
             .compile("((https://|ssh://" + USER + ")" + HOST + "(:[0-9]+)?/|" + USER + HOST + ":)" + PATH);
     private static final Pattern HOST_KEY = Pattern.compile("(?<!\\S)(ssh|ecdsa)-[\\w-]+ AAAA[A-Za-z0-9+/=]+");
 
-    Remote {
+    public Remote {
         user = Objects.requireNonNullElse(user, "");
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
  * @param dotEnv whether the variables are read as a {@code .env}; see {@link SecretVariables}
  * @param anyEncoding whether their encoding is detected; releases up to 1.2.0 took it for UTF-8
  */
-record Source(String stack, Remote remote, String folder, List<String> files, String variables, String team,
+public record Source(String stack, Remote remote, String folder, List<String> files, String variables, String team,
         boolean prune, boolean atomic, boolean dotEnv, boolean anyEncoding) {
 
     static Source of(Invocation call, boolean dotEnv) {

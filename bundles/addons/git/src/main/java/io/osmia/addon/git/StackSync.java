@@ -14,6 +14,7 @@ import io.osmia.client.plugin.StackRequest;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +28,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Brings one stack to a commit, or plans that. For one poll. */
-final class StackSync {
+public final class StackSync {
 
     private static final Set<Status.Code> REFUSALS =
             Set.of(Status.Code.PERMISSION_DENIED, Status.Code.INVALID_ARGUMENT);
@@ -37,17 +38,19 @@ final class StackSync {
 
     private final ControllerContext context;
     private final Followed stack;
+    private final InstantSource clock;
     private final boolean onlyPlans;
     private final Map<String, String> variables = new HashMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    StackSync(ControllerContext context, Followed stack) {
+    public StackSync(ControllerContext context, Followed stack, InstantSource clock) {
+        this.clock = clock;
         this.context = context;
         this.stack = stack;
         this.onlyPlans = stack.request().isOpen() && stack.request().plan();
     }
 
-    boolean isNeededFor(Commit commit) {
+    public boolean isNeededFor(Commit commit) {
         return stack.request().isOpen() || (!stack.paused() && !stack.deployment().isDoneWith(commit.id()));
     }
 
@@ -56,7 +59,7 @@ final class StackSync {
         return stack.reading().attemptsAt(commit.id()) > 0;
     }
 
-    void run(Commit commit) {
+    public void run(Commit commit) {
         try {
             readVariables();
             sync(commit);
@@ -125,7 +128,8 @@ final class StackSync {
             return Optional.empty();
         }
         return services().entrySet().stream().filter(service -> plan.changedServices().contains(service.getKey())
-                && RunningJobs.holdsBack(context.client(), service.getValue())).map(Map.Entry::getKey).findFirst();
+                && RunningJobs.holdsBack(context.client(), service.getValue(), clock.instant())).map(Map.Entry::getKey)
+                .findFirst();
     }
 
     private StackRequest request(Commit commit, FileTree files) {
@@ -133,7 +137,7 @@ final class StackSync {
         boolean retry = stack.request().isOpen() && stack.deployment().verdict().hasFailed();
         return new StackRequest(source.stack(), files, source.folder(), source.files(), variables, source.prune(),
                 source.teams(), LastCommit.abbreviated(commit.id()),
-                stack.deployment().beginning(commit.id(), Instant.now()), retry, true, source.dotEnv());
+                stack.deployment().beginning(commit.id(), clock.instant()), retry, true, source.dotEnv());
     }
 
     /** Release 1.1.0 has stored none, so its commit is read again. Empty if the server does not send that commit. */
@@ -269,7 +273,7 @@ final class StackSync {
                 Answer.failure(obstacle, reason)));
     }
 
-    void endOutage() {
+    public void endOutage() {
         if (!stack.outage().equals(Outage.NONE)) {
             update(stored -> stored.with(Outage.NONE));
         }

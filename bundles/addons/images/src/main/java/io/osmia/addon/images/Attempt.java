@@ -46,8 +46,8 @@ record Attempt(String serviceId, String digest, long began, long revision, Step 
         return step == Step.PREPARING || step == Step.UPDATING;
     }
 
-    boolean isOlderThan(Duration age) {
-        return Instant.ofEpochMilli(began).plus(age).isBefore(Instant.now());
+    boolean isOlderThan(Duration age, Instant now) {
+        return Instant.ofEpochMilli(began).plus(age).isBefore(now);
     }
 
     /** For an image that the service does not run. */

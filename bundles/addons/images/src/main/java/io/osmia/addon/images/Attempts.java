@@ -44,9 +44,9 @@ final class Attempts {
     }
 
     /** The present time for {@link Attempt#began}. It differs from that of all other attempts, since it names a deployment. */
-    long uniqueTime() {
+    long uniqueTime(Instant now) {
         Set<Long> taken = byService.values().stream().map(Attempt::began).collect(Collectors.toSet());
-        long time = Instant.now().toEpochMilli();
+        long time = now.toEpochMilli();
         while (taken.contains(time)) {
             time++;
         }

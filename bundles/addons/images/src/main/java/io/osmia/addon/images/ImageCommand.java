@@ -6,6 +6,7 @@ import io.osmia.client.plugin.Invocation;
 import io.osmia.client.plugin.Syntax;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -24,7 +25,7 @@ public final class ImageCommand implements Command {
     volatile @Nullable OsmiaClient plugin;
 
     /** Each role may run the command, and must not use up the cluster's requests at a registry. */
-    private final TagChecks checks = new TagChecks(Duration.ofMinutes(1), true);
+    private final TagChecks checks = new TagChecks(Duration.ofMinutes(1), true, System::nanoTime);
 
     @Override
     public Syntax syntax() {
@@ -40,7 +41,7 @@ public final class ImageCommand implements Command {
             call.table(OutdatedTable.COLUMNS, List.of()); // the dashboard asks often, and a survey reads all services
             return;
         }
-        Survey survey = Survey.of(reader);
+        Survey survey = Survey.of(reader, InstantSource.system());
         List<Service> visible = visible(call, survey);
         TagChecks.Known known =
                 call.isSet("--cached") ? TagChecks.stored(reader) : checks.check(reader, survey, visible);

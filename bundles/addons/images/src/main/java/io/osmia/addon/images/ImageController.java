@@ -1,9 +1,8 @@
 package io.osmia.addon.images;
 
-import io.osmia.client.OsmiaClient;
 import io.osmia.client.plugin.Controller;
 import io.osmia.client.plugin.ControllerContext;
-import java.time.Duration;
+import java.time.InstantSource;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
@@ -16,9 +15,6 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 public final class ImageController implements Controller {
 
     static final String NAME = "images";
-
-    private static final int IDLE_SECONDS = 30;
-    private static final int UPDATING_SECONDS = 2;
 
     @ObjectClassDefinition(name = "Images", description = "Automatic updates of images")
     @interface Config {
@@ -41,12 +37,9 @@ public final class ImageController implements Controller {
 
     @Override
     public void run(ControllerContext context) throws InterruptedException {
-        OsmiaClient client = context.client().linearizable().retryingFor(OsmiaClient.RETRY_TIME);
-        TagChecks checks = new TagChecks(Duration.ofSeconds(seconds), false);
+        ImagePasses passes = new ImagePasses(context, seconds, InstantSource.system(), System::nanoTime);
         while (true) {
-            ImagePass pass = new ImagePass(client);
-            context.report(pass.run(checks));
-            Thread.sleep(Duration.ofSeconds(Math.min(seconds, pass.isUpdating() ? UPDATING_SECONDS : IDLE_SECONDS)));
+            Thread.sleep(passes.next());
         }
     }
 }

@@ -12,6 +12,7 @@ import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,9 +36,9 @@ final class ImagePass {
     /** The ids of the services that a deployment may have changed since the survey. */
     private final Set<String> moving = new HashSet<>();
 
-    ImagePass(OsmiaClient client) {
+    ImagePass(OsmiaClient client, InstantSource clock) {
         this.client = client;
-        this.survey = Survey.of(client);
+        this.survey = Survey.of(client, clock);
         this.attempts = new Attempts(client);
     }
 
@@ -63,7 +64,7 @@ final class ImagePass {
     /** Whether the next pass should follow soon. */
     boolean isUpdating() {
         return survey.services().stream().filter(service -> moving.contains(service.getId())).map(attempts::of)
-                .anyMatch(attempt -> !attempt.isActive() || !attempt.isOlderThan(Turns.TURN));
+                .anyMatch(attempt -> !attempt.isActive() || !attempt.isOlderThan(Turns.TURN, survey.now()));
     }
 
     /** The next pass repeats a step that has failed. A stale version or a new leader needs no attention. */
@@ -72,7 +73,7 @@ final class ImagePass {
             step.run();
         } catch (StatusRuntimeException e) {
             Attempt attempt = attempts.of(service);
-            if (ImageUpdate.isRefusal(e) || (attempt.isActive() && attempt.isOlderThan(Turns.TURN))) {
+            if (ImageUpdate.isRefusal(e) || (attempt.isActive() && attempt.isOlderThan(Turns.TURN, survey.now()))) {
                 problems.add(ImageProblems.stuck(service, String.valueOf(e.getMessage())));
             }
         }
@@ -91,7 +92,7 @@ final class ImagePass {
                 || groups.stream()
                         .noneMatch(group -> group.has(Services.name(service)) && group.veto(attempts).isEmpty())) {
             attempts.put(attempt.at(Step.POSTPONED, ""));
-        } else if (attempt.isOlderThan(LONGEST_PREPARATION)) {
+        } else if (attempt.isOlderThan(LONGEST_PREPARATION, survey.now())) {
             attempts.put(attempt.at(Step.POSTPONED,
                     "it could not begin within " + LONGEST_PREPARATION.toHours() + " hours"));
         } else {
@@ -130,7 +131,7 @@ final class ImagePass {
 
     /** A service gets one attempt in each window. */
     private void beginIfDue(UpdateGroup group) {
-        Instant now = Instant.now();
+        Instant now = survey.now();
         List<Attempt> last = group.members().stream().map(member -> attempts.of(member.service())).toList();
         Optional<Attempt> interrupted = last.stream().filter(unsubmitted::contains).findFirst();
         boolean free = last.stream()
@@ -138,7 +139,7 @@ final class ImagePass {
         boolean due = interrupted.isPresent() || group.timing().window(now)
                 .filter(start -> start.toEpochMilli() > attempts.of(group.initiator().service()).began()).isPresent();
         if (free && due && mayBegin(group, now)) {
-            long began = interrupted.map(Attempt::began).orElseGet(attempts::uniqueTime);
+            long began = interrupted.map(Attempt::began).orElseGet(() -> attempts.uniqueTime(now));
             unsubmitted.removeIf(attempt -> attempt.began() == began || last.contains(attempt));
             last.forEach(attempt -> moving.add(attempt.serviceId()));
             new ImageUpdate(client, attempts, group).begin(began);

@@ -3,7 +3,6 @@ package io.osmia.addon.images;
 import io.osmia.api.notification.Problem;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +37,8 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
                         image -> image.lacking().isEmpty() ? ofComplete(service, image) : ofIncomplete(service, image));
     }
 
-    private static Optional<Problem> ofIncomplete(Service service, NewImage image) {
-        return image.lack().filter(_ -> image.firstSeen().plus(LONGEST_BUILD).isBefore(Instant.now()))
+    private Optional<Problem> ofIncomplete(Service service, NewImage image) {
+        return image.lack().filter(_ -> image.firstSeen().plus(LONGEST_BUILD).isBefore(survey.now()))
                 .map(lack -> warning(IMAGE_UPDATE_FAILED, service, lack + ".")
                         .next("The service keeps running. Choose a tag that is built for your nodes.",
                                 "osmia image outdated"));
@@ -65,7 +64,7 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
         }
         return PinnedImage.of(service.getSpec()).map(running -> warning(IMAGE_OUTDATED, service,
                 tag + " has a newer image. Age of the running one: "
-                        + image.state().age(running.digest(), Instant.now()) + ".")
+                        + image.state().age(running.digest(), survey.now()) + ".")
                 .next("This deploys it in a rolling update.", command(service, tag)));
     }
 

@@ -1,7 +1,6 @@
 package io.osmia.addon.images;
 
 import io.osmia.wire.swarmkit.Service;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +31,7 @@ record OutdatedTable(Survey survey, TagChecks.Known known, Attempts attempts, Li
             return Optional.empty();
         }
         return Optional.of(List.of(Services.name(service), running.tag().name(),
-                image.map(next -> next.state().age(running.digest(), Instant.now())).orElse("unknown"),
+                image.map(next -> next.state().age(running.digest(), survey.now())).orElse("unknown"),
                 abbreviated(running.digest()), abbreviated(image.map(NewImage::digest).orElse(running.digest())),
                 image.map(next -> update(service, next)).orElse("manual"), tags));
     }
@@ -40,7 +39,7 @@ record OutdatedTable(Survey survey, TagChecks.Known known, Attempts attempts, Li
     private String update(Service service, NewImage image) {
         Optional<UpdateGroup> group = UpdateGroup.of(service, groups, attempts);
         Optional<String> failure = new ImageProblems(survey, known, attempts, groups).failure(service, image);
-        Optional<String> delay = image.lack().or(() -> group.flatMap(one -> one.delay(Instant.now())));
+        Optional<String> delay = image.lack().or(() -> group.flatMap(one -> one.delay(survey.now())));
         if (failure.isPresent()) {
             return failure.get();
         }

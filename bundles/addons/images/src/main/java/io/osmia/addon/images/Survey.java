@@ -2,6 +2,8 @@ package io.osmia.addon.images;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.wire.swarmkit.Service;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,12 +11,15 @@ import java.util.stream.Stream;
 
 /** The services of the cluster at one time, with what decides about their images. */
 record Survey(List<Service> services, Map<String, String> clusterLabels, NodePlatforms platforms,
-        DependencyGraph dependencies) {
-
-    static Survey of(OsmiaClient client) {
+        DependencyGraph dependencies, InstantSource clock) {
+    static Survey of(OsmiaClient client, InstantSource clock) {
         List<Service> services = client.services().list();
         return new Survey(services, client.clusters().list().getFirst().getSpec().getAnnotations().getLabelsMap(),
-                NodePlatforms.of(client.nodes().list()), new DependencyGraph(services));
+                NodePlatforms.of(client.nodes().list()), new DependencyGraph(services), clock);
+    }
+
+    Instant now() {
+        return clock.instant();
     }
 
     Policy policy(Service service) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The requests for one tag. The facts of a digest never change, so an unchanged tag needs only its HEAD request. */
-record TagCheck(OsmiaClient client, Tag tag, TagState before) {
+record TagCheck(OsmiaClient client, Tag tag, TagState before, Instant now) {
 
     /** Limits the digests that no service runs any more. */
     private static final int MOST_KEPT = 20;
@@ -45,7 +45,7 @@ record TagCheck(OsmiaClient client, Tag tag, TagState before) {
                 platforms.put(digest, image.getPlatformDigestsMap());
             }
         }
-        long seen = latest.equals(before.latest()) && before.seen() > 0 ? before.seen() : Instant.now().toEpochMilli();
+        long seen = latest.equals(before.latest()) && before.seen() > 0 ? before.seen() : now.toEpochMilli();
         return new TagState(tag.key(), latest, older, 0, "", seen, platforms, lists ? newer() : before.newer());
     }
 

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -32,13 +33,15 @@ final class TagChecks {
 
     private final Duration period;
     private final boolean listsAll;
+    private final LongSupplier nanoTime;
 
-    // The System.nanoTime of the checks and the lists that are still fresh; guarded by this.
+    // The nanoTime of the checks and the lists that are still fresh; guarded by this.
     private final Map<Tag, Long> checked = new HashMap<>();
     private final Map<Tag, Long> listed = new HashMap<>();
 
     /** @param listsAll whether each check looks for newer tags, also where no label asks for them */
-    TagChecks(Duration period, boolean listsAll) {
+    TagChecks(Duration period, boolean listsAll, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.period = period;
         this.listsAll = listsAll;
     }
@@ -53,7 +56,7 @@ final class TagChecks {
 
     /** Checks the tags of the wanted services, and then the patches that this has found. */
     synchronized Known check(OsmiaClient client, Survey survey, List<Service> wanted) {
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         checked.values().removeIf(time -> now - time >= period.toNanos());
         listed.values().removeIf(time -> (now - time) / PERIODS_PER_LIST >= period.toNanos());
         Known first = checkDue(client, survey, wanted, stored(client));
@@ -65,7 +68,7 @@ final class TagChecks {
     }
 
     private Known checkDue(OsmiaClient client, Survey survey, List<Service> wanted, Known before) {
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         List<Tag> due = running(survey, wanted, before).keySet().stream()
                 .filter(tag -> !checked.containsKey(tag) || !before.byKey().containsKey(tag.key())).toList();
         if (due.isEmpty()) {
@@ -76,7 +79,7 @@ final class TagChecks {
         wanted.forEach(service -> PinnedImage.of(service.getSpec()).map(PinnedImage::tag)
                 .filter(tag -> needsList(survey.policy(service), tag)).ifPresent(lists::add));
         List<TagState> answers = due.stream().gather(Gatherers.mapConcurrent(AT_ONCE,
-                tag -> new TagCheck(client, tag, before.of(tag)).run(running.getOrDefault(tag, Set.of()),
+                tag -> new TagCheck(client, tag, before.of(tag), survey.now()).run(running.getOrDefault(tag, Set.of()),
                         lists.contains(tag))))
                 .toList();
         due.forEach(tag -> checked.put(tag, now));

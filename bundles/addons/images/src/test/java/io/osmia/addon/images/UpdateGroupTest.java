@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,6 +72,6 @@ class UpdateGroupTest {
             states.put(key, new TagState(key, "new", Map.of("old", 0L), 0, "", 0, Map.of(), NewerVersions.NONE));
         }
         return UpdateGroup.all(new Survey(services, Map.of(Policy.LABEL, "deploy"), new NodePlatforms(List.of()),
-                new DependencyGraph(services)), new TagChecks.Known(states));
+                new DependencyGraph(services), InstantSource.system()), new TagChecks.Known(states));
     }
 }
