@@ -16,6 +16,9 @@
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-git</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-images</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
@@ -26,6 +29,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-metric-load</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>

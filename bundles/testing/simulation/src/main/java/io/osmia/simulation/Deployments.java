@@ -1,6 +1,9 @@
 package io.osmia.simulation;
 
+import io.grpc.Context;
+import io.grpc.Status;
 import io.osmia.api.notification.Problem;
+import io.osmia.control.Refusal;
 import io.osmia.control.admission.Policies;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.deployments.internal.DeploymentDriver;
@@ -104,6 +107,22 @@ final class Deployments {
             }
         }
         call(driver -> driver.submit(request.build()));
+    }
+
+    /** Submits as the current caller, who gets no answer if the leader dies. */
+    Deployment submitOnce(SubmitDeploymentRequest request) {
+        cluster.history().add("%s is submitted", request.getSource());
+        List<Deployment> answer = new ArrayList<>();
+        Context caller = Context.current();
+        Context.ROOT.run(() -> Objects.requireNonNull(cluster.leader())
+                .call(driver -> caller.run(() -> answer.add(driver.submit(request)))));
+        return answer.stream().findFirst()
+                .orElseThrow(() -> new Refusal(Status.Code.CANCELLED, "the leader has died").exception());
+    }
+
+    Deployment get(String id) {
+        return all().stream().filter(one -> one.getId().equals(id)).findFirst()
+                .orElseThrow(() -> Refusal.notFound("deployment", id).exception());
     }
 
     private ServiceWrite write(List<String> words) {

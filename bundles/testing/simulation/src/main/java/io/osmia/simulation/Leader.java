@@ -27,6 +27,7 @@ import io.osmia.scheduler.internal.Scheduler;
 import io.osmia.secrets.SecretValues;
 import io.osmia.store.Store;
 import io.osmia.store.loop.LoopRunner;
+import io.osmia.store.loop.Reactor;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.SteppedLoop;
@@ -124,6 +125,11 @@ final class Leader implements AutoCloseable {
             Objects.requireNonNull(deploying).step();
             call.accept(Objects.requireNonNull(driver));
         });
+    }
+
+    /** Adds a loop that only one kind of run needs. */
+    SteppedLoop run(String name, Reactor reactor) {
+        return loops.addUnstarted(name, reactor);
     }
 
     void runDataTracker() {

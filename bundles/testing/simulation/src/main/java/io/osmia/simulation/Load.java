@@ -24,6 +24,7 @@ final class Load implements ClusterUsage {
     private final Map<String, Long> percents = new TreeMap<>();
     private final Map<String, Double> busyShares = new TreeMap<>();
     private final Set<String> silentNodes = new TreeSet<>();
+    private long mostOfATask = Long.MAX_VALUE;
 
     Load(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -33,6 +34,11 @@ final class Load implements ClusterUsage {
     void set(String service, long percent) {
         cluster.history().add("the load of %s is %d %%", service, percent);
         percents.put(service, percent);
+    }
+
+    /** An overloaded task uses no more than this percentage of a core. */
+    void limitTasks(long percent) {
+        mostOfATask = percent * NANO_CPUS_OF_A_PERCENT;
     }
 
     /** @param percent of all CPUs of the machine, whatever tasks it has */
@@ -77,7 +83,7 @@ final class Load implements ClusterUsage {
                         .filter(other -> other.getServiceId().equals(task.getServiceId()) && getsTraffic(other))
                         .count();
                 long load = percents.getOrDefault(task.getServiceId(), 0L) * NANO_CPUS_OF_A_PERCENT;
-                usage.setNanoCpus(getsTraffic(task) ? load / sharing : 0);
+                usage.setNanoCpus(getsTraffic(task) ? Math.min(mostOfATask, load / sharing) : 0);
             }
             measured.put(task.getId(), usage.build());
         }

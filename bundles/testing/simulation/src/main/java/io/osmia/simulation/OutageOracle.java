@@ -11,7 +11,7 @@ import java.util.function.BinaryOperator;
 /** Gives each failed request of the year a cause from the calendar, and checks the alerts. It reads nothing of the store. */
 final class OutageOracle {
     enum Cause {
-        MACHINE, BAD_VERSION, CACHE, BACKUP, DATABASE_UPDATE, COMMAND, LOAD, WEDGED_TASK
+        MACHINE, BAD_VERSION, CACHE, BACKUP, DATABASE_UPDATE, COMMAND, LOAD, WEDGED_TASK, SWITCHOVER
     }
 
     private static final Duration LASTING = Duration.ofMinutes(5);
@@ -22,6 +22,7 @@ final class OutageOracle {
 
     /** By "code name", the text of each alert that has not been resolved. */
     private final SortedMap<String, String> openAlerts = new TreeMap<>();
+    private final Map<String, Instant> lastBegun = new TreeMap<>();
     private Instant lastSuccess;
     private Instant lastAlert = Instant.EPOCH;
 
@@ -64,11 +65,18 @@ final class OutageOracle {
         cluster.history().add("alert: %s", alert);
         lastAlert = cluster.now();
         String[] words = alert.split("[ :]", 4);
-        openAlerts.compute(words[1] + " " + words[2], (_, _) -> words[0].equals("RESOLVED") ? null : alert);
+        String key = words[1] + " " + words[2];
+        if (words[0].equals("RESOLVED")) {
+            openAlerts.remove(key);
+        } else {
+            openAlerts.put(key, alert);
+            lastBegun.put(key, lastAlert);
+        }
     }
 
-    boolean hasAlert(String codeAndName) {
-        return openAlerts.containsKey(codeAndName);
+    /** Whether the alert is open, or has come since that time. */
+    boolean wasTold(String codeAndName, Instant since) {
+        return openAlerts.containsKey(codeAndName) || lastBegun.getOrDefault(codeAndName, Instant.EPOCH).isAfter(since);
     }
 
     /** Call it when all faults have been over for long. */

@@ -43,8 +43,9 @@ enum Program {
 
     /** The program for an image name; STEADY for unknown names. */
     static Program of(String image) {
+        String name = Release.name(image);
         for (Program program : ALL) {
-            if (image.startsWith(program.word)) {
+            if (name.startsWith(program.word)) {
                 return program;
             }
         }

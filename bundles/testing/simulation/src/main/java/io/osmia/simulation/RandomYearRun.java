@@ -2,6 +2,9 @@ package io.osmia.simulation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.Map;
 
 /**
@@ -11,17 +14,23 @@ import java.util.Map;
 final class RandomYearRun extends SeededRun {
     private static final int EPISODES = 26;
     private static final Duration TICK = Duration.ofSeconds(2);
+    /** Shortly before the default window for images. */
+    private static final LocalTime NIGHT = LocalTime.of(3, 57);
+    /** A new primary has to pass its probe, and a leader has to tell the nodes. */
+    private static final Duration SWITCHOVER = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration LONGEST_EPISODE = Duration.ofHours(3);
 
     private final ShopWorkloads workloads = new ShopWorkloads(cluster);
-    private final ShopClients clients = new ShopClients(cluster, workloads);
+    private final NodeTables tables = new NodeTables(cluster);
+    private final SimulatedProblems problems = new SimulatedProblems(cluster, Duration.ofMinutes(30));
+    private final ShopClients clients = new ShopClients(cluster, workloads, tables);
     private final OutageOracle outages = new OutageOracle(cluster);
     private final VersionOracle versions = new VersionOracle(cluster, workloads, outages);
-    private final ShopReleases releases = new ShopReleases(cluster, versions);
+    private final ShopReleases releases = new ShopReleases(cluster, versions, problems);
     private final YearCalendar calendar = new YearCalendar(cluster, workloads, clients, releases, outages, versions);
     private final SimulatedBackups backups = new SimulatedBackups(cluster, users, this::backupBegins);
-    private final SimulatedProblems problems = new SimulatedProblems(cluster, Duration.ofMinutes(30));
+
     private boolean isOpen;
 
     RandomYearRun(long seed) {
@@ -37,32 +46,51 @@ final class RandomYearRun extends SeededRun {
         tick();
         cluster.run(Duration.ofMinutes(3));
         isOpen = true;
-        for (int episode = 0; episode < EPISODES; episode++) {
-            step();
+        try (releases) {
+            for (int episode = 0; episode < EPISODES; episode++) {
+                step();
+            }
         }
     }
 
     @Override
     void step() {
-        cluster.setClock(Duration.ofDays(14));
+        boolean isNight = chance.in(3);
+        if (isNight) {
+            releases.pushImage();
+        }
+        skipTo(14, isNight ? NIGHT : LocalTime.NOON);
         for (int events = 2 + chance.below(4); events > 0; events--) {
             calendar.next();
             for (int polls = chance.below(10); polls > 0; polls--) {
                 poll();
             }
         }
-        Instant limit = cluster.now().plus(LONGEST_EPISODE);
-        while (!releases.isIdle() || !calendar.allMachinesRun()
-                || !cluster.now().isAfter(versions.settledAt().plus(TICK))) {
-            Rules.require(cluster.now().isBefore(limit), "each commit and image gets its turn", limit);
-            poll();
+        settle();
+        if (versions.lacksImage()) { // a commit or a fault may take up the window, but the next night is quiet
+            skipTo(1, NIGHT.plusMinutes(3));
+            settle();
         }
         versions.requireGoodVersions();
         outages.requireNoCriticalAlert();
     }
 
+    private void skipTo(int days, LocalTime time) {
+        ZonedDateTime now = cluster.clock().now().atZone(ZoneOffset.UTC);
+        cluster.setClock(Duration.between(now, now.plusDays(days).with(time)));
+    }
+
+    private void settle() {
+        Instant limit = cluster.now().plus(LONGEST_EPISODE);
+        do {
+            Rules.require(cluster.now().isBefore(limit), "each commit gets its turn", limit);
+            poll();
+        } while (!releases.isHeadFetched() || !calendar.allMachinesRun()
+                || !cluster.now().isAfter(versions.settledAt().plus(TICK)));
+    }
+
     private void poll() {
-        releases.poll(calendar.allMachinesRun());
+        releases.poll();
         cluster.run(POLL.plus(chance.millis(0, 2_000)));
         if (clients.failure().isEmpty()) {
             clients.writeRow();
@@ -72,15 +100,21 @@ final class RandomYearRun extends SeededRun {
     private void tick() {
         cluster.after(TICK, this::tick);
         workloads.tick();
+        if (workloads.electPrimary()) {
+            outages.allow(OutageOracle.Cause.SWITCHOVER, SWITCHOVER);
+        }
+        tables.tick();
         backups.tick();
         problems.takeAlerts().forEach(outages::received);
         versions.tick();
-        clients.failure().filter(_ -> isOpen).ifPresentOrElse(why -> outages.failed(why, TICK), outages::succeeded);
+        if (isOpen) {
+            clients.failure().ifPresentOrElse(why -> outages.failed(why, TICK), outages::succeeded);
+        }
     }
 
     /** A single database is stopped for its backup. */
     private void backupBegins(String service) {
-        if (service.equals("db")) {
+        if (service.equals(ShopStack.service("db"))) {
             outages.allow(OutageOracle.Cause.BACKUP, YearCalendar.FAILOVER);
         }
     }

@@ -121,7 +121,8 @@ final class Rules {
                 limits.merge(service.getId(), UpdateLimits.of(service.getSpec()), UpdateLimits::or);
                 cluster.history().add("  %s has %d of %s: %s %s", service.getId(),
                         service.getSpec().getReplicated().getReplicas(),
-                        service.getSpec().getTask().getContainer().getImage(), service.getUpdateStatus().getState(),
+                        Release.name(service.getSpec().getTask().getContainer().getImage()),
+                        service.getUpdateStatus().getState(),
                         service.getUpdateStatus().getMessage());
             }
             if (change.object() instanceof Task task) {
@@ -180,7 +181,7 @@ final class Rules {
         public String toString() {
             String why = task.getStatus().getErr();
             return "%s %s (%s) on %s is %s, to be %s%s".formatted(
-                    slot(task), id(task), task.getSpec().getContainer().getImage(),
+                    slot(task), id(task), Release.name(task.getSpec().getContainer().getImage()),
                     task.getNodeId().isEmpty() ? "no node" : task.getNodeId(),
                     task.getStatus().getState(), task.getDesiredState(), why.isEmpty() ? "" : ": " + why);
         }

@@ -1,17 +1,12 @@
 package io.osmia.simulation;
 
-import io.osmia.dispatcher.internal.networks.NetworkFacts;
-import io.osmia.store.By;
-import io.osmia.store.Table;
-import io.osmia.store.View;
-import io.osmia.wire.swarmkit.Task;
+import io.osmia.network.internal.facts.KnownNetwork;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
-/** Sends requests to each backend that the nodes are told of, and stores rows in both databases. */
+/** Sends requests through each machine to each of its backends, and stores rows in both databases. */
 final class ShopClients {
     /** In percent of a core. */
     private static final int CAPACITY_OF_A_SERVER = 120;
@@ -19,51 +14,50 @@ final class ShopClients {
     private final SimulatedCluster cluster;
     private final ShopWorkloads workloads;
 
-    /** By service, the ids of the tasks in the tables of the nodes. */
-    private final Map<String, List<String>> backends = new TreeMap<>();
-    private long tableVersion;
+    private final NodeTables tables;
     private int load;
     private int rows;
 
-    ShopClients(SimulatedCluster cluster, ShopWorkloads workloads) {
+    ShopClients(SimulatedCluster cluster, ShopWorkloads workloads, NodeTables tables) {
+        this.tables = tables;
         this.cluster = cluster;
         this.workloads = workloads;
+        cluster.load().limitTasks(CAPACITY_OF_A_SERVER);
     }
 
     void setLoad(int percent) {
         load = percent;
-        cluster.load().set("web", percent);
+        cluster.load().set(ShopStack.service("web"), percent);
     }
 
     /** Why a request fails now. */
     Optional<String> failure() {
-        updateTables();
+
         if (!workloads.hasDatabase()) {
             return Optional.of("db does not answer");
         }
         if (workloads.answering("pg").size() < 2) {
             return Optional.of("pg has no majority");
         }
-        for (Map.Entry<String, List<String>> service : backends.entrySet()) {
-            if (service.getValue().isEmpty() || !service.getValue().stream().allMatch(workloads::answers)) {
-                return Optional.of(service.getKey() + " has no backend, or one that does not answer");
-            }
-        }
-        boolean isOverloaded = load > backends.getOrDefault("web", List.of()).size() * CAPACITY_OF_A_SERVER;
-        return isOverloaded ? Optional.of("web is overloaded") : Optional.empty();
+        Rules.require(!tables.byMachine().isEmpty(), "some machine takes requests", "");
+        return tables.byMachine().values().stream().distinct().flatMap(table -> failure(table).stream()).findFirst();
     }
 
-    /** Stands for the leader's feed to the nodes. No machine of the year is cut off, so all have the same table. */
-    private void updateTables() {
-        View view = cluster.view();
-        if (tableVersion == view.version()) {
-            return;
-        }
-        tableVersion = view.version();
+    private Optional<String> failure(Map<String, List<String>> table) {
         for (String service : List.of("web", "worker")) {
-            backends.put(service, view.find(Table.TASKS, By.service(service)).stream()
-                    .filter(task -> NetworkFacts.serves(view, task)).map(Task::getId).toList());
+            List<String> backends = table.get(ShopStack.service(service));
+            if (backends == null || !workloads.answering(service).stream().map(ShopWorkloads.Workload::address).toList()
+                    .containsAll(backends)) {
+                return Optional.of(service + " has no backend, or one that does not answer");
+            }
         }
+        if (!workloads.primary()
+                .equals(table.get(KnownNetwork.roleKey(ShopStack.service("pg"), ShopWorkloads.PRIMARY)))) {
+            return Optional.of("pg's role does not lead to its primary alone");
+        }
+        boolean isOverloaded =
+                load > table.getOrDefault(ShopStack.service("web"), List.of()).size() * CAPACITY_OF_A_SERVER;
+        return isOverloaded ? Optional.of("web is overloaded") : Optional.empty();
     }
 
     /** Reads the last confirmed row, and writes the next. Call it only while requests succeed. */

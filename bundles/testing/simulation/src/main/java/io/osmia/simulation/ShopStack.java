@@ -1,34 +1,107 @@
 package io.osmia.simulation;
 
+import io.osmia.stack.Stack;
+import io.osmia.stack.internal.compose.TreeFiles;
+import io.osmia.stack.model.StackInput;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.Task;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /** The application of the simulated year, with the settings that the guides for production recommend, and with default times. */
 final class ShopStack {
     static final List<String> MACHINES = List.of("a", "b", "c", "d");
 
-    /** Each line is a name and words of {@link Settings}. */
-    static final List<String> SERVICES = List.of(
-            "db probed local-volume=data volume-policy=stay backup=@daily memory=2g",
-            "pg probed replicas=3 max-per-node=1 max-unavailable=1 local-volume=pg-{{.Task.Slot}} volume-policy=stay backup=@daily memory=2g",
-            "migrate completions=1 restart=on-failure attempts=2 depends-on=db",
-            "web probed replicas=3 autoscale=min=2,max=8,cpu=70% order=start-first on-failure=rollback depends-on=migrate memory=1g",
-            "worker probed replicas=2 order=start-first memory=1g",
-            "mail",
-            "batch completions=3 every=24h priority=-10 memory=4g");
+    /** Reads the variables of a {@link ShopCommit}. */
+    static final String FILE = """
+            services:
+              db:
+                image: db:stable
+                volumes: ["data:/data"]
+                labels: &probe {osmia.ready: "tcp://:80"}
+                deploy:
+                  labels: &data {osmia.volumes: stay, osmia.backup: "@daily", osmia.auto-update: deploy}
+                  resources: {reservations: {memory: 2g}}
+              pg:
+                image: pg:stable
+                volumes: ["pg:/data"]
+                ports: ["5432:5432"]
+                labels: {<<: *probe, osmia.role.primary: "tcp://:81"}
+                deploy:
+                  replicas: 3
+                  placement: {max_replicas_per_node: 1}
+                  labels: {<<: *data, osmia.max-unavailable: "1"}
+                  resources: {reservations: {memory: 2g}}
+              migrate:
+                image: migrate:${migrate}
+                depends_on: [db]
+                deploy:
+                  mode: replicated-job
+                  restart_policy: {condition: on-failure, max_attempts: 2}
+              web:
+                image: web:${web}
+                ports: ["80:80"]
+                labels: *probe
+                depends_on:
+                  migrate: {condition: service_completed_successfully}
+                deploy:
+                  labels: {osmia.autoscale: "min=2,max=8,cpu=70%"}
+                  update_config: {order: start-first, failure_action: rollback}
+                  resources: {reservations: {memory: "${web_memory}"}}
+              worker:
+                image: worker:${worker}
+                ports: ["81:80"]
+                labels: *probe
+                deploy:
+                  replicas: 2
+                  update_config: {order: start-first}
+                  resources: {reservations: {memory: "${worker_memory}"}}
+              mail:
+                image: mail:good-0
+              batch:
+                image: batch:good-0
+                deploy:
+                  mode: replicated-job
+                  replicas: 3
+                  labels: {osmia.schedule: "@every 24h", osmia.priority: "-10"}
+                  resources: {reservations: {memory: 4g}}
+            networks:
+              default: {name: backend, external: true}
+            volumes:
+              data: {name: data}
+              pg: {name: "pg-{{.Task.Slot}}"}
+            """;
 
     private ShopStack() {}
+
+    /** The name and the id of the service with this key in the file. */
+    static String service(String key) {
+        return Deployments.STACK + "_" + key;
+    }
+
+    static String key(Task task) {
+        return task.getServiceId().substring(service("").length());
+    }
+
+    static List<ServiceSpec> specs() {
+        StackInput input =
+                TreeFiles.input(ShopCommit.first(), Path.of(""), List.of(ShopCommit.FILE), Map.of(), false, _ -> {});
+        return Stack.read(Deployments.STACK, input, _ -> {}).services();
+    }
 
     static void create(SimulatedCluster cluster, Users users) {
         for (String name : MACHINES) {
             cluster.machine(name).describe(machine -> Settings.set(machine, List.of("memory=8g")));
             users.join(name);
         }
+        users.network("ingress", true);
+        users.network("backend", false);
         cluster.run(Duration.ofSeconds(3));
-        for (String line : SERVICES) {
-            String[] words = (line + " stack=shop image=good-0").split(" ");
-            users.create(words[0], Arrays.copyOfRange(words, 1, words.length));
+        for (ServiceSpec spec : specs()) {
+            String pinned = spec.getTask().getContainer().getImage() + "@" + Release.FIRST.digest();
+            users.create(spec.getAnnotations().getName(), false, _ -> Users.image(pinned).apply(spec.toBuilder()));
         }
     }
 }

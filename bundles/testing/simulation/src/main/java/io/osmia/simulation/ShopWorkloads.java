@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.model.Subnet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -11,12 +12,18 @@ import java.util.TreeMap;
 
 /** Lets the workloads of the {@link ShopStack} behave as programs do. It sees only the machines. */
 final class ShopWorkloads {
-    /** @param duration until a job has done its work, or a late flaw shows */
-    record Workload(SimulatedTask process, String service, Release release, Instant began, Duration duration) {
+    /**
+     * @param address in the ingress network; empty without a published port
+     * @param duration until a job has done its work, or a late flaw shows
+     */
+    record Workload(SimulatedTask process, String service, Release release, String address, Instant began,
+            Duration duration) {
         String machine() {
             return process.task().getNodeId();
         }
     }
+
+    static final String PRIMARY = "primary";
 
     private final SimulatedCluster cluster;
 
@@ -30,6 +37,7 @@ final class ShopWorkloads {
     private final SortedMap<String, Workload> running = new TreeMap<>();
     private final Set<Workload> wedged = new HashSet<>();
     private int schema;
+    private String primaryId = "";
     private Instant cacheDownUntil = Instant.EPOCH;
 
     ShopWorkloads(SimulatedCluster cluster) {
@@ -54,11 +62,15 @@ final class ShopWorkloads {
     }
 
     private Workload begin(SimulatedTask process) {
-        String service = process.task().getServiceAnnotations().getName();
-        Release release = Release.of(process.task());
+        String service = ShopStack.key(process.task());
+        Release release = Release.parse(process.task().getSpec().getContainer().getImage());
         Rules.require(!service.equals("web") || release.number() <= schema, "no code starts before its schema",
                 release);
-        return new Workload(process, service, release, cluster.now(), cluster.chance().millis(60_000, 180_000));
+        String address =
+                process.task().getNetworksList().stream().filter(one -> one.getNetwork().getSpec().getIngress())
+                        .map(one -> Subnet.withoutBits(one.getAddresses(0))).findFirst().orElse("");
+        return new Workload(process, service, release, address, cluster.now(),
+                cluster.chance().millis(60_000, 180_000));
     }
 
     private void step(Workload workload, boolean hasDatabase) {
@@ -94,6 +106,24 @@ final class ShopWorkloads {
         workload.process.end(code);
     }
 
+    /** The members of pg replace a missing primary if they have a majority. Returns whether they have done that. */
+    boolean electPrimary() {
+        if (!primary().isEmpty() || answering("pg").size() < 2) {
+            return false;
+        }
+        SimulatedTask elected = cluster.chance().of(answering("pg")).process;
+        primaryId = elected.task().getId();
+        elected.setRoles(List.of(PRIMARY));
+        return true;
+    }
+
+    /** Its address, or none. A primary gives up its role at its stop signal. */
+    List<String> primary() {
+        return running.get(primaryId) instanceof Workload member && member.process.answers() && !member.process.ending()
+                ? List.of(member.address)
+                : List.of();
+    }
+
     boolean hasDatabase() {
         return !answering("db").isEmpty();
     }
@@ -108,10 +138,6 @@ final class ShopWorkloads {
 
     List<Workload> answering(String service) {
         return of(service).stream().filter(workload -> workload.process.answers()).toList();
-    }
-
-    boolean answers(String taskId) {
-        return running.get(taskId) instanceof Workload workload && workload.process.answers();
     }
 
     /** The workload fails its probe for this time. */

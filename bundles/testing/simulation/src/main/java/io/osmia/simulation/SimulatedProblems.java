@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.api.notification.Problem;
 import io.osmia.model.ProblemGroup;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.overview.internal.FlappingNodes;
@@ -16,9 +17,11 @@ import io.osmia.wire.osmia.TaskFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 
 /** The leader's list of problems, and one receiver of alerts with the default waiting time. */
 final class SimulatedProblems {
@@ -35,6 +38,7 @@ final class SimulatedProblems {
     private final SimulatedCluster cluster;
     private final Duration patience;
     private final List<String> alerts = new ArrayList<>();
+    private final Map<String, List<Concern>> reported = new TreeMap<>();
     private Term term;
     private List<Concern> problems = List.of();
 
@@ -81,12 +85,14 @@ final class SimulatedProblems {
         } catch (InterruptedException e) {
             throw new IllegalStateException("the simulation was interrupted", e);
         }
-        List<Concern> reported = term.flapping().find(cluster.view(), now).stream()
-                .map(problem -> ProblemMessages.of(problem).toBuilder().setSource("nodes").build()).toList();
-        List<Concern> ofDeployments = cluster.deployments().problems().stream()
-                .map(problem -> ProblemMessages.of(problem).toBuilder().setSource("deployments").build()).toList();
-        return term.overview().round(MEMBERS, false, Map.of("nodes", reported, "deployments", ofDeployments), now)
-                .problems();
+        report("nodes", term.flapping().find(cluster.view(), now));
+        report("deployments", cluster.deployments().problems());
+        return term.overview().round(MEMBERS, false, new TreeMap<>(reported), now).problems();
+    }
+
+    void report(String source, Collection<Problem> found) {
+        reported.put(source, found.stream()
+                .map(problem -> ProblemMessages.of(problem).toBuilder().setSource(source).build()).toList());
     }
 
     List<Concern> problems() {

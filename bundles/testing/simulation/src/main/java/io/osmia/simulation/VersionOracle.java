@@ -21,10 +21,12 @@ final class VersionOracle {
 
     /** By service, the newest version, if it and all versions of its commit are good. */
     private final SortedMap<String, Release> expected = new TreeMap<>();
+    private final SortedMap<String, Release> expectedImages = new TreeMap<>();
+    /** By "code name" of the alert that a bad version has to cause, when its deployment began. */
+    private final SortedMap<String, Instant> awaitedAlerts = new TreeMap<>();
     private Instant lastPublished = Instant.EPOCH;
     private Instant blindUntil = Instant.EPOCH;
-    private boolean awaitsAlert;
-    private int newestDatabase;
+    private List<ShopWorkloads.Workload> database = List.of();
 
     VersionOracle(SimulatedCluster cluster, ShopWorkloads workloads, OutageOracle outages) {
         this.cluster = cluster;
@@ -32,18 +34,27 @@ final class VersionOracle {
         this.outages = outages;
     }
 
-    /** @param versions of one commit or image, by service */
-    void published(Map<String, Release> versions) {
-        lastPublished = cluster.now();
+    /** @param problem the code of the alert if the commit fails */
+    void commitFetched(Map<String, Release> versions, String problem) {
         boolean isGood = versions.values().stream().allMatch(Release::isGood);
-        awaitsAlert = !isGood;
-        if (versions.get("db") instanceof Release database) {
-            newestDatabase = database.number();
-        }
-        expected.keySet().removeAll(versions.keySet());
+        deploymentBegins(isGood, problem + " " + Deployments.STACK);
+        expected.clear();
         if (isGood && cluster.now().isAfter(blindUntil)) {
             expected.putAll(versions);
         }
+    }
+
+    void imagePushed(String service, Release release) {
+        expectedImages.compute(service, (_, _) -> release.isGood() ? release : null);
+    }
+
+    void imagePulled(String service, Release release) {
+        deploymentBegins(release.isGood(), "image-update-failed " + ShopStack.service(service));
+    }
+
+    private void deploymentBegins(boolean isGood, String alert) {
+        lastPublished = cluster.now();
+        awaitedAlerts.compute(alert, (_, _) -> isGood ? null : lastPublished);
     }
 
     /** A fault that nobody can tell from a flaw may cost the versions of these minutes their deployment. */
@@ -53,19 +64,30 @@ final class VersionOracle {
     }
 
     void tick() {
-        awaitsAlert &= !outages.hasAlert("deployment-failed shop");
+        allowUpdateOfDatabase();
         boolean isOverdue = cluster.now().plus(ALERT_WAIT).isAfter(settledAt());
         for (ShopWorkloads.Workload workload : workloads.all()) {
             if (!workload.release().isGood()) {
                 Rules.require(!isOverdue, "a bad version is gone within 15 minutes",
                         workload.service() + " " + workload.release());
                 allowLateFlaw(workload);
-            } else if (workload.service().equals("db") && workload.release().number() < newestDatabase) {
-                outages.allow(OutageOracle.Cause.DATABASE_UPDATE, YearCalendar.FAILOVER);
             }
         }
-        Rules.require(!awaitsAlert || !cluster.now().isAfter(settledAt()),
-                "a bad version is reported within 15 minutes", lastPublished);
+        if (cluster.now().isAfter(settledAt())) {
+            awaitedAlerts.forEach((alert, since) -> Rules.require(outages.wasTold(alert, since),
+                    "a bad version is reported within 15 minutes", alert));
+            awaitedAlerts.clear();
+        }
+    }
+
+    /** A single database is stopped for its new image. */
+    private void allowUpdateOfDatabase() {
+        List<ShopWorkloads.Workload> before = database;
+        database = workloads.of("db");
+        if (before.stream().anyMatch(old -> !database.contains(old)
+                && !old.release().equals(expectedImages.getOrDefault("db", Release.FIRST)))) {
+            outages.allow(OutageOracle.Cause.DATABASE_UPDATE, YearCalendar.FAILOVER);
+        }
     }
 
     /** A flaw that shows at the start must cost no request. */
@@ -81,10 +103,20 @@ final class VersionOracle {
         return Collections.max(List.of(lastPublished, outages.calmSince())).plus(LONGEST_BAD).plus(ALERT_WAIT);
     }
 
+    boolean lacksImage() {
+        return !outdated(expectedImages).isEmpty();
+    }
+
     void requireGoodVersions() {
-        expected.forEach((service, release) -> workloads.of(service)
-                .forEach(workload -> Rules.require(workload.release().equals(release),
-                        "a good version gets deployed and stays",
-                        service + " runs " + workload.release() + ", not " + release)));
+        Rules.require(outdated(expected).isEmpty(), "a good commit gets deployed and stays", outdated(expected));
+        Rules.require(!lacksImage(), "a good image gets deployed and stays", outdated(expectedImages));
+        Rules.require(workloads.answering("pg").size() == 3, "all members of the database return",
+                workloads.answering("pg").size());
+    }
+
+    private List<String> outdated(Map<String, Release> wanted) {
+        return workloads.all().stream()
+                .filter(one -> !one.release().equals(wanted.getOrDefault(one.service(), one.release())))
+                .map(one -> one.service() + " runs " + one.release() + ", not " + wanted.get(one.service())).toList();
     }
 }

@@ -37,7 +37,8 @@ final class YearCalendar {
 
     void next() {
         switch (chance.below(24)) {
-            case 0, 1 -> releases.pushImage();
+            case 0 -> wedgeServers();
+            case 1 -> cluster.deployments().killLeaderAt(1 + chance.below(16));
             case 2, 3, 4 -> switchOff(chance.millis(10_000, 180_000));
             case 5 -> switchOff(Duration.ofMinutes(25));
             case 6, 7 -> cluster.leaderFails();
@@ -87,6 +88,19 @@ final class YearCalendar {
         workloads.loseCache(time);
     }
 
+    /** All web servers but one are stuck for some minutes. */
+    private void wedgeServers() {
+        List<ShopWorkloads.Workload> servers = workloads.answering("web");
+        if (servers.size() < workloads.of("web").size()) {
+            return;
+        }
+        Duration time = chance.millis(60_000, 480_000);
+        cluster.history().add("web servers are stuck for %s", time);
+        outages.allow(Cause.WEDGED_TASK, time.plus(PROBE));
+        versions.mimicsFlaw(time);
+        servers.stream().skip(1).forEach(server -> workloads.wedge(server, time));
+    }
+
     /** A person finds one of two workers stuck, and scales down for a minute. */
     private void scaleBesideWedgedWorker() {
         List<ShopWorkloads.Workload> workers = workloads.answering("worker");
@@ -96,8 +110,8 @@ final class YearCalendar {
         cluster.history().add("a worker is stuck");
         outages.allow(Cause.WEDGED_TASK, PROBE);
         workloads.wedge(chance.of(workers), Duration.ofMinutes(1));
-        cluster.after(PROBE, () -> users.set("worker", "replicas=1"));
-        cluster.after(Duration.ofMinutes(1), () -> users.set("worker", "replicas=2"));
+        cluster.after(PROBE, () -> users.set(ShopStack.service("worker"), "replicas=1"));
+        cluster.after(Duration.ofMinutes(1), () -> users.set(ShopStack.service("worker"), "replicas=2"));
     }
 
     private void restartSlot() {
@@ -105,6 +119,6 @@ final class YearCalendar {
         if (slot.equals("db.1")) {
             outages.allow(Cause.COMMAND, FAILOVER);
         }
-        users.attempt(() -> new DataCommands(cluster, users).run("restart " + slot));
+        users.attempt(() -> new DataCommands(cluster, users).run("restart " + ShopStack.service(slot)));
     }
 }

@@ -6,7 +6,6 @@ import io.osmia.settings.Setting;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RandomYearRunTest {
@@ -14,7 +13,7 @@ class RandomYearRunTest {
     private static final Map<String, List<String>> EXCUSED = Map.of(
             "the year has default times and the default strategy",
             List.of("update.deadline", "update.observe", "min-start-period", "schedule.", "strategy", "on-node-lost",
-                    "min-running", "depends-on.started"),
+                    "auto-update.", "min-running", "depends-on.started"),
             "it needs a person's command; other runs have it",
             List.of("update.canary", "update.order", "update.promote-after", "update.keep-old", "promote", "stack.",
                     "volumes."),
@@ -22,8 +21,8 @@ class RandomYearRunTest {
             List.of("devices", "privileged", "shm-size", "pid", "ipc", "selinux-relabel", "docker-", "port-",
                     "list-starting-tasks", "probe-period",
                     "stop-delay", "role.", "route"),
-            "it needs a registry, restic, Prometheus or a provider of secrets",
-            List.of("auto-update", "backup.", "autoscale.query", "on-secret-renewal"));
+            "it needs restic, Prometheus or a provider of secrets",
+            List.of("backup.", "autoscale.query", "on-secret-renewal"));
 
     @Test
     void clientsAreServedUnlessAFaultExplainsIt() {
@@ -32,10 +31,7 @@ class RandomYearRunTest {
 
     @Test
     void eachLabelOfServicesIsUsedOrExcused() {
-        List<ServiceSpec> specs = ShopStack.SERVICES.stream()
-                .map(line -> Settings.set(ServiceSpec.newBuilder(), Stream.of(line.split(" ")).skip(1).toList())
-                        .build())
-                .toList();
+        List<ServiceSpec> specs = ShopStack.specs();
         List<String> excused = EXCUSED.values().stream().flatMap(List::stream).map("osmia."::concat).toList();
 
         assertThat(ServiceSettings.TABLE.settings()).filteredOn(setting -> specs.stream().noneMatch(setting::isSet))

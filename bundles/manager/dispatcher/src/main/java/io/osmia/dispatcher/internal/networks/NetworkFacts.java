@@ -71,7 +71,7 @@ public final class NetworkFacts {
     /** Address of a machine by node id, where the node object does not have it. */
     private final UnaryOperator<String> machines;
 
-    NetworkFacts(UnaryOperator<String> machines) {
+    public NetworkFacts(UnaryOperator<String> machines) {
         this.machines = machines;
     }
 

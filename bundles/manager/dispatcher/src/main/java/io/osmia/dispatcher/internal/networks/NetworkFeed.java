@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Sends each node the changes of the networks in which it has an address, and of no others. All methods run on the
  * thread of its loop.
  */
-final class NetworkFeed implements Reactor {
+public final class NetworkFeed implements Reactor {
 
     static final Status STOPPED = Status.ABORTED.withDescription("this manager does not lead any more");
     private static final Status REPLACED = Status.ABORTED.withDescription("the node has called again");
@@ -45,7 +45,7 @@ final class NetworkFeed implements Reactor {
     private long reviewedVersion;
     private View view;
 
-    NetworkFeed(NetworkFacts facts, View view) {
+    public NetworkFeed(NetworkFacts facts, View view) {
         this.facts = facts;
         this.view = view;
     }
@@ -75,7 +75,7 @@ final class NetworkFeed implements Reactor {
         nodeFeeds.forEach((node, nodeFeed) -> nodeFeed.restart(view, networks(node)));
     }
 
-    void follow(String nodeId, Sink<NetworkNews> sink) {
+    public void follow(String nodeId, Sink<NetworkNews> sink) {
         NodeFeed nodeFeed = new NodeFeed(nodeId, sink, facts);
         nodeFeed.restart(view, networks(nodeId));
         NodeFeed former = nodeFeeds.put(nodeId, nodeFeed);

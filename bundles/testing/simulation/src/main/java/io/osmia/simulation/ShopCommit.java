@@ -1,0 +1,55 @@
+package io.osmia.simulation;
+
+import io.osmia.client.plugin.FileTree;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One version of the repository of the {@link ShopStack}.
+ *
+ * @param releases by the key of their service
+ */
+record ShopCommit(int number, SortedMap<String, Release> releases) implements FileTree {
+    static final String FILE = "stack.yml";
+
+    static ShopCommit first() {
+        return good(0);
+    }
+
+    private static ShopCommit good(int number) {
+        SortedMap<String, Release> releases = new TreeMap<>();
+        List.of("migrate", "web", "worker").forEach(key -> releases.put(key, new Release(Release.Flaw.GOOD, number)));
+        return new ShopCommit(number, releases);
+    }
+
+    /** About half of the commits have a flaw in one of their programs. */
+    ShopCommit next(Chance chance) {
+        ShopCommit next = good(number + 1);
+        if (chance.in(2)) {
+            String key = chance.of(List.of("migrate", "web", "web", "worker", "worker"));
+            Release.Flaw flaw =
+                    key.equals("migrate") ? Release.Flaw.FAILING : chance.of(List.of(Release.Flaw.values()));
+            next.releases.put(key, new Release(flaw, next.number));
+        }
+        return next;
+    }
+
+    @Override
+    public Map<String, FileTree.Kind> files() {
+        return Map.of(FILE, FileTree.Kind.FILE);
+    }
+
+    @Override
+    public byte[] read(String path) {
+        String text = ShopStack.FILE;
+        for (Map.Entry<String, Release> program : releases.entrySet()) {
+            String memory = program.getValue().flaw() == Release.Flaw.OVERSIZED ? "64g" : "1g";
+            text = text.replace("${" + program.getKey() + "}", program.getValue().toString())
+                    .replace("${" + program.getKey() + "_memory}", memory);
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,93 @@
+package io.osmia.simulation;
+
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.util.MutableHandlerRegistry;
+import io.osmia.client.OsmiaClient;
+import io.osmia.transport.Caller;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** The calls that the add-ons and the reader of stacks make. Each runs on its caller's thread, so a seed still has one history. */
+final class SimulatedApi implements AutoCloseable {
+    private final SimulatedCluster cluster;
+    private final SimulatedRegistry registry;
+    private final String name = InProcessServerBuilder.generateName();
+    private final MutableHandlerRegistry handlers = new MutableHandlerRegistry();
+    private final Server server;
+    private final OsmiaClient client;
+    private String caller = "";
+    private long term;
+
+    SimulatedApi(SimulatedCluster cluster, SimulatedRegistry registry) {
+        this.cluster = cluster;
+        this.registry = registry;
+        try {
+            server = InProcessServerBuilder.forName(name).directExecutor().fallbackHandlerRegistry(handlers)
+                    .intercept(new AsCaller()).build().start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        client = OsmiaClient.over(open());
+    }
+
+    OsmiaClient client() {
+        return client;
+    }
+
+    ManagedChannel open() {
+        return InProcessChannelBuilder.forName(name).directExecutor().build();
+    }
+
+    /** Does nothing without a leader. The calls end with the leader, as those of its controllers do. */
+    void callAs(String author, Runnable calls) {
+        if (cluster.leader() == null) {
+            return;
+        }
+        if (term != cluster.term()) {
+            term = cluster.term();
+            LeaderServices.of(cluster, registry).forEach(handlers::addService);
+        }
+        caller = author;
+        try {
+            calls.run();
+        } catch (StatusRuntimeException e) {
+            if (hasLeader()) {
+                throw e;
+            }
+        }
+    }
+
+    private boolean hasLeader() {
+        return cluster.leader() != null && cluster.term() == term;
+    }
+
+    private final class AsCaller implements ServerInterceptor {
+        @Override
+        public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
+                ServerCallHandler<Q, A> next) {
+            if (!hasLeader()) {
+                call.close(Status.CANCELLED, new Metadata());
+                return new ServerCall.Listener<>() {};
+            }
+            Caller operator = new Caller(caller, "osmia-operator", SimulatedCluster.ID, "", false);
+            return Contexts.interceptCall(Context.current().withValue(Caller.KEY, operator), call, headers, next);
+        }
+    }
+
+    @Override
+    public void close() {
+        ((ManagedChannel) client.channel()).shutdownNow();
+        server.shutdownNow();
+    }
+}
