@@ -246,6 +246,15 @@ enum Event {
         }
     },
 
+    ATOMIC_RELEASES(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            AtomicReleases releases = new AtomicReleases(cluster);
+            releases.failDuringMigration();
+            releases.rebootDuringObservation();
+        }
+    },
+
     FREEZE_DISK(Target.LEADER) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {

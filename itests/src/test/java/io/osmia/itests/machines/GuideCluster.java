@@ -29,9 +29,6 @@ final class GuideCluster {
             docker tag postgres docker.io/library/postgres:17
             """;
 
-    /** Prints the id of the database's container, on the machine that runs it. */
-    private static final String DATABASE = "docker ps -q -f name=data_db";
-
     final Site site;
     final List<Machine> machines;
     final Clients clients;
@@ -118,7 +115,11 @@ final class GuideCluster {
     }
 
     Machine withDatabase() throws IOException, InterruptedException {
-        return named(String.join(" ", onAll("[ -z \"$(" + DATABASE + ")\" ] || hostname")));
+        return withContainer("data_db");
+    }
+
+    Machine withContainer(String name) throws IOException, InterruptedException {
+        return named(String.join(" ", onAll("[ -z \"$(docker ps -q -f name=" + name + ")\" ] || hostname")));
     }
 
     private Machine named(String name) {
