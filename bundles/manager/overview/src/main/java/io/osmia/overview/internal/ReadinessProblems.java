@@ -28,7 +28,7 @@ import java.util.TreeSet;
 /** The problems of a service whose tasks fail their probes, or wait at the gate for planned stops (rule 3.19.6). */
 record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
 
-    /** Problem: running tasks have failed their readiness probe for too long. */
+    /** Problem: running tasks have failed their readiness probe for too long, or most of them for three minutes. */
     static final String TASKS_UNREADY = "tasks-unready";
     /** Problem: an update or a drain has waited too long for enough ready replicas. */
     static final String STOP_BLOCKED = "stop-blocked";
@@ -37,6 +37,9 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
     private static final String ROLE_VACANT = "role-vacant";
     /** A service without any ready task is down, so that is reported before the usual time. */
     private static final Duration OUTAGE = Duration.ofMinutes(1);
+
+    /** If most tasks are unready, the others may be overloaded, or lack their quorum. */
+    private static final Duration SHORTAGE = Duration.ofMinutes(3);
 
     Optional<Concern> unready() {
         TaskIndex.OfService tasks = facts.index().service(service.getId());
@@ -49,7 +52,8 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
                 - facts.index().lost(service).values().stream().mapToInt(Integer::intValue).sum();
         boolean down = unready.size() >= running;
         Task task = unready.getFirst();
-        if (!hasLasted(facts.patience(), task.getMeta()) && !(down && hasLasted(OUTAGE, task.getMeta()))) {
+        boolean isUrgent = 2 * unready.size() > running && hasLasted(down ? OUTAGE : SHORTAGE, task.getMeta());
+        if (!isUrgent && !hasLasted(facts.patience(), task.getMeta())) {
             return Optional.empty();
         }
         String cause = unready.size() + " of " + running + " running tasks get no traffic; "

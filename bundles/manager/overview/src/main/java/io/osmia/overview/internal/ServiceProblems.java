@@ -184,7 +184,7 @@ final class ServiceProblems {
                 .filter(task -> task.getSpec().equals(service.getSpec().getTask()) != code.equals(ROLLED_BACK))
                 .max(BY_END);
         String cause = what + ": " + failed.map(this::failure).orElse(service.getUpdateStatus().getMessage());
-        // A rollback stays on the list after any later outage, and receivers of alerts hear of no fall in severity.
+        // A rollback stays on the list during any later outage, which has a problem of its own.
         Problem problem =
                 problem(code, counts.getRunning() == 0 && !code.equals(ROLLED_BACK), cause).next(step, command(verb));
         // Tasks that fail after a rollback have another spec, and so another cause.
@@ -241,7 +241,7 @@ final class ServiceProblems {
                         .next("See its runs; --schedule-timeout ends those that hang.", command("runs")), null));
     }
 
-    /** An old migration may refuse the newer schema. The other code ends the critical alert of the new one. */
+    /** An old migration may refuse the newer schema. */
     private Problem notCompleted(Task failed) {
         return StackHistory.wasTakenBack(facts.view(), service)
                 ? problem(ROLLED_BACK, false, "The job was rolled back, and has not completed: " + failure(failed))

@@ -8,6 +8,7 @@ import io.osmia.wire.osmia.Concern;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,11 +56,12 @@ public final class Outbox {
     /** A problem that has become due stays in the news until they are {@link #delivered}, even if it ends meanwhile. */
     public News news(List<Concern> present, Instant now) {
         Map<String, Concern> current = present.stream().collect(Collectors.toMap(Concern::getKey, problem -> problem));
-        Set<String> keys = current.keySet();
+        Set<String> keys = new HashSet<>(current.keySet());
         lastWarning.keySet().retainAll(keys);
         easedSince.keySet().retainAll(keys);
         present.forEach(problem -> followSeverity(problem, now));
         admit(present, now);
+        keys.removeIf(key -> known.get(key) instanceof AlertedProblem told && told.getEased());
         absentSince.keySet().removeIf(keys::contains);
         known.keySet().stream().filter(key -> !keys.contains(key)).forEach(key -> absentSince.putIfAbsent(key, now));
         boolean calm = absentSince.values().stream().allMatch(since -> Ticker.hasPassed(CALM, since, now))
@@ -75,7 +77,7 @@ public final class Outbox {
                         .toList());
     }
 
-    /** A fall is not sent, but after a lasting one the next rise is. */
+    /** After a lasting fall, the critical problem ends for the receiver, and the warning then begins as a new one. */
     private void followSeverity(Concern problem, Instant now) {
         String key = problem.getKey();
         if (isCritical(problem)) {

@@ -141,7 +141,7 @@ class CourierTest {
     }
 
     @Test
-    void eachLastingRiseIsSentOnce() {
+    void eachLastingRiseAndFallIsSentOnce() {
         begin("web");
         pass(70);
         passAs(Concern.Severity.CRITICAL, 20);
@@ -154,11 +154,12 @@ class CourierTest {
         passAs(Concern.Severity.WARNING, 20);
         passAs(Concern.Severity.CRITICAL, 70);
         assertThat(messages).containsExactly("+1 -0", "+1 -0 risen");
-        passAs(Concern.Severity.WARNING, 80);
+        passAs(Concern.Severity.WARNING, 100);
+        assertThat(messages).endsWith("+1 -0 risen", "+0 -1", "+1 -0");
         passAs(Concern.Severity.CRITICAL, 70);
         problems.clear();
         pass(20);
-        assertThat(messages).containsExactly("+1 -0", "+1 -0 risen", "+1 -0", "+0 -1");
+        assertThat(messages).containsExactly("+1 -0", "+1 -0 risen", "+0 -1", "+1 -0", "+1 -0 risen", "+0 -1");
     }
 
     private void passAs(Concern.Severity severity, int seconds) {
