@@ -88,7 +88,8 @@ final class Deployments {
 
     /**
      * Submits a line such as {@code deploy atomic unattended; migrate; web image=steady-2; old remove}. Each part after the first
-     * writes one service, with the words of {@link Settings}, or only watches it, as {@code db watch} does.
+     * writes one service, with the words of {@link Settings}, or only watches it, as {@code db watch} does. The first part may also have
+     * {@code back-up} and {@code by-plugin}.
      */
     void submit(String line) {
         cluster.history().add("%s", line);
@@ -106,7 +107,8 @@ final class Deployments {
                 request.addWrites(write(words));
             }
         }
-        call(driver -> driver.submit(request.build()));
+        String author = parts.getFirst().contains("by-plugin") ? "plugin" : "user";
+        call(author, driver -> driver.submit(request.build()));
     }
 
     /** Submits as the current caller, who gets no answer if the leader dies. */
@@ -143,14 +145,14 @@ final class Deployments {
 
     void cancel() {
         cluster.history().add("the last deployment is cancelled");
-        call(driver -> driver.cancel(all().getLast(), "it was cancelled"));
+        call("user", driver -> driver.cancel(all().getLast(), "it was cancelled"));
     }
 
-    private void call(Function<DeploymentDriver, Deployment> call) {
+    private void call(String author, Function<DeploymentDriver, Deployment> call) {
         List<Deployment> answer = new ArrayList<>();
         while (true) {
             if (cluster.leader() instanceof Leader leader) {
-                leader.call(driver -> Users.asUser(() -> answer.add(call.apply(driver))));
+                leader.call(driver -> Users.as(author).run(() -> answer.add(call.apply(driver))));
             }
             if (!answer.isEmpty()) {
                 return;

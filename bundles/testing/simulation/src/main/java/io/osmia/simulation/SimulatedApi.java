@@ -1,6 +1,5 @@
 package io.osmia.simulation;
 
-import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -14,7 +13,6 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.util.MutableHandlerRegistry;
 import io.osmia.client.OsmiaClient;
-import io.osmia.transport.Caller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -80,8 +78,7 @@ final class SimulatedApi implements AutoCloseable {
                 call.close(Status.CANCELLED, new Metadata());
                 return new ServerCall.Listener<>() {};
             }
-            Caller operator = new Caller(caller, "osmia-operator", SimulatedCluster.ID, "", false);
-            return Contexts.interceptCall(Context.current().withValue(Caller.KEY, operator), call, headers, next);
+            return Contexts.interceptCall(Users.as(caller), call, headers, next);
         }
     }
 

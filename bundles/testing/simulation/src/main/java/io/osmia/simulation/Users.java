@@ -62,9 +62,6 @@ import org.jspecify.annotations.Nullable;
 /** The changes that users make, through the calls of the control API. An object's name is also its id. */
 final class Users {
 
-    private static final Caller USER =
-            new Caller("user", "osmia-operator", SimulatedCluster.ID, "192.0.2.9:5000", false);
-
     private final SimulatedCluster cluster;
 
     Users(SimulatedCluster cluster) {
@@ -89,7 +86,12 @@ final class Users {
 
     /** The history of a service names its callers. */
     static void asUser(Runnable call) {
-        Context.current().withValue(Caller.KEY, USER).run(call);
+        as("user").run(call);
+    }
+
+    static Context as(String operator) {
+        return Context.current().withValue(Caller.KEY,
+                new Caller(operator, "osmia-operator", SimulatedCluster.ID, "192.0.2.9:5000", false));
     }
 
     /** Makes calls that the API may refuse, and returns its reason. Elsewhere a refusal breaks the run. */

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class DeploymentDriver implements Reactor {
 
     private static final Duration INTERVAL = Duration.ofMillis(250);
-    /** The interval when no service, task or node has changed for {@link #QUIET}. */
+    /** The interval while the verdict rests, or when no service, task or node has changed for {@link #QUIET}. */
     private static final Duration QUIET_INTERVAL = Duration.ofSeconds(2);
     private static final Duration QUIET = Duration.ofSeconds(6);
     /** A step reads all specs and tasks of the deployment, so the interval grows by these times for each. */
@@ -157,8 +157,9 @@ public final class DeploymentDriver implements Reactor {
     private void wake(String key, Instant now) {
         if (runs.get(key) instanceof DeploymentRun run && lastStep.putIfAbsent(key, now) == null) {
             List<ServiceProgress> services = run.present().getServicesList();
+            boolean rests = !run.present().getRest().getReason().isEmpty();
             due.set(key,
-                    now.plus(now.isAfter(quietFrom) ? QUIET_INTERVAL : INTERVAL)
+                    now.plus(rests || now.isAfter(quietFrom) ? QUIET_INTERVAL : INTERVAL)
                             .plus(PER_SERVICE.multipliedBy(services.size()))
                             .plus(PER_TASK.multipliedBy(services.stream().mapToLong(ServiceProgress::getDone).sum())));
         }

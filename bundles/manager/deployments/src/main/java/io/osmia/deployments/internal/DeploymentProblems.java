@@ -63,7 +63,12 @@ final class DeploymentProblems {
                     .isPresent();
         }
         return DeploymentRecords.ofStack(view, deployment.getStack()).stream()
-                .noneMatch(other -> Times.of(other.getDeployment().getSubmitted())
-                        .isAfter(Times.of(deployment.getEnded())));
+                .noneMatch(other -> follows(other.getDeployment(), deployment));
+    }
+
+    /** An automatic update of another service may have waited for the rollback, and would end the problem before its alert. */
+    private static boolean follows(Deployment other, Deployment failed) {
+        return Times.of(other.getSubmitted()).isAfter(Times.of(failed.getEnded()))
+                && (!other.getUnattended() || other.getAuthor().equals(failed.getAuthor()));
     }
 }

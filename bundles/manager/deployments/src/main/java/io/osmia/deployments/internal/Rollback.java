@@ -100,12 +100,13 @@ final class Rollback {
     }
 
     /**
-     * Scaling or a second deployment may have replaced the service's previous spec. This puts the wanted one there, so that the write
-     * is a rollback, which waits neither for a promotion nor for a job. The previous spec of a staged update belongs to its old tasks.
+     * Scaling or a second deployment may have replaced the service's previous spec, and its own rollback drops it. This puts the wanted one
+     * there, so that the write is a rollback, which waits neither for a promotion nor for a job. The previous spec of a staged update
+     * belongs to its old tasks.
      */
     static void restorePreviousSpec(Tx tx, ServiceWrite write) {
         if (write.hasAfter() && Specs.service(tx, ServiceWrites.name(write)).orElse(null) instanceof Service service
-                && Specs.same(service.getSpec(), write.getBefore()) && service.hasPreviousSpec()
+                && Specs.same(service.getSpec(), write.getBefore())
                 && !Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(tx, service.getId()))) {
             ServiceSpec wanted = Specs.target(write, service.getSpec());
             if (!wanted.equals(service.getPreviousSpec())) {
