@@ -115,11 +115,17 @@ public final class NamedVolumes {
             }
         }
         for (Mount mount : named) {
-            if (Template.is(mount.getSource()) || mount.hasVolumeOptions()) {
+            if (Template.is(mount.getSource()) || hasTemplate(mount.getVolumeOptions())
+                    || (mount.hasVolumeOptions() && Template.is(mount.getTarget()))) {
                 return expanded(named, task);
             }
         }
         return named;
+    }
+
+    private static boolean hasTemplate(Mount.VolumeOptions options) {
+        return options.getLabelsMap().values().stream().anyMatch(Template::is)
+                || options.getDriverConfig().getOptionsMap().values().stream().anyMatch(Template::is);
     }
 
     /** The usual template needs no parser, which would run for each question about a task. */
