@@ -46,6 +46,7 @@ final class RandomYearRun extends SeededRun {
         tick();
         cluster.run(Duration.ofMinutes(3));
         isOpen = true;
+        outages.succeeded();
         try (releases) {
             for (int episode = 0; episode < EPISODES; episode++) {
                 step();

@@ -25,15 +25,22 @@ record ShopCommit(int number, SortedMap<String, Release> releases) implements Fi
         return new ShopCommit(number, releases);
     }
 
-    /** About half of the commits have a flaw in one of their programs. */
+    /** About half of the commits have a flaw in one of their programs, and a correction often misses it. */
     ShopCommit next(Chance chance) {
         ShopCommit next = good(number + 1);
-        if (chance.in(2)) {
+        if (chance.in(3)) {
+            next.releases
+                    .replaceAll((key, _) -> new Release(releases.getOrDefault(key, Release.FIRST).flaw(), next.number));
+        } else if (chance.in(2)) {
             String key = chance.of(List.of("migrate", "web", "web", "worker", "worker"));
-            Release.Flaw flaw =
-                    key.equals("migrate") ? Release.Flaw.FAILING : chance.of(List.of(Release.Flaw.values()));
-            next.releases.put(key, new Release(flaw, next.number));
+            return next(key, key.equals("migrate") ? Release.Flaw.FAILING : chance.of(List.of(Release.Flaw.values())));
         }
+        return next;
+    }
+
+    ShopCommit next(String key, Release.Flaw flaw) {
+        ShopCommit next = good(number + 1);
+        next.releases.put(key, new Release(flaw, next.number));
         return next;
     }
 

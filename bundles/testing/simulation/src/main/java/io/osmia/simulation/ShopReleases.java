@@ -39,7 +39,15 @@ final class ShopReleases implements AutoCloseable {
     }
 
     void pushCommit() {
-        head = head.next(cluster.chance());
+        push(head.next(cluster.chance()));
+    }
+
+    void pushCommit(String key, Release.Flaw flaw) {
+        push(head.next(key, flaw));
+    }
+
+    private void push(ShopCommit commit) {
+        head = commit;
         isHeadFetched = false;
         cluster.history().add("push of %s", head.releases());
     }

@@ -25,6 +25,8 @@ final class VersionOracle {
     /** By "code name" of the alert that a bad version has to cause, when its deployment began. */
     private final SortedMap<String, Instant> awaitedAlerts = new TreeMap<>();
     private Instant lastPublished = Instant.EPOCH;
+    /** The last version that all workers have run. */
+    private Release reached = Release.FIRST;
     private Instant blindUntil = Instant.EPOCH;
     private List<ShopWorkloads.Workload> database = List.of();
 
@@ -65,6 +67,7 @@ final class VersionOracle {
 
     void tick() {
         allowUpdateOfDatabase();
+        requireNoStepBack();
         boolean isOverdue = cluster.now().plus(ALERT_WAIT).isAfter(settledAt());
         for (ShopWorkloads.Workload workload : workloads.all()) {
             if (!workload.release().isGood()) {
@@ -77,6 +80,17 @@ final class VersionOracle {
             awaitedAlerts.forEach((alert, since) -> Rules.require(outages.wasTold(alert, since),
                     "a bad version is reported within 15 minutes", alert));
             awaitedAlerts.clear();
+        }
+    }
+
+    /** The next commit would hide an undeserved rollback from {@link #requireGoodVersions}. */
+    private void requireNoStepBack() {
+        List<Release> versions =
+                workloads.of("worker").stream().map(ShopWorkloads.Workload::release).distinct().toList();
+        if (reached.equals(expected.get("worker"))) {
+            Rules.require(versions.stream().allMatch(reached::equals), "a good version stays", versions);
+        } else if (versions.size() == 1 && workloads.answering("worker").size() > 1) {
+            reached = versions.getFirst();
         }
     }
 

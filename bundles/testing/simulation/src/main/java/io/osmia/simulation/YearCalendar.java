@@ -40,7 +40,7 @@ final class YearCalendar {
             case 0 -> wedgeServers();
             case 1 -> cluster.deployments().killLeaderAt(1 + chance.below(16));
             case 2, 3, 4 -> switchOff(chance.millis(10_000, 180_000));
-            case 5 -> switchOff(Duration.ofMinutes(25));
+            case 5 -> loseMachine();
             case 6, 7 -> cluster.leaderFails();
             case 8 -> workloads.of("mail").forEach(mail -> workloads.exit(mail, 1));
             case 9 -> changeLoad();
@@ -53,6 +53,14 @@ final class YearCalendar {
 
     boolean allMachinesRun() {
         return cluster.machines().stream().allMatch(Machine::running);
+    }
+
+    /** A person may then give the remaining web servers more memory, and mistype the number. */
+    private void loseMachine() {
+        switchOff(Duration.ofMinutes(25));
+        if (chance.in(3)) {
+            releases.pushCommit("web", Release.Flaw.OVERSIZED);
+        }
     }
 
     /** The guide promises to survive the loss of any one machine. */
