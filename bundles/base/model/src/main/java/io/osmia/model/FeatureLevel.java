@@ -13,7 +13,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The level of this build. */
-    public static final int CURRENT = 7;
+    public static final int CURRENT = 8;
 
     /** The engine label with the level of a node. */
     public static final String LABEL = "osmia.feature-level";

@@ -169,4 +169,9 @@ public final class NamedVolumes {
     public static boolean isPerSlot(Mount mount, boolean folders) {
         return !mount.getReadonly() && holdsTask(mount, folders) && dependsOn(mount.getSource(), ".Task.Slot");
     }
+
+    /** Whether each slot writes some volume or folder of its own, under any policy. */
+    public static boolean anyPerSlot(TaskSpec spec) {
+        return anyMounted(spec) && spec.getContainer().getMountsList().stream().anyMatch(mount -> isPerSlot(mount, true));
+    }
 }

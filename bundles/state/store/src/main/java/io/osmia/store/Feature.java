@@ -1,5 +1,6 @@
 package io.osmia.store;
 
+import io.osmia.model.AddressWait;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.model.PrivateResources;
@@ -46,6 +47,7 @@ import java.util.TreeSet;
 public record Feature(int level, String text) {
 
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
+    public static final Feature SLOT_ADDRESS = new Feature(8, "waiting for the address of a slot");
     public static final Feature DEPLOYMENTS = new Feature(7, "a deployment by the leader");
     public static final Feature STOPPED_SLOT = new Feature(7, "stopping or restarting one slot");
     public static final Feature PRIORITY = of(ServiceSettings.PRIORITY.gate());
@@ -154,6 +156,9 @@ public record Feature(int level, String text) {
         }
         if (!ProbeLabels.roles(task.getSpec()).isEmpty()) {
             used.add(of(ServiceSettings.ROLE.gate()));
+        }
+        if (AddressWait.is(task)) {
+            used.add(SLOT_ADDRESS);
         }
         if (OneOffJobs.is(task.getSpec())) {
             used.add(of(ServiceSettings.ONE_OFF.gate()));

@@ -1,5 +1,6 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.model.AddressWait;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.settings.PortAddresses;
 import io.osmia.store.NetworkUse;
@@ -14,10 +15,13 @@ import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Allocates the addresses of tasks and nodes in their networks (rules 5.2.1, 5.2.2 and 5.5). */
 final class AddressAllocation {
@@ -26,6 +30,9 @@ final class AddressAllocation {
 
     /** The task with its addresses and the endpoint of its service. */
     static Allocation<Task> give(View view, Task task, AllocationIndex index) {
+        if (AddressWait.is(task)) {
+            return AddressHandover.complete(task, index);
+        }
         Service service = task.getServiceId().isEmpty() ? null : view.get(Table.SERVICES, task.getServiceId());
         List<NetworkAttachmentConfig> wanted = new ArrayList<>(task.getSpec().getNetworksList());
         Task.Builder given = task.toBuilder().clearNetworks();
@@ -45,8 +52,10 @@ final class AddressAllocation {
                         PortAddresses.copied(service.getSpec().getAnnotations(), task.getServiceAnnotations()));
             }
         }
+        Map<String, String> awaited = awaited(view, task, wanted, index);
+        AddressWait.set(given, List.copyOf(awaited.keySet()));
         for (NetworkAttachmentConfig config : wanted) {
-            Allocation<NetworkAttachment> attachment = attach(view, AllocationIndex.task(task.getId()), config, index);
+            Allocation<NetworkAttachment> attachment = attach(view, task, config, awaited.get(config.getTarget()), index);
             switch (attachment) {
                 case Allocation.Given<NetworkAttachment>(var object) -> given.addNetworks(object);
                 case Allocation.Waits<NetworkAttachment>(String why) -> {
@@ -58,8 +67,20 @@ final class AddressAllocation {
         return new Allocation.Given<>(given.build());
     }
 
+    /** By network id, the addresses that the task will take over from its predecessor. */
+    private static Map<String, String> awaited(View view, Task task, List<NetworkAttachmentConfig> wanted, AllocationIndex index) {
+        Map<String, String> awaited = new TreeMap<>();
+        for (NetworkAttachmentConfig config : wanted) {
+            String kept = index.slots().of(task).get(config.getTarget());
+            if (kept != null && config.getAddressesCount() == 0 && AddressHandover.shouldWait(view, task, kept)) {
+                awaited.put(config.getTarget(), kept);
+            }
+        }
+        return awaited;
+    }
+
     private static Allocation<NetworkAttachment> attach(
-            View view, String owner, NetworkAttachmentConfig config, AllocationIndex index) {
+            View view, Task task, NetworkAttachmentConfig config, @Nullable String awaited, AllocationIndex index) {
         String id = config.getTarget();
         Optional<Network> predefined = PredefinedNetworks.get(id);
         if (predefined.isPresent()) {
@@ -70,7 +91,9 @@ final class AddressAllocation {
             return new Allocation.Waits<>("network " + id + " is missing or has no subnet yet");
         }
         String requested = config.getAddressesCount() == 0 ? "" : config.getAddresses(0);
-        Optional<String> address = index.address(owner, id, requested);
+        Optional<String> address = requested.isEmpty()
+                ? Optional.ofNullable(awaited).or(() -> AddressHandover.take(task, id, index))
+                : index.address(AllocationIndex.task(task.getId()), id, requested);
         return address.<Allocation<NetworkAttachment>>map(given -> new Allocation.Given<>(NetworkAttachment.newBuilder()
                 .setNetwork(network)
                 .addAddresses(given)

@@ -5,6 +5,7 @@ import io.osmia.roles.PoolUsage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * The addresses of one network and their owners; each owner has at most one. Addresses are assigned round-robin, so
@@ -37,8 +38,12 @@ final class AddressPool {
         return subnet;
     }
 
-    /** Returns the owner's address, and assigns a free one if it has none; empty when the range is full. */
-    OptionalLong give(String owner) {
+    /**
+     * Returns the owner's address, and assigns a free one if it has none; empty when the range is full.
+     *
+     * @param isReserved whether an address, with its prefix length, is only assigned if no other is free
+     */
+    OptionalLong giveAny(String owner, Predicate<String> isReserved) {
         Long own = addresses.get(owner);
         if (own != null) {
             return OptionalLong.of(own);
@@ -46,11 +51,18 @@ final class AddressPool {
         if (used > last - first) {
             return OptionalLong.empty();
         }
+        advance();
+        for (long others = last - first - used; others > 0 && isReserved.test(subnet.with(latest)); others--) {
+            advance();
+        }
+        put(owner, latest);
+        return OptionalLong.of(latest);
+    }
+
+    private void advance() {
         do {
             latest = latest >= last ? first : latest + 1;
         } while (owners.containsKey(latest));
-        put(owner, latest);
-        return OptionalLong.of(latest);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.model.AddressWait;
 import io.osmia.model.ContainerTasks;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
@@ -74,6 +75,7 @@ final class AllocationEdits {
             Task stored = tx.get(Table.TASKS, given.getId());
             if (stored != null && stored.getStatus().getState() == TaskState.NEW) {
                 Task.Builder pending = stored.toBuilder().clearNetworks().addAllNetworks(given.getNetworksList());
+                AddressWait.set(pending, AddressWait.networks(given));
                 if (given.hasEndpoint()) {
                     pending.setEndpoint(given.getEndpoint()).setServiceAnnotations(given.getServiceAnnotations());
                 }
@@ -83,6 +85,9 @@ final class AllocationEdits {
                         .clearErr()
                         .setTimestamp(tx.now());
                 tx.update(Table.TASKS, pending.build());
+            } else if (stored != null && AddressWait.is(stored)) {
+                tx.update(Table.TASKS, AddressWait.set(stored.toBuilder(), AddressWait.networks(given)).clearNetworks()
+                        .addAllNetworks(given.getNetworksList()).build());
             } else if (stored != null && ContainerTasks.lacksAddress(stored)
                     && stored.getSpec().getNetworksList().equals(given.getSpec().getNetworksList())) {
                 tx.update(Table.TASKS,
@@ -122,7 +127,7 @@ final class AllocationEdits {
         public void apply(Tx tx) {
             Task stored = tx.get(Table.TASKS, taskId);
             if (stored != null
-                    && awaitsAddresses(stored)
+                    && (awaitsAddresses(stored) || AddressWait.is(stored))
                     && !stored.getStatus().getErr().equals(why)) {
                 Task.Builder explained = stored.toBuilder();
                 explained.getStatusBuilder().setErr(why);

@@ -1,5 +1,6 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.model.AddressWait;
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
 import io.osmia.roles.PoolUsage;
@@ -60,6 +61,7 @@ final class AllocationIndex {
     private final Map<String, Set<Port>> published = new HashMap<>();
     private final Predicate<String> isMember;
     private final NodeUse nodes = new NodeUse();
+    private final KeptAddresses slots = new KeptAddresses();
     private @Nullable String ingress;
     private boolean released;
 
@@ -111,6 +113,10 @@ final class AllocationIndex {
         pools.forEach((network, pool) -> usage.subnets().put(network, pool.use()));
         ports.forEach((protocol, pool) -> usage.ports().put(protocol.name(), pool.use()));
         return usage;
+    }
+
+    KeptAddresses slots() {
+        return slots;
     }
 
     NodeUse nodes() {
@@ -171,7 +177,7 @@ final class AllocationIndex {
     }
 
     void learn(String taskId, @Nullable Task task) {
-        List<NetworkAttachment> attachments = task == null || isOver(task) ? List.of() : task.getNetworksList();
+        List<NetworkAttachment> attachments = task == null || isOver(task) || AddressHandover.isCancelled(task) ? List.of() : AddressWait.owned(task);
         hold(task(taskId), addresses(attachments));
         nodes.learn(taskId, task);
     }
@@ -252,7 +258,7 @@ final class AllocationIndex {
     Optional<String> address(String owner, String networkId, String wanted) {
         AddressPool pool = Objects.requireNonNull(pools.get(networkId), networkId);
         long address = wanted.isEmpty()
-                ? pool.give(owner).orElse(-1)
+                ? pool.giveAny(owner, slots::isReserved).orElse(-1)
                 : Subnet.address(wanted).stream().filter(asked -> pool.give(owner, asked)).findFirst().orElse(-1);
         if (address < 0) {
             return Optional.empty();

@@ -5,6 +5,7 @@ import io.osmia.allocator.internal.AllocationEdits.GiveNetwork;
 import io.osmia.allocator.internal.AllocationEdits.GiveNode;
 import io.osmia.allocator.internal.AllocationEdits.GiveService;
 import io.osmia.allocator.internal.AllocationEdits.GiveTask;
+import io.osmia.model.AddressWait;
 import io.osmia.roles.PoolUsage;
 import io.osmia.settings.Dependencies;
 import io.osmia.store.By;
@@ -42,8 +43,7 @@ public final class Allocator implements Reconciler {
     private final AllocationQueue<Service> services =
             new AllocationQueue<>(Table.SERVICES, index::learn, service -> !ServiceEndpoints.allocated(service, index));
     private final AllocationQueue<Task> tasks =
-            new AllocationQueue<>(Table.TASKS, index::learn,
-                    task -> AllocationEdits.awaitsAddresses(task) && !Dependencies.isHeld(task));
+            new AllocationQueue<>(Table.TASKS, index::learn, this::needsAddresses);
     private final AllocationQueue<Node> nodes =
             new AllocationQueue<>(Table.NODES, index::learn, node -> !AddressAllocation.complete(node, index));
     private final List<AllocationQueue<?>> all = List.of(networks, services, tasks, nodes);
@@ -60,6 +60,13 @@ public final class Allocator implements Reconciler {
         return index.usage();
     }
 
+    private boolean needsAddresses(Task task) {
+        if (AddressWait.is(task)) {
+            return current != null && AddressHandover.isDue(current, task);
+        }
+        return AllocationEdits.awaitsAddresses(task) && !Dependencies.isHeld(task);
+    }
+
     private boolean isMember(String nodeId) {
         return current == null || current.get(Table.NODES, nodeId) != null;
     }
@@ -72,6 +79,7 @@ public final class Allocator implements Reconciler {
     @Override
     public void start(View view, Instant now) {
         index.clear();
+        index.slots().start(view);
         ingress = Optional.empty();
         all.forEach(pending -> pending.start(view));
         retryAt = null;
@@ -81,6 +89,7 @@ public final class Allocator implements Reconciler {
     public void commit(Commit commit, Instant now) {
         for (Change<?> change : commit.changes()) {
             all.forEach(pending -> pending.touched(change));
+            index.slots().touched(change);
             if (change.table() == Table.CLUSTERS) {
                 networks.retry(); // the address pools may have changed
             } else if (change.table() == Table.NODES && commit.after().get(Table.NODES, change.id()) == null) {
@@ -107,6 +116,7 @@ public final class Allocator implements Reconciler {
             edits.addAll(tasks.give(view, task -> AddressAllocation.give(view, task, index), GiveTask::new));
             edits.addAll(nodes.give(view, node -> AddressAllocation.give(view, node, index), GiveNode::new));
             explain(view, edits);
+            edits.addAll(index.slots().takeEdits());
         }
         if (retryAt == null && all.stream().anyMatch(AllocationQueue::waits)) {
             retryAt = now.plus(RETRY);
@@ -123,6 +133,7 @@ public final class Allocator implements Reconciler {
             nodes.touchAll(view);
         }
         services.learn(view);
+        index.slots().review(view).forEach(task -> tasks.touched(task.getId()));
         tasks.learn(view);
         index.nodes().takeChanged().forEach(nodes::touched);
         nodes.learn(view);

@@ -3,6 +3,7 @@ package io.osmia.network.internal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
 import io.osmia.loops.RunningTime;
+import io.osmia.model.AddressWait;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.model.Subnet;
 import io.osmia.model.TaskNetworking;
@@ -96,6 +97,10 @@ final class TaskConnector implements AutoCloseable {
             }
         }
         await(task, () -> {
+            if (AddressWait.is(task)) {
+                writeResolvConf(task, dns); // the leader sends no facts of such a task
+                return true;
+            }
             if (links(task).isEmpty()) {
                 return false;
             }
@@ -104,15 +109,22 @@ final class TaskConnector implements AutoCloseable {
                 throw new IOException(
                         "the leader's version does not pass on dns_config.nameservers; upgrade the managers");
             }
-            Files.write(resolvConf(task.getId()), ResolvConf.read(ResolvConf.MACHINE).forTask(dns),
-                    StandardCharsets.ISO_8859_1);
+            writeResolvConf(task, dns);
             return true;
         });
+    }
+
+    private void writeResolvConf(Task task, DNSConfig dns) throws IOException {
+        Files.write(resolvConf(task.getId()), ResolvConf.read(ResolvConf.MACHINE).forTask(dns), StandardCharsets.ISO_8859_1);
     }
 
     void connect(Task task, OptionalLong holder, List<PortConfig> ports)
             throws ExecutorException, InterruptedException {
         await(task, () -> {
+            if (AddressWait.is(task)) {
+                kernel.namespace(task.getId()).enter(holder); // its start adds the interfaces
+                return true;
+            }
             List<Link> links = links(task);
             if (links.size() < PredefinedNetworks.overlays(task).size()) {
                 return false;

@@ -1,7 +1,9 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+
 import io.osmia.data.TaskConditions;
+import io.osmia.model.AddressWait;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
@@ -227,10 +229,10 @@ public final class NetworkFacts {
 
     /**
      * The endpoint of a task. It exists from the task's assignment until its end, since other nodes need the route
-     * before its first packet.
+     * before its first packet. A task that waits for its addresses has none, so an address leads to one node.
      */
     private static Optional<NetworkEndpoint> endpoint(View view, String network, Task task) {
-        if (task.getNodeId().isEmpty() || Rejections.isOver(task)) {
+        if (task.getNodeId().isEmpty() || Rejections.isOver(task) || AddressWait.is(task)) {
             return Optional.empty();
         }
         Node node = view.get(Table.NODES, task.getNodeId());

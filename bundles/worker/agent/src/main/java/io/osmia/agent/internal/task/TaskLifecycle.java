@@ -13,6 +13,7 @@ import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.model.AddressWait;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.OneOffJobs;
 import io.osmia.wire.swarmkit.Task;
@@ -150,6 +151,9 @@ final class TaskLifecycle {
             removal.remove(request);
             return;
         }
+        if (hasOtherAddresses(request.task()) && !removal.discardPrepared(request)) {
+            return;
+        }
         if (known.adopt(request.task())) {
             update();
         }
@@ -178,6 +182,12 @@ final class TaskLifecycle {
             }
             binder.attach(request, desired);
         }
+    }
+
+    /** Whether the task did not get the addresses that it has waited for. Its prepared workload has them in its hosts file. */
+    private boolean hasOtherAddresses(Task next) {
+        return AddressWait.is(known.task()) && known.status().getStateValue() < TaskState.STARTING_VALUE
+                && !next.getNetworksList().equals(known.task().getNetworksList());
     }
 
     /**

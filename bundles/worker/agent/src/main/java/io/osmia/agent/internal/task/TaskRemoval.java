@@ -48,6 +48,12 @@ final class TaskRemoval {
         }
     }
 
+    /** Removes a workload that has not started, so that it is prepared again. Returns false if that needs another attempt. */
+    boolean discardPrepared(Request request) throws CancelledException, InterruptedException {
+        Optional<TaskHandle> handle = known.handle();
+        return handle.isEmpty() || removeWorkload(request, handle.get());
+    }
+
     private boolean removeWorkload(Request request, TaskHandle handle) throws CancelledException, InterruptedException {
         Optional<ExecutorRegistry.Offer> offer =
                 context.executors().forHandle(handle).or(() -> context.executors().ofKind(handle.executorKind()));
