@@ -6,6 +6,7 @@ import static io.osmia.settings.ValueType.TIME;
 import static io.osmia.settings.ValueType.matching;
 import static io.osmia.settings.ValueType.oneOf;
 import static io.osmia.settings.ValueType.text;
+
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.HostPorts;
 import io.osmia.settings.Setting.Flag.Kind;
@@ -344,6 +345,11 @@ public final class ServiceSettings {
                     .flag("--list-starting-tasks").byDefault("false")
                     .level(2, "the label osmia.list-starting-tasks", spec -> ServiceSettings.LIST_STARTING.of(spec))
                     .describe("Whether the name tasks.NAME includes tasks that are not healthy yet.", "true"));
+
+    /** Rule 5.16.4. */
+    public static final Setting<String> REVERSE_NAME = add(label(NAMES, "osmia.reverse-name", oneOf("task", "hostname"))
+            .flag("--reverse-name").byDefault("task").level(8, "a choice of reverse names")
+            .describe("What a reverse look-up of a task's address gives: the task's name, or its host name if it has one.", "hostname"));
 
     public static final Setting<RenewalAction> ON_SECRET_RENEWAL = add(label(FILES, "osmia.on-secret-renewal",
             ValueType.of("ACTION", RenewalAction::parse, "nothing", "restart", "SIGHUP"))

@@ -157,6 +157,9 @@ public record Feature(int level, String text) {
         if (!ProbeLabels.roles(task.getSpec()).isEmpty()) {
             used.add(of(ServiceSettings.ROLE.gate()));
         }
+        if (task.getServiceAnnotations().containsLabels(ServiceSettings.REVERSE_NAME.key())) {
+            used.add(of(ServiceSettings.REVERSE_NAME.gate()));
+        }
         if (AddressWait.is(task)) {
             used.add(SLOT_ADDRESS);
         }

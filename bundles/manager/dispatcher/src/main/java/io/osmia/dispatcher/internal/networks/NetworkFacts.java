@@ -160,7 +160,7 @@ public final class NetworkFacts {
                             NetworkUse.allEncrypted(view)))
                     .map(it -> fact.setPeer(it).build());
             case Task task -> endpoint(view, key.network(), task).map(it -> fact.setEndpoint(it).build());
-            case Service service -> service(key.network(), service).map(it -> fact.setService(it).build());
+            case Service service -> service(view, key.network(), service).map(it -> fact.setService(it).build());
             case null, default -> Optional.empty();
         };
     }
@@ -280,12 +280,13 @@ public final class NetworkFacts {
     private static Optional<NetworkService> preview(View view, Key key) {
         return Optional.ofNullable(view.get(Table.SERVICES, key.id()))
                 .filter(_ -> STAGED_UPDATE.get(view, key.id()).getPhase() == Phase.PREVIEW)
-                .flatMap(service -> service(key.network(), service))
+                .flatMap(service -> service(view, key.network(), service))
                 .filter(service -> service.getNamesCount() > 0)
                 .map(service -> service.toBuilder()
                         .setServiceId(PREVIEW + key.id())
                         .clearVirtualAddress()
                         .clearRoles()
+.clearSlots()
                         .clearNames()
                         .addAllNames(service.getNamesList().stream().map(PREVIEW::concat).toList())
                         .build());
@@ -303,7 +304,7 @@ public final class NetworkFacts {
                 && task.getServiceAnnotations().containsLabels(ServiceSettings.COMPOSE.key());
     }
 
-    private static String hostname(Task task, Node node) {
+    static String hostname(Task task, Node node) {
         String hostname = task.getSpec().getContainer().getHostname();
         try {
             return Template.is(hostname) ? Template.parse(hostname).expand(data(task, node).fields(), Map.of())
@@ -331,7 +332,7 @@ public final class NetworkFacts {
                 .map(attachment -> Subnet.withoutBits(attachment.getAddresses(0)));
     }
 
-    private static Optional<NetworkService> service(String network, Service service) {
+    private static Optional<NetworkService> service(View view, String network, Service service) {
         if (!networks(service).contains(network)) {
             return Optional.empty();
         }
@@ -355,7 +356,9 @@ public final class NetworkFacts {
         if (named) {
             told.addAllNames(names).setListStarting(ServiceSettings.LIST_STARTING.of(service.getSpec()))
                     .setStack(Ownership.stack(service.getSpec().getAnnotations()))
-                    .setStartingFindsItself(ServiceSettings.COMPOSE.isSet(service.getSpec()));
+                    .addAllSlots(SlotNames.of(view, service, network))
+.setReverseHostnames(ServiceSettings.REVERSE_NAME.of(service.getSpec()).equals("hostname"))
+.setStartingFindsItself(ServiceSettings.COMPOSE.isSet(service.getSpec()));
         } else {
             addPorts(service, told); // only the ingress network is one that the spec does not name
         }

@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+
 import io.grpc.Status;
 import io.osmia.data.PinnedTasks;
 import io.osmia.data.TaskConditions;
@@ -127,7 +128,10 @@ public final class NetworkFeed implements Reactor {
                 case Cluster cluster when change.former() instanceof Cluster former
                         && !former.getSpec().getAnnotations().equals(cluster.getSpec().getAnnotations()) ->
                     start(view, now);
-                case Resource resource -> STAGED_UPDATE.key(resource).ifPresent(this::rolesChanged);
+                case Resource resource -> {
+                    STAGED_UPDATE.key(resource).ifPresent(this::rolesChanged);
+                    SlotNames.serviceOf(view, resource).ifPresent(this::slotsChanged);
+                }
                 case Node node -> node(node, change.former() instanceof Node former ? former : null, change);
                 default -> {
                 }
@@ -138,6 +142,10 @@ public final class NetworkFeed implements Reactor {
     /** Queues all tasks of the service at once, so that each node moves the traffic in one step. */
     private void rolesChanged(String serviceId) {
         view.find(Table.TASKS, By.service(serviceId)).forEach(this::changed);
+    }
+
+    private void slotsChanged(Service service) {
+        NetworkFacts.networks(service).forEach(network -> changed(new Key(network, Table.SERVICES, service.getId())));
     }
 
     private void reviewDownNodes() {

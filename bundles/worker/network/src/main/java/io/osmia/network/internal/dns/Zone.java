@@ -5,6 +5,7 @@ import io.osmia.network.internal.facts.KnownNetwork;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkRole;
 import io.osmia.wire.osmia.NetworkService;
+import io.osmia.wire.osmia.NetworkSlot;
 import io.osmia.wire.osmia.OverlayNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
     /** Builds the zone of a network. The name of a service hides an equal host name. */
     static Zone of(KnownNetwork network) {
         OverlayNetwork info = network.info().orElseThrow();
+        String suffix = "." + lower(info.getName());
         Map<String, List<String>> addresses = hostnames(network);
         Map<String, String> names = new HashMap<>();
         Map<String, List<String>> starting = new HashMap<>();
@@ -37,7 +39,8 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
             String name = task.getName().isEmpty() ? task.getTaskId() : lower(task.getName());
             addresses.put(task.getTaskId(), List.of(task.getAddress()));
             addresses.putIfAbsent(name, List.of(task.getAddress()));
-            names.put(task.getAddress(), name);
+            boolean byHostname = network.serviceOf(task.getTaskId()).getReverseHostnames() && !task.getHostname().isEmpty();
+            names.put(task.getAddress(), byHostname ? task.getHostname() : name + suffix);
             if (!task.getLeaving()) {
                 add(starting, task.getServiceId(), List.of(task.getAddress()));
             }
@@ -53,13 +56,25 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
             for (String name : service.getNamesList()) {
                 add(services, name, virtual.isEmpty() ? serving : List.of(virtual));
                 add(services, TASKS + name, listed);
-                names.putIfAbsent(virtual, lower(name));
+                names.putIfAbsent(virtual, lower(name) + suffix);
             }
         }
         roleNames(network).forEach(addresses::putIfAbsent);
+        slotNames(network).forEach(addresses::putIfAbsent);
         addresses.putAll(services);
-        return new Zone("." + lower(info.getName()), Subnet.parse(info.getSubnet()).orElseThrow(), addresses, names,
+        return new Zone(suffix, Subnet.parse(info.getSubnet()).orElseThrow(), addresses, names,
                 ownNames(network));
+    }
+
+    /** The name of a slot without a task must not be asked outside, where a silent server would block the slot's peers. */
+    private static Map<String, List<String>> slotNames(KnownNetwork network) {
+        Map<String, List<String>> addresses = new HashMap<>();
+        for (NetworkService service : network.services()) {
+            for (NetworkSlot slot : service.getSlotsList()) {
+                add(addresses, slot.getHostname(), slot.getAddress().isEmpty() ? List.of() : List.of(slot.getAddress()));
+            }
+        }
+        return addresses;
     }
 
     /** Other stacks find a role only by the service's full name. A role and an alias together could hide any public name from them. */
@@ -131,8 +146,8 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
         return Subnet.address(address).stream().anyMatch(subnet::contains);
     }
 
-    /** The name of an address, followed by the name of the network. */
+    /** The answer to a reverse look-up. */
     Optional<String> name(String address) {
-        return Optional.ofNullable(names.get(address)).map(name -> name + suffix);
+        return Optional.ofNullable(names.get(address));
     }
 }
