@@ -1,6 +1,7 @@
 package io.osmia.itests.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.osmia.wire.TaskCondition;
 import java.io.IOException;
@@ -35,6 +36,8 @@ class TaskRulesTest {
                 "StopCause",
                 // It writes the mark of an unconfirmed task, once.
                 "NodeWrite",
+                // A promotion in the first report of a session may be old, whether the task is ready or not.
+                "RoleHolders",
                 // The released counts of running tasks, and the problem tasks-unobserved, single out one mark.
                 "RunningTasks", "TaskIndex",
                 // They decide whether a slot waits for a lost node, whatever the condition of its task.

@@ -4,6 +4,7 @@ import io.osmia.model.Displacement;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.TaskCondition;
 import io.osmia.wire.Unconfirmed;
@@ -65,6 +66,11 @@ public final class ConditionRules {
             return state == TaskState.STARTING_VALUE ? TaskCondition.STARTING : TaskCondition.WAITING;
         }
         return running(task, around, node);
+    }
+
+    /** Whether the task is unready only because its probe answers late. It then gets the traffic that no ready task can take. */
+    public static boolean isBusy(Task task, TaskCondition condition) {
+        return condition == TaskCondition.UNREADY && ProbeDetails.of(task.getStatus()).readyLate();
     }
 
     private static TaskCondition onDownNode(Task task, Surroundings around) {

@@ -188,6 +188,12 @@ public final class ServiceSettings {
                             "a role needs a virtual address; use the endpoint mode vip")
                     .describe("The name NAME.SERVICE leads to the tasks that pass this probe.",
                             "http://:8008/primary"));
+    /** Rule 5.17. It is a label of the service, so adding it restarts no member. */
+    public static final Setting<List<String>> EXCLUSIVE_ROLES =
+            add(label(PROBES, "osmia.exclusive-roles", ValueType.of("ROLE", HostAccessLabels::entries))
+                    .flag("--exclusive-role", Kind.REPEATED).byDefault("").modes(Modes.NO_JOBS).level(8, "an exclusive role")
+                    .rule(ExclusiveRoles::problem)
+                    .describe("Only one task gets the connections of this role, even if several pass its probe.", "primary"));
     public static final Setting<Duration> PROBE_PERIOD =
             add(label(PROBES, "osmia.probe-period", TIME.map(ProbeLabels::checkedPeriod))
                     .ofContainer().flag("--probe-period").byDefault("2s").modes(Modes.NO_JOBS).level(7)

@@ -26,6 +26,12 @@ public enum UndeclaredField {
     TASK_READY(TaskStatus.class, 1011),
     /** Repeated text; see {@link ProbeResults}. */
     TASK_ROLES(TaskStatus.class, 1012),
+    /** A varint; see {@link ProbeDetails}. */
+    TASK_READY_LATE(TaskStatus.class, 1013),
+    /** Repeated text; see {@link ProbeDetails}. */
+    TASK_LATE_ROLES(TaskStatus.class, 1014),
+    /** Repeated text; see {@link ProbeDetails}. */
+    TASK_PROMOTIONS(TaskStatus.class, 1015),
     /** A mark of the message; see {@link Unconfirmed}. */
     TASK_UNCONFIRMED(TaskStatus.class, 1020),
     /** Repeated text; see {@link RoleAddresses}. */

@@ -160,6 +160,9 @@ public record Feature(int level, String text) {
         if (task.getServiceAnnotations().containsLabels(ServiceSettings.REVERSE_NAME.key())) {
             used.add(of(ServiceSettings.REVERSE_NAME.gate()));
         }
+        if (task.getServiceAnnotations().containsLabels(ServiceSettings.EXCLUSIVE_ROLES.key())) {
+            used.add(of(ServiceSettings.EXCLUSIVE_ROLES.gate()));
+        }
         if (AddressWait.is(task)) {
             used.add(SLOT_ADDRESS);
         }

@@ -20,7 +20,7 @@ class RandomYearRunTest {
                     "volumes."),
             "it acts on a node, in an engine or in the network, which are not simulated",
             List.of("devices", "privileged", "shm-size", "pid", "ipc", "selinux-relabel", "docker-", "port-",
-                    "list-starting-tasks", "probe-period", "reverse-name",
+                    "list-starting-tasks", "probe-period", "reverse-name", "exclusive-roles",
                     "stop-delay", "role.", "route"),
             "it needs restic, Prometheus or a provider of secrets",
             List.of("backup.", "autoscale.query", "on-secret-renewal"));

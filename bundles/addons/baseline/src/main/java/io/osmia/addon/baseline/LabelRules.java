@@ -19,7 +19,7 @@ final class LabelRules {
                     "osmia\\.(update\\..*|promote|depends-on|min-running|max-unavailable|ready|on-node-lost|volumes|schedule.*"
                             + "|volumes\\.(first-node|former-writers|writers)|stack\\.compose"
                             + "|stack\\.(run|stopped)"
-                            + "|role\\..*|probe-period|port-roles|reverse-name"
+                            + "|role\\..*|probe-period|port-roles|reverse-name|exclusive-roles"
                             + "|priority|auto-update(\\.(schedule|zone|min-age|tags|patched))?"
                             + "|depends-on\\.started|min-start-period|volumes\\.adopted|selinux-relabel"
                             + "|route\\.scheme|autoscale|devices|privileged|shm-size|pid|ipc|strategy|strategy\\.shadow|list-starting-tasks|port-addresses"

@@ -2,6 +2,7 @@ package io.osmia.control.calls;
 
 import static io.osmia.settings.ServiceSettings.PROMOTE;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+
 import io.osmia.control.ConstraintRules;
 import io.osmia.control.Refusal;
 import io.osmia.control.admission.ReviewedObjects;
@@ -23,6 +24,7 @@ import io.osmia.orchestrator.StackHistory;
 import io.osmia.orchestrator.Staging;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.Autoscale;
+import io.osmia.settings.ExclusiveRoles;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
@@ -172,12 +174,13 @@ public final class ServiceCalls {
         return UpdateServiceResponse.newBuilder().setService(updated).build();
     }
 
-    /** Warns of writers of local data (rule 4.9.6), too few ready replicas (rule 3.19.3) and missing strategies. */
+    /** Warns of writers of local data (rule 4.9.6), too few ready replicas (rule 3.19.3), shared roles and missing strategies. */
     private void warn(ServiceSpec before, ServiceSpec after, List<String> ofReplicas) {
         VolumeWriters writers = DataScheduling.writers(store.store().view(), after);
         writers.secondWriter(before).ifPresent(text -> admission.note(after, "local-volumes", "second-writer", text));
         writers.orderNote().filter(_ -> !Admission.addsNothing(before, after))
                 .ifPresent(text -> admission.note(after, "local-volumes", "one-writer", text));
+        ExclusiveRoles.advice(before, after).ifPresent(text -> admission.note(after, "probes", "exclusive-role", text));
         ofReplicas.forEach(text -> admission.note(after, "availability", "ready-replicas", text));
         StrategyRules.missing(after.getAnnotations(), before.getAnnotations(), placement)
                 .forEach(text -> admission.note(after, "placement", "unknown-strategy", text));

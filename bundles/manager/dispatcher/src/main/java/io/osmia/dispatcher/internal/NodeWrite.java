@@ -1,11 +1,13 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.data.RoleHolders;
 import io.osmia.data.StopGate;
 import io.osmia.model.MassSilence;
 import io.osmia.model.NodeCondition;
 import io.osmia.model.NodeMachine;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -71,6 +73,9 @@ record NodeWrite(
         if (description != null) {
             next.setDescription(description);
         }
+        if (node.getStatus().getState() == NodeStatus.State.DOWN) {
+            tx.find(Table.TASKS, By.node(nodeId)).forEach(task -> RoleHolders.remember(tx, task));
+        }
         if (newSession) {
             markTasksUnconfirmed(tx);
         }
@@ -81,12 +86,12 @@ record NodeWrite(
         }
     }
 
-    /** The node's repeated reports remove the mark. Only the gate for planned stops needs it. */
+    /** The node's repeated reports remove the mark. Only the gate for planned stops and exclusive roles need it. */
     private void markTasksUnconfirmed(Tx tx) {
         for (Task task : tx.find(Table.TASKS, By.node(nodeId))) {
             if (TaskFacts.isRunning(task) && !Unconfirmed.is(task.getStatus())
                     && tx.get(Table.SERVICES, task.getServiceId()) instanceof Service service
-                    && StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)) {
+                    && (StopGate.limits(service.getSpec(), StopCause.Limit.BOTH) || ServiceSettings.EXCLUSIVE_ROLES.isSet(service.getSpec()))) {
                 tx.update(Table.TASKS, task.toBuilder().setStatus(Unconfirmed.set(task.getStatus(), true)).build());
             }
         }

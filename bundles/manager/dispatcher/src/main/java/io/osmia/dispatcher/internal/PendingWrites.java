@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal;
 
 import io.osmia.data.PinnedTasks;
+import io.osmia.data.RoleHolders;
 import io.osmia.model.NodeMachine;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -139,7 +141,10 @@ final class PendingWrites {
         }
         TaskStatus applied =
                 status.toBuilder().setAppliedBy(appliedBy).setAppliedAt(tx.now()).build();
-        tx.update(Table.TASKS, task.toBuilder().setStatus(applied).build());
+        RoleHolders.remember(tx, task);
+        Task changed = Objects.requireNonNull(tx.get(Table.TASKS, taskId)).toBuilder().setStatus(applied).build();
+        tx.update(Table.TASKS, changed);
+        RoleHolders.promote(tx, task, changed);
     }
 
     /** Records that the node has stopped a task that a manager rejected; the manager's reason stays. */

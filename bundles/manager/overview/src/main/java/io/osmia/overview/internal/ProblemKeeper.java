@@ -72,6 +72,7 @@ public final class ProblemKeeper {
     private final FlappingNodes flapping;
     private final UnjoinedManagers unjoined;
     private final CapacityProblems capacity;
+    private final ContestedRoles roles = new ContestedRoles();
     private final SlowCatchUps catchUps = new SlowCatchUps();
     private final ProblemLog log = new ProblemLog();
     private final CertificateProblems certificates = new CertificateProblems();
@@ -104,6 +105,7 @@ public final class ProblemKeeper {
             reported.report("certificates", certificates.find(store.view(), clock.now()));
             reported.report("flapping", flapping.find(store.view(), clock.now()));
             reported.report("addresses", AddressProblems.find(store.view(), membership.members()));
+            reported.report("roles", roles.find(store.view(), clock.now()));
             reported.report("bundles", BundleProblems.find(store.view()));
             reported.report("rehearsal",
                     BackupOrigin.isRehearsal(store.view()) ? List.of(ProblemRules.IN_REHEARSAL) : List.of());

@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 
+import io.osmia.data.RoleHolders;
 import io.osmia.data.TaskConditions;
 import io.osmia.model.AddressWait;
 import io.osmia.model.Ownership;
@@ -9,6 +10,7 @@ import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
 import io.osmia.model.TaskNetworking;
 import io.osmia.model.TaskRole;
+import io.osmia.settings.ConditionRules;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.settings.PortRoles;
@@ -27,7 +29,6 @@ import io.osmia.wire.HttpRoute;
 import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
-import io.osmia.wire.ProbeResults;
 import io.osmia.wire.RoleAddresses;
 import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.NetworkEndpoint;
@@ -236,7 +237,7 @@ public final class NetworkFacts {
             return Optional.empty();
         }
         Node node = view.get(Table.NODES, task.getNodeId());
-        boolean leaves = TaskConditions.of(view, task).yieldsName();
+        TaskCondition condition = TaskConditions.of(view, task);
         DNSConfig dns = TaskNetworking.dns(task);
         return address(network, task.getNetworksList())
                 .map(address -> NetworkEndpoint.newBuilder()
@@ -246,10 +247,9 @@ public final class NetworkFacts {
                         .setNodeId(task.getNodeId())
                         .setAddress(address)
                         .setServing(serves(view, task))
-                        .setFallback(isFallback(task))
-                        .addAllRoles(isDown(node) && leaves ? List.of()
-                                : ProbeResults.of(task.getStatus()).roles())
-                        .setLeaving(leaves)
+                        .setFallback(isFallback(task) || ConditionRules.isBusy(task, condition))
+.addAllRoles(RoleHolders.rolesOf(view, task))
+                        .setLeaving(condition.yieldsName())
                         .setName(task.getServiceId().isEmpty() ? task.getAnnotations().getName()
                                 : data(task, Node.getDefaultInstance()).task().name())
                         .setHostname(node == null ? "" : hostname(task, node))

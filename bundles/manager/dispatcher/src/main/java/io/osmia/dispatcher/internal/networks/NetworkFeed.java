@@ -1,12 +1,15 @@
 package io.osmia.dispatcher.internal.networks;
 
+import static io.osmia.settings.ServiceSettings.EXCLUSIVE_ROLES;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 
 import io.grpc.Status;
 import io.osmia.data.PinnedTasks;
+import io.osmia.data.RoleHolders;
 import io.osmia.data.TaskConditions;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.dispatcher.internal.networks.NetworkFacts.Key;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -43,6 +46,8 @@ public final class NetworkFeed implements Reactor {
     private final Withdrawals withdrawals = new Withdrawals(nodeFeeds);
     /** By the id of a task with local data on a DOWN node, whether it leaves. Other objects decide that too (rule 3.13.6). */
     private final Map<String, Boolean> onDownNodes = new LinkedHashMap<>();
+    /** Ids of the services with roles whose tasks have changed since the last tick. */
+    private final Set<String> withChangedClaims = new TreeSet<>();
     private long reviewedVersion;
     private View view;
 
@@ -118,6 +123,9 @@ public final class NetworkFeed implements Reactor {
                     Set<String> networks = new TreeSet<>(NetworkFacts.networks(service));
                     if (change.former() instanceof Service former) {
                         networks.addAll(NetworkFacts.networks(former));
+                        if (!EXCLUSIVE_ROLES.find(former.getSpec()).equals(EXCLUSIVE_ROLES.find(service.getSpec()))) {
+                            rolesChanged(service.getId());
+                        }
                     }
                     changed(networks, change);
                     if (StagingLabels.isBlueGreen(service.getSpec()) || (change.former() instanceof Service former
@@ -163,7 +171,23 @@ public final class NetworkFeed implements Reactor {
         if (PinnedTasks.isCandidate(view, task)) {
             onDownNodes.put(task.getId(), TaskConditions.of(view, task).yieldsName());
         }
+        if (task.getNetworksCount() > 0 && !ProbeLabels.roles(task.getSpec()).isEmpty()) {
+            withChangedClaims.add(task.getServiceId());
+        }
+        queue(task);
+    }
+
+    private void queue(Task task) {
         NetworkFacts.networks(task).forEach(network -> changed(new Key(network, Table.TASKS, task.getId())));
+    }
+
+    /** A role leaves one task in the message in which it reaches another. */
+    private void reviewClaims() {
+        for (String serviceId : withChangedClaims) {
+            view.find(Table.TASKS, By.service(serviceId)).stream().filter(task -> RoleHolders.dependsOnOthers(view, task))
+                    .forEach(this::queue);
+        }
+        withChangedClaims.clear();
     }
 
     private void node(Node node, @Nullable Node former, Change<?> change) {
@@ -195,6 +219,7 @@ public final class NetworkFeed implements Reactor {
         if (view.version() != reviewedVersion) {
             reviewDownNodes();
         }
+        reviewClaims();
         withdrawals.answer(view);
         nodeFeeds.values().forEach(nodeFeed -> nodeFeed.flush(view));
     }

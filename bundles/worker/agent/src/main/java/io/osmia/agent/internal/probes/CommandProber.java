@@ -77,7 +77,7 @@ public final class CommandProber implements AutoCloseable {
         threads.execute(exit);
         if (!exit.await(timeout.toNanos())) {
             exit.cancel();
-            return ProbeOutcome.timedOut(timeout);
+            return new ProbeOutcome.Late(timeout);
         }
         int code = Objects.requireNonNull(exit.outcome());
         return code == 0 ? new ProbeOutcome.Passed() : new ProbeOutcome.Failed("exit code " + code);

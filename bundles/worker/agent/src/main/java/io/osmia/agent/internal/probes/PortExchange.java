@@ -111,7 +111,7 @@ final class PortExchange {
     /** Ends the exchange if its time is up, and returns whether it has ended. */
     boolean expire(long now) {
         if (now - deadline >= 0) {
-            end(ProbeOutcome.timedOut(timeout));
+            end(new ProbeOutcome.Late(timeout));
         }
         return socket == null || !socket.isOpen();
     }

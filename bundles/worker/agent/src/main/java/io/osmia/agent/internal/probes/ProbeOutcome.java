@@ -13,7 +13,6 @@ public sealed interface ProbeOutcome {
     /** The executor, its engine or the node's networks are away. The last result stands. */
     record Unknown() implements ProbeOutcome {}
 
-    static ProbeOutcome timedOut(Duration timeout) {
-        return new Failed("no answer within " + timeout.toSeconds() + " s");
-    }
+    /** The task has not answered in time. It may only be busy. */
+    record Late(Duration timeout) implements ProbeOutcome {}
 }

@@ -2,9 +2,11 @@ package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.probes.ProbeOutcome;
+import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +31,12 @@ final class ProbeRecord {
     // guarded by file
     private boolean deleted;
     // guarded by this
-    private ProbeResults results = ProbeResults.NONE;
+    private boolean ready;
+    private boolean readyLate;
+    private final Set<String> roles = new HashSet<>();
+    private final Set<String> lateRoles = new HashSet<>();
+    /** The roles that the task has ever denied while it was ready. A later claim is a promotion. */
+    private final Set<String> denied = new HashSet<>();
     /** Why the readiness probe has failed since it last passed. The last reason is reported. */
     private final List<String> reasons = new ArrayList<>();
 
@@ -47,7 +54,12 @@ final class ProbeRecord {
     /** Takes over the results of the node's former process. */
     synchronized void load() {
         journal.probes(id).ifPresent(stored -> {
-            results = ProbeResults.of(stored);
+            ProbeDetails details = ProbeDetails.of(stored);
+            ready = ProbeResults.isReady(stored);
+            readyLate = details.readyLate();
+            roles.addAll(ProbeResults.of(stored).roles());
+            lateRoles.addAll(details.lateRoles());
+            denied.addAll(details.promotions());
             if (!stored.getErr().isEmpty()) {
                 reasons.add(stored.getErr());
             }
@@ -56,35 +68,72 @@ final class ProbeRecord {
     }
 
     synchronized void readiness(ProbeOutcome outcome) {
-        if (outcome instanceof ProbeOutcome.Passed && !results.ready()) {
-            reasons.clear();
-            change(new ProbeResults(true, results.roles()));
-        } else if (outcome instanceof ProbeOutcome.Failed(String why) && reasons.size() < MOST_REASONS) {
-            String reason = "readiness probe failed: " + why;
-            if (!reasons.contains(reason)) {
-                reasons.add(reason);
-                change(new ProbeResults(false, results.roles()));
+        switch (outcome) {
+            case ProbeOutcome.Passed() when !ready -> {
+                ready = true;
+                readyLate = false;
+                reasons.clear();
+                changed();
+            }
+            case ProbeOutcome.Failed(String why) -> unready(why, false);
+            case ProbeOutcome.Late(Duration timeout) -> unready("no answer within " + timeout.toSeconds() + " s", ready || readyLate);
+            default -> {
+                // The last result stands.
             }
         }
     }
 
-    synchronized void role(String name, ProbeOutcome outcome) {
-        Set<String> roles = new HashSet<>(results.roles());
-        if ((outcome instanceof ProbeOutcome.Passed && roles.add(name))
-                || (outcome instanceof ProbeOutcome.Failed && roles.remove(name))) {
-            change(new ProbeResults(results.ready(), List.copyOf(roles)));
+    private void unready(String why, boolean late) {
+        String reason = "readiness probe failed: " + why;
+        boolean isNewReason = reasons.size() < MOST_REASONS && !reasons.contains(reason);
+        if (isNewReason) {
+            reasons.add(reason);
+        }
+        if (isNewReason || late != readyLate) {
+            ready = false;
+            readyLate = late;
+            changed();
         }
     }
 
-    private void change(ProbeResults next) {
-        results = next;
+    /** Takes the outcome of a run that begins now. A program that is starting fails every probe, which says nothing about its role. */
+    synchronized Consumer<ProbeOutcome> role(String name) {
+        boolean wasReady = ready;
+        return outcome -> role(name, outcome, wasReady);
+    }
+
+    private synchronized void role(String name, ProbeOutcome outcome, boolean wasReady) {
+        if (outcome instanceof ProbeOutcome.Failed && wasReady) {
+            denied.add(name);
+        }
+        if (outcome instanceof ProbeOutcome.Passed && !roles.contains(name)) {
+            roles.add(name);
+            lateRoles.remove(name);
+            changed();
+        } else if (outcome instanceof ProbeOutcome.Late && roles.contains(name)) {
+            roles.remove(name);
+            lateRoles.add(name);
+            changed();
+        } else if (outcome instanceof ProbeOutcome.Failed && claims(name)) {
+            roles.remove(name);
+            lateRoles.remove(name);
+            changed();
+        }
+    }
+
+    private boolean claims(String role) {
+        return roles.contains(role) || lateRoles.contains(role);
+    }
+
+    private void changed() {
         listener.accept(asStatus());
         Thread.ofVirtual().name("task-probes-" + id).start(this::save);
     }
 
     private synchronized TaskStatus asStatus() {
-        return results
-                .in(TaskStatus.newBuilder().setErr(reasons.isEmpty() ? "" : mask.apply(reasons.getLast())).build());
+        TaskStatus status = TaskStatus.newBuilder().setErr(reasons.isEmpty() ? "" : mask.apply(reasons.getLast())).build();
+        ProbeDetails details = new ProbeDetails(readyLate, List.copyOf(lateRoles), denied.stream().filter(this::claims).toList());
+        return details.in(new ProbeResults(ready, List.copyOf(roles)).in(status));
     }
 
     private void save() {

@@ -41,13 +41,13 @@ public final class ProbeWatch implements AutoCloseable {
     private static final class Repetition {
 
         private final Supplier<CompletableFuture<ProbeOutcome>> probe;
-        private final Consumer<ProbeOutcome> receiver;
+        private final Supplier<Consumer<ProbeOutcome>> receiver;
         private final Duration period;
         private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
         private long roundsLeft;
         private boolean logged;
 
-        Repetition(Supplier<CompletableFuture<ProbeOutcome>> probe, Consumer<ProbeOutcome> receiver, Duration period) {
+        Repetition(Supplier<CompletableFuture<ProbeOutcome>> probe, Supplier<Consumer<ProbeOutcome>> receiver, Duration period) {
             this.probe = probe;
             this.receiver = receiver;
             this.period = period;
@@ -63,7 +63,8 @@ public final class ProbeWatch implements AutoCloseable {
                     }
                 }
                 roundsLeft = period.toSeconds() / ROUND.toSeconds();
-                last = probe.get().thenAccept(receiver);
+                Consumer<ProbeOutcome> ofThisRun = receiver.get();
+                last = probe.get().thenAccept(ofThisRun);
             }
         }
     }
@@ -87,13 +88,13 @@ public final class ProbeWatch implements AutoCloseable {
     private List<Repetition> repetitions(TaskRunner runner) {
         TaskSpec spec = runner.task().getSpec();
         List<Repetition> all = new ArrayList<>();
-        ProbeLabels.readiness(spec).ifPresent(probe -> all.add(repetition(runner, probe, runner.probes()::readiness)));
+        ProbeLabels.readiness(spec).ifPresent(probe -> all.add(repetition(runner, probe, () -> runner.probes()::readiness)));
         ProbeLabels.roles(spec).forEach(
-                (role, probe) -> all.add(repetition(runner, probe, outcome -> runner.probes().role(role, outcome))));
+                (role, probe) -> all.add(repetition(runner, probe, () -> runner.probes().role(role))));
         return List.copyOf(all);
     }
 
-    private Repetition repetition(TaskRunner runner, Probe probe, Consumer<ProbeOutcome> receiver) {
+    private Repetition repetition(TaskRunner runner, Probe probe, Supplier<Consumer<ProbeOutcome>> receiver) {
         Duration period = ProbeLabels.period(runner.task().getSpec());
         Duration timeout = Collections.max(List.of(period, LEAST_TIMEOUT));
         Supplier<CompletableFuture<ProbeOutcome>> run = switch (probe) {

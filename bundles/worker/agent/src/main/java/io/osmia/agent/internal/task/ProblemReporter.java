@@ -2,6 +2,7 @@ package io.osmia.agent.internal.task;
 
 import io.osmia.model.VolumeWait;
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Unobserved;
 import io.osmia.wire.swarmkit.TaskState;
@@ -69,8 +70,8 @@ final class ProblemReporter {
         if (probed == null || status.getState() != TaskState.RUNNING) {
             return shown;
         }
-        return ProbeResults.of(probed)
-                .in(shown.getErr().isEmpty() ? shown.toBuilder().setErr(probed.getErr()).build() : shown);
+        TaskStatus explained = shown.getErr().isEmpty() ? shown.toBuilder().setErr(probed.getErr()).build() : shown;
+        return ProbeDetails.of(probed).in(ProbeResults.of(probed).in(explained));
     }
 
     /** Reports with this error get the mark {@link VolumeWait}, so that the leader need not read their text. */

@@ -6,6 +6,7 @@ import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.Times;
 import io.osmia.wire.Unobserved;
@@ -77,7 +78,7 @@ final class TaskRecord {
 
     /** The status that the manager has, without what {@link ProblemReporter} had added to it. */
     private static TaskStatus withoutMarks(Task task) {
-        TaskStatus status = ProbeResults.NONE.in(Unobserved.unmarked(Interruptions.notWithdrawn(task.getStatus())));
+        TaskStatus status = ProbeDetails.NONE.in(ProbeResults.NONE.in(Unobserved.unmarked(Interruptions.notWithdrawn(task.getStatus()))));
         return ProbeLabels.readiness(task.getSpec()).isPresent() && status.getState() == TaskState.RUNNING
                 ? status.toBuilder().clearErr().build()
                 : status;

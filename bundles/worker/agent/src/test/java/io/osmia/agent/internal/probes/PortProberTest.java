@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.agent.internal.hosting.NodeNetworks;
 import io.osmia.settings.Probe;
 import io.osmia.wire.swarmkit.ContainerStatus;
@@ -66,7 +67,7 @@ class PortProberTest {
     void aSilentServerTimesOutAndDelaysNoOtherProbe() throws Exception {
         CompletableFuture<ProbeOutcome> hanging = start(http, LONG);
 
-        assertThat(start(http, Duration.ofSeconds(1)).get()).isEqualTo(new ProbeOutcome.Failed("no answer within 1 s"));
+        assertThat(start(http, Duration.ofSeconds(1)).get()).isEqualTo(new ProbeOutcome.Late(Duration.ofSeconds(1)));
         assertThat(start(tcp, LONG).get()).isEqualTo(new ProbeOutcome.Passed());
         assertThat(hanging).isNotDone();
 

@@ -265,19 +265,21 @@ public final class KnownNetwork {
         Map<String, List<String>> fallbacks = new TreeMap<>();
         for (NetworkEndpoint endpoint : endpoints()) {
             if (endpoint.getServing()) {
-                Map<String, List<String>> rank = isSilent(endpoint.getNodeId()) ? onSilentNodes : backends;
-                rank.computeIfAbsent(endpoint.getServiceId(), any -> new ArrayList<>()).add(endpoint.getAddress());
-                for (String role : endpoint.getRolesList()) {
-                    rank.computeIfAbsent(roleKey(endpoint.getServiceId(), role), any -> new ArrayList<>())
-                            .add(endpoint.getAddress());
-                }
+                addBackend(isSilent(endpoint.getNodeId()) ? onSilentNodes : backends, endpoint);
             } else if (endpoint.getFallback() && !endpoint.getLeaving()) {
-                fallbacks.computeIfAbsent(endpoint.getServiceId(), any -> new ArrayList<>()).add(endpoint.getAddress());
+                addBackend(fallbacks, endpoint);
             }
         }
         onSilentNodes.forEach(backends::putIfAbsent);
         fallbacks.forEach(backends::putIfAbsent);
         return backends;
+    }
+
+    private static void addBackend(Map<String, List<String>> backends, NetworkEndpoint task) {
+        backends.computeIfAbsent(task.getServiceId(), _ -> new ArrayList<>()).add(task.getAddress());
+        for (String role : task.getRolesList()) {
+            backends.computeIfAbsent(roleKey(task.getServiceId(), role), _ -> new ArrayList<>()).add(task.getAddress());
+        }
     }
 
     /**
