@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
@@ -123,7 +124,7 @@ public abstract class ExecSession implements TaskExec.Session {
     @Override
     public void close() {
         try {
-            process().ifPresent(ProcessHandle::destroyForcibly);
+            process().ifPresent(this::kill);
         } catch (ExecutorException e) {
             LOG.debug("cannot end a program: {}", e.toString());
         } catch (InterruptedException e) {
@@ -132,6 +133,13 @@ public abstract class ExecSession implements TaskExec.Session {
         disconnect();
         out.close();
         err.close();
+    }
+
+    /** The children of a program at a terminal get its hangup, which a user may have told them to ignore. Nothing else would end those of other programs. */
+    private void kill(ProcessHandle program) {
+        List<ProcessHandle> children = tty ? List.of() : program.descendants().toList();
+        program.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
     }
 
     /** The process, if it belongs to the container: its id may have been reused, or come from another pid namespace. */

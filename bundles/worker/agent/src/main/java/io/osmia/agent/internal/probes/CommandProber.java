@@ -13,12 +13,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Runs the commands of probes beside their tasks. Each run looks its executor up, so probes outlast a swap. Thread-safe. */
@@ -26,6 +29,7 @@ public final class CommandProber implements AutoCloseable {
 
     /** The time limit for starting a command. A slow engine says nothing about the task. */
     private static final Duration BEGIN = Duration.ofSeconds(30);
+    private static final Duration LONGEST_HANG = Duration.ofMinutes(5);
 
     private final ExecutorRegistry executors;
     private final ExecutorService threads =
@@ -44,43 +48,78 @@ public final class CommandProber implements AutoCloseable {
                 .findFirst().map(_ -> "probes with a command");
     }
 
-    public CompletableFuture<ProbeOutcome> start(TaskHandle handle, List<String> command, Duration timeout) {
-        return CompletableFuture.supplyAsync(() -> run(handle, command, timeout), threads);
+    /** Each call of the result is one run of the probe. */
+    public Supplier<CompletableFuture<ProbeOutcome>> probe(Supplier<TaskHandle> handle, List<String> command, Duration timeout) {
+        Runs runs = new Runs(new TaskExec.ExecRequest(command, List.of(), "", "", false, false, 0, 0), timeout);
+        return () -> runs.start(handle.get());
     }
 
-    private ProbeOutcome run(TaskHandle handle, List<String> command, Duration timeout) {
-        if (!(executors.forHandle(handle).orElse(null) instanceof ExecutorRegistry.Offer offer)) {
-            return new ProbeOutcome.Unknown();
-        }
-        if (!(offer.executor() instanceof TaskExec exec)) {
-            return new ProbeOutcome.Failed("executor " + handle.executorKind() + " cannot run commands");
-        }
-        TaskExec.ExecRequest request = new TaskExec.ExecRequest(command, List.of(), "", "", false, false, 0, 0);
-        try (Registration _ = executors.sessions().add(offer.installed(), Thread.currentThread()::interrupt);
-                TaskExec.Session session = Objects
-                        .requireNonNull(offer.installed().ask("probe", BEGIN, () -> exec.exec(handle, request)))) {
-            return await(session, timeout);
-        } catch (ExecutorException e) {
-            return e.temporary() || !executors.present(offer.installed()) ? new ProbeOutcome.Unknown()
-                    : new ProbeOutcome.Failed(ExecutorCall.text(e));
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
-            return new ProbeOutcome.Unknown();
-        }
-    }
+    /**
+     * The runs of one probe (rule 6.16.6). A killed command can leave zombies in a container without an init process. So each command that
+     * hangs gets twice the time of the last one before it is killed, and no other starts meanwhile.
+     */
+    private final class Runs {
 
-    private ProbeOutcome await(TaskExec.Session session, Duration timeout)
-            throws ExecutorException, InterruptedException {
-        threads.execute(() -> discard(session.stdout()));
-        threads.execute(() -> discard(session.stderr()));
-        ExecutorCall<Integer> exit = new ExecutorCall<>("wait for a probe", session::await, () -> {});
-        threads.execute(exit);
-        if (!exit.await(timeout.toNanos())) {
-            exit.cancel();
-            return new ProbeOutcome.Late(timeout);
+        private final TaskExec.ExecRequest request;
+        private final Duration timeout;
+        private volatile Duration killAfter;
+        private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
+
+        Runs(TaskExec.ExecRequest request, Duration timeout) {
+            this.request = request;
+            this.timeout = timeout;
+            this.killAfter = timeout;
         }
-        int code = Objects.requireNonNull(exit.outcome());
-        return code == 0 ? new ProbeOutcome.Passed() : new ProbeOutcome.Failed("exit code " + code);
+
+        CompletableFuture<ProbeOutcome> start(TaskHandle handle) {
+            if (!last.isDone()) {
+                return CompletableFuture.completedFuture(new ProbeOutcome.Unknown());
+            }
+            CompletableFuture<ProbeOutcome> late = new CompletableFuture<>();
+            CompletableFuture<ProbeOutcome> ended = CompletableFuture.supplyAsync(() -> run(handle, late), threads);
+            last = ended;
+            return late.applyToEither(ended, Function.identity());
+        }
+
+        private ProbeOutcome run(TaskHandle handle, CompletableFuture<ProbeOutcome> late) {
+            if (!(executors.forHandle(handle).orElse(null) instanceof ExecutorRegistry.Offer offer)) {
+                return new ProbeOutcome.Unknown();
+            }
+            if (!(offer.executor() instanceof TaskExec exec)) {
+                return new ProbeOutcome.Failed("executor " + handle.executorKind() + " cannot run commands");
+            }
+            try (Registration _ = executors.sessions().add(offer.installed(), Thread.currentThread()::interrupt);
+                    TaskExec.Session session = Objects
+                            .requireNonNull(offer.installed().ask("probe", BEGIN, () -> exec.exec(handle, request)))) {
+                return await(session, late);
+            } catch (ExecutorException e) {
+                return e.temporary() || !executors.present(offer.installed()) ? new ProbeOutcome.Unknown()
+                        : new ProbeOutcome.Failed(ExecutorCall.text(e));
+            } catch (InterruptedException closed) {
+                Thread.currentThread().interrupt();
+                return new ProbeOutcome.Unknown();
+            }
+        }
+
+        private ProbeOutcome await(TaskExec.Session session, CompletableFuture<ProbeOutcome> late)
+                throws ExecutorException, InterruptedException {
+            threads.execute(() -> discard(session.stdout()));
+            threads.execute(() -> discard(session.stderr()));
+            ExecutorCall<Integer> exit = new ExecutorCall<>("wait for a probe", session::await, () -> {});
+            threads.execute(exit);
+            if (!exit.await(timeout.toNanos())) {
+                late.complete(new ProbeOutcome.Late(timeout));
+                Duration limit = killAfter;
+                if (!exit.await(limit.minus(timeout).toNanos())) {
+                    exit.cancel();
+                    killAfter = Collections.min(List.of(limit.multipliedBy(2), timeout.plus(LONGEST_HANG)));
+                }
+                return new ProbeOutcome.Late(timeout);
+            }
+            killAfter = timeout;
+            int code = Objects.requireNonNull(exit.outcome());
+            return code == 0 ? new ProbeOutcome.Passed() : new ProbeOutcome.Failed("exit code " + code);
+        }
     }
 
     private static void discard(InputStream output) {

@@ -99,7 +99,7 @@ public final class ProbeWatch implements AutoCloseable {
         Duration timeout = Collections.max(List.of(period, LEAST_TIMEOUT));
         Supplier<CompletableFuture<ProbeOutcome>> run = switch (probe) {
             case Probe.Command(List<String> words) ->
-                () -> commands.start(runner.handle().orElseThrow(), words, timeout);
+                commands.probe(() -> runner.handle().orElseThrow(), words, timeout);
             case Probe.Http http -> onPort(runner, probe, http.port(), timeout);
             case Probe.Tcp tcp -> onPort(runner, probe, tcp.port(), timeout);
         };
