@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the probes of a task. A malformed label, which only an older manager has accepted, counts as absent. */
 public final class ProbeLabels {
@@ -18,7 +19,10 @@ public final class ProbeLabels {
     public static final String ROLE_PREFIX = "osmia.role.";
 
     private static final String COMMAND = "exec:";
-    private static final Pattern PORT_FORM = Pattern.compile("(http|tcp)://:([1-9][0-9]{0,4})(/[!-~]{0,1000})?");
+    private static final String DNS_LABEL = "(?!-)[A-Za-z0-9-]{1,63}(?<!-)";
+    /** An IP address is no name: it would look as if the probe connected to it. */
+    private static final Pattern PORT_FORM = Pattern.compile("(?<scheme>https?|tcp)://(?![0-9.]+:)(?<name>(?:" + DNS_LABEL
+            + "\\.){0,9}" + DNS_LABEL + "|):(?<port>[1-9][0-9]{0,4})(?<path>/[!-~]{0,1000})?");
     /** The names {@code tasks.SERVICE} and {@code preview.SERVICE} have other meanings. */
     private static final Pattern ROLE_NAME = Pattern.compile("(?!(tasks|preview)$)[a-z][a-z0-9-]{0,30}(?<!-)");
     private static final int HIGHEST_PORT = 65_535;
@@ -49,6 +53,12 @@ public final class ProbeLabels {
         return roles;
     }
 
+    /** Whether some probe has a URL with https or a name. */
+    public static boolean hasTlsOrName(TaskSpec task) {
+        return task.getContainer().getLabelsCount() > 0 && Stream.concat(readiness(task).stream(), roles(task).values().stream())
+                .anyMatch(probe -> probe instanceof Probe.Http http && (http.tls() || !http.name().isEmpty()));
+    }
+
     public static Duration period(TaskSpec task) {
         return ServiceSettings.PROBE_PERIOD.of(ServiceSpec.newBuilder().setTask(task).build());
     }
@@ -70,17 +80,18 @@ public final class ProbeLabels {
             return command(text.substring(COMMAND.length()));
         }
         Matcher url = PORT_FORM.matcher(text);
-        if (url.matches() && Integer.parseInt(url.group(2)) <= HIGHEST_PORT) {
-            int port = Integer.parseInt(url.group(2));
-            if (url.group(1).equals("http")) {
-                return new Probe.Http(port, Objects.requireNonNullElse(url.group(3), "/"));
+        if (url.matches() && Integer.parseInt(url.group("port")) <= HIGHEST_PORT) {
+            int port = Integer.parseInt(url.group("port"));
+            if (!url.group("scheme").equals("tcp")) {
+                return new Probe.Http(url.group("scheme").equals("https"), url.group("name"), port,
+                        Objects.requireNonNullElse(url.group("path"), "/"));
             }
-            if (url.group(3) == null) {
+            if (url.group("name").isEmpty() && url.group("path") == null) {
                 return new Probe.Tcp(port);
             }
         }
         throw new IllegalArgumentException(
-                "write it like http://:8080/ready or tcp://:5432, without a host, or like 'exec:pg_isready -q'");
+                "write it like http://:8080/ready, https://example.org:8443/ready or tcp://:5432, or like 'exec:pg_isready -q'");
     }
 
     private static Probe command(String line) {

@@ -179,7 +179,7 @@ public final class ServiceSettings {
             add(label(PROBES, ProbeResults.READY_LABEL, ValueType.of("PROBE", ProbeLabels::parse))
                     .ofContainer().flag("--ready").modes(Modes.NO_JOBS).level(7, "a readiness probe")
                     .describe("A task that fails this probe gets no new connections, and is not restarted for it."
-                            + " Forms: http://:PORT/PATH, tcp://:PORT, exec:COMMAND.", "http://:8080/ready"));
+                            + " Forms: http[s]://[NAME]:PORT/PATH, tcp://:PORT, exec:COMMAND.", "http://:8080/ready"));
     public static final Setting<Probe> ROLE =
             add(label(PROBES, ProbeLabels.ROLE_PREFIX + Setting.ANY_NAME, READY.type())
                     .ofContainer().flag("--role", Kind.SHARED).modes(Modes.NO_JOBS).level(7, "a role of tasks")

@@ -1,6 +1,7 @@
 package io.osmia.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
@@ -28,8 +29,8 @@ class ProbeLabelsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "true", "http://db:80/", "http://:80@db/", "http://:80/a b", "http://:80/\r\nA:b",
-        "https://:443",
+    @ValueSource(strings = {"", "true", "http://127.0.0.1:80/", "tcp://db:80", "http://:80@db/", "http://:80/a b", "http://:80/\r\nA:b",
+        "https://a..b:443", "https://-a:443", "https://db/",
         "tcp://:0", "tcp://:65536", "tcp://:80/a", "exec: ", "exec:sh -c 'a"})
     void anythingElseIsRefusedAndHasNoEffectWhereItIsStored(String text) {
         assertThat(problemWith("osmia.role.a", text)).startsWith("container label osmia.role.a=");
@@ -70,5 +71,30 @@ class ProbeLabelsTest {
         ServiceSettings.PORT_ROLES.set(spec, label);
 
         assertThat(problemWith("osmia.role.a", "tcp://:80")).contains(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://:80, localhost:80, false", "https://:443, localhost:443, true", "http://db:80, db, true",
+            "https://a.test:443/b, a.test, true", "https://a.test:80, a.test:80, true"})
+    void aUrlMayHaveTlsAndAName(String url, String header, boolean needsNewNodes) {
+        assertThat(problemWith("osmia.ready", url)).isEmpty();
+        assertThat(((Probe.Http) ProbeLabels.parse(url)).host()).isEqualTo(header);
+        assertThat(ProbeLabels.hasTlsOrName(spec.getTask())).isEqualTo(needsNewNodes);
+    }
+
+    @Test
+    void aPrimaryIsAdvisedToBeExclusiveWhichNeedsAReadinessProbe() {
+        ServiceSpec none = ServiceSpec.getDefaultInstance();
+        assertThat(problemWith("osmia.role.replica", "tcp://:80")).isEmpty();
+        assertThat(ExclusiveRoles.advice(none, spec.build())).isEmpty();
+        assertThat(problemWith("osmia.role.master", "tcp://:80")).isEmpty();
+        assertThat(ExclusiveRoles.advice(none, spec.build()).orElseThrow()).endsWith("osmia.exclusive-roles=master");
+        assertThat(ExclusiveRoles.advice(spec.build(), spec.build())).isEmpty();
+
+        ServiceSettings.EXCLUSIVE_ROLES.set(spec, "master,leader");
+        assertThat(problemWith("osmia.role.master", "tcp://:80")).contains("add the label osmia.role.leader");
+        assertThat(problemWith("osmia.role.leader", "tcp://:80")).contains("add the label osmia.ready");
+        assertThat(problemWith("osmia.ready", "tcp://:80")).isEmpty();
+        assertThat(ExclusiveRoles.advice(none, spec.build())).isEmpty();
     }
 }

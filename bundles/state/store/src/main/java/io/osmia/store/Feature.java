@@ -48,6 +48,7 @@ public record Feature(int level, String text) {
 
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
     public static final Feature SLOT_ADDRESS = new Feature(8, "waiting for the address of a slot");
+    public static final Feature PROBE_URL = new Feature(8, "a probe with HTTPS or a name");
     public static final Feature DEPLOYMENTS = new Feature(7, "a deployment by the leader");
     public static final Feature STOPPED_SLOT = new Feature(7, "stopping or restarting one slot");
     public static final Feature PRIORITY = of(ServiceSettings.PRIORITY.gate());
@@ -118,7 +119,10 @@ public record Feature(int level, String text) {
         if (!SecretVariables.names(spec.getTask().getContainer().getEnvList()).isEmpty()) {
             used.add(SECRET_VARIABLE);
         }
-        if (PortAddresses.namesIpv6(spec.getAnnotations())) {
+        if (ProbeLabels.hasTlsOrName(spec.getTask())) {
+ used.add(PROBE_URL);
+}
+if (PortAddresses.namesIpv6(spec.getAnnotations())) {
             used.add(IPV6);
         }
         if (NetworkUse.named(spec).stream().anyMatch(network -> PredefinedNetworks.is(network.getTarget()))) {
@@ -163,7 +167,10 @@ public record Feature(int level, String text) {
         if (task.getServiceAnnotations().containsLabels(ServiceSettings.EXCLUSIVE_ROLES.key())) {
             used.add(of(ServiceSettings.EXCLUSIVE_ROLES.gate()));
         }
-        if (AddressWait.is(task)) {
+        if (ProbeLabels.hasTlsOrName(task.getSpec())) {
+ used.add(PROBE_URL);
+}
+if (AddressWait.is(task)) {
             used.add(SLOT_ADDRESS);
         }
         if (OneOffJobs.is(task.getSpec())) {

@@ -5,7 +5,10 @@ import io.osmia.loops.RunningTime;
 import io.osmia.settings.Probe;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
@@ -17,7 +20,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One run of an HTTP or TCP probe, on a socket that does not block. Only the thread of {@link PortProber} uses it. */
+/**
+ * One run of an HTTP or TCP probe, on a socket that does not block. The thread of {@link PortProber} drives it. With TLS, a thread of its
+ * own takes over the connected socket, so that a handshake delays no other probe.
+ */
 final class PortExchange {
 
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})");
@@ -74,18 +80,35 @@ final class PortExchange {
         if (!channel.finishConnect()) {
             return;
         }
-        if (probe instanceof Probe.Http(int number, String path)) {
+        if (probe instanceof Probe.Http http && http.tls()) {
+            key.cancel();
+            channel.configureBlocking(true);
+            Thread.ofVirtual().name("agent-tls-probe").start(() -> exchangeOverTls(channel, http));
+        } else if (probe instanceof Probe.Http http) {
             // The request is shorter than the smallest buffer of a socket.
-            channel.write(ByteBuffer.wrap(("GET " + path + " HTTP/1.1\r\nHost: localhost:" + number
-                    + "\r\nUser-Agent: osmia-probe\r\nAccept: */*\r\nConnection: close\r\n\r\n")
-                    .getBytes(StandardCharsets.US_ASCII)));
+            channel.write(ByteBuffer.wrap(request(http)));
             key.interestOps(SelectionKey.OP_READ);
         } else {
             end(new ProbeOutcome.Passed());
         }
     }
 
-    private void read(SocketChannel channel, ByteBuffer scratch) throws IOException {
+    private static byte[] request(Probe.Http http) {
+        return ("GET " + http.path() + " HTTP/1.1\r\nHost: " + http.host()
+                + "\r\nUser-Agent: osmia-probe\r\nAccept: */*\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Blocks until the response has ended, or {@link #expire} has closed the socket. */
+    private void exchangeOverTls(SocketChannel channel, Probe.Http http) {
+        try (Socket tls = ProbeTls.over(channel.socket(), http.name())) {
+            tls.getOutputStream().write(request(http));
+            read(Channels.newChannel(tls.getInputStream()), ByteBuffer.allocate(4096));
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    private void read(ReadableByteChannel channel, ByteBuffer scratch) throws IOException {
         int count;
         do {
             count = channel.read(status.hasRemaining() ? status : scratch.clear());
