@@ -1,9 +1,12 @@
 package io.osmia.docker.api;
 
 import io.osmia.client.TaskWithCondition;
+import io.osmia.settings.ConditionRules;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -11,11 +14,19 @@ import java.util.stream.Collectors;
  * tasks (rule 5.9).
  *
  * @param served ids of the services with a working task
+ * @param withoutBusyTasks ids of the services whose busy tasks get no traffic
  */
-record TaskTraffic(Set<String> served) {
+record TaskTraffic(Set<String> served, Set<String> withoutBusyTasks) {
     static TaskTraffic of(List<TaskWithCondition> tasks) {
-        return new TaskTraffic(tasks.stream().filter(listed -> listed.condition().isWorking())
-                .map(listed -> listed.task().getServiceId()).collect(Collectors.toSet()));
+        // In a blue-green update, the condition of an unready task does not tell whether its set gets traffic.
+        return new TaskTraffic(services(tasks, listed -> listed.condition().isWorking()),
+                services(tasks, listed -> listed.condition().isUp()
+                        || listed.task().getServiceAnnotations().containsLabels(ServiceSettings.ORDER.key())));
+    }
+
+    private static Set<String> services(List<TaskWithCondition> tasks, Predicate<TaskWithCondition> withSuchATask) {
+        return tasks.stream().filter(withSuchATask).map(listed -> listed.task().getServiceId())
+                .collect(Collectors.toSet());
     }
 
     Task shown(TaskWithCondition listed) {
@@ -26,7 +37,9 @@ record TaskTraffic(Set<String> served) {
             case WAITING, STARTING, ENDED -> true;
             // A proxy does not learn whether the machine answers, so this task is the last resort.
             case KEPT -> !served.contains(task.getServiceId());
-            case UNREADY, STANDBY, KEPT_IDLE, LOST, WITHDRAWN, STOPPING -> false;
+            case UNREADY ->
+                ConditionRules.isBusy(task, listed.condition()) && !withoutBusyTasks.contains(task.getServiceId());
+            case STANDBY, KEPT_IDLE, LOST, WITHDRAWN, STOPPING -> false;
         };
         return hasAddresses ? task : task.toBuilder().clearNetworks().build();
     }

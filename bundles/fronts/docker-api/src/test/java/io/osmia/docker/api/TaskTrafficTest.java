@@ -2,6 +2,7 @@ package io.osmia.docker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.client.TaskWithCondition;
+import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.TaskCondition;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
@@ -22,5 +23,21 @@ class TaskTrafficTest {
 
         assertThat(tasks).map(TaskTraffic.of(tasks)::shown).filteredOn(task -> task.getNetworksCount() > 0)
                 .map(Task::getId).containsExactly("db KEPT", "files READY");
+    }
+
+    @Test
+    void proxiesGetABusyTaskOnlyIfItsServiceHasNoReadyOne() {
+        List<TaskWithCondition> tasks = List.of(busy("db"), task("web", TaskCondition.UNREADY), busy("files"),
+                task("files", TaskCondition.READY));
+
+        assertThat(tasks).map(TaskTraffic.of(tasks)::shown).filteredOn(task -> task.getNetworksCount() > 0)
+                .map(Task::getId).containsExactly("db UNREADY", "files READY");
+    }
+
+    private static TaskWithCondition busy(String service) {
+        Task task = task(service, TaskCondition.UNREADY).task();
+        return new TaskWithCondition(
+                task.toBuilder().setStatus(new ProbeDetails(true, List.of(), List.of()).in(task.getStatus())).build(),
+                TaskCondition.UNREADY);
     }
 }
