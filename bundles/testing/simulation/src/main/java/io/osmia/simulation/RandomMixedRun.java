@@ -7,7 +7,7 @@ import java.util.List;
  * All features on one service, switched on and off at any moment. The users do not know which settings go together: the API
  * decides that. After the faults the service converges or says why not, and then it takes a version that works.
  */
-sealed class RandomMixedRun extends SeededRun permits RandomStopRun {
+sealed class RandomMixedRun extends SeededRun permits RandomStopRun, RandomAddressRun {
 
     static final String WEB = "web";
 

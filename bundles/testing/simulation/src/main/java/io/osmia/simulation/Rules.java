@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import io.osmia.data.DataScheduling;
+import io.osmia.model.AddressWait;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskRole;
@@ -321,21 +322,22 @@ final class Rules {
 
     /** Requires that no other object has an address of a task that may still run. */
     private static void addresses(Task task, View view) {
-        if (ended(task)) {
-            return;
-        }
-        for (NetworkAttachment own : task.getNetworksList()) {
+        for (NetworkAttachment own : attachments(task)) {
             String network = own.getNetwork().getId();
             long owners = Stream.concat(
                     view.find(Table.TASKS, By.ALL).stream()
-                            .filter(other -> !ended(other))
-                            .flatMap(other -> other.getNetworksList().stream()),
+                            .flatMap(other -> attachments(other).stream()),
                     view.find(Table.NODES, By.ALL).stream().flatMap(node -> node.getAttachmentsList().stream()))
                     .filter(other -> other.getNetwork().getId().equals(network)
                             && other.getAddressesList().equals(own.getAddressesList()))
                     .count();
             require(owners <= 1, "an address has one owner", slot(task) + " " + own.getAddressesList());
         }
+    }
+
+    private static List<NetworkAttachment> attachments(Task task) {
+        boolean neverRuns = task.getNodeId().isEmpty() && !wanted(task);
+        return ended(task) || neverRuns ? List.of() : AddressWait.owned(task);
     }
 
     /** Requires one desired task per slot, or two while a start-first update replaces the first; that in each set. */

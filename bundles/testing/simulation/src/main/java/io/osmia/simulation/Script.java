@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import static io.osmia.store.RecordKind.JOB_RUNS;
 import io.osmia.data.DataRecord;
 import io.osmia.data.DataSlots;
+import io.osmia.data.RoleHolders;
 import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localdata.internal.DataProblems;
 import io.osmia.localdata.internal.SlotGaps;
@@ -14,6 +15,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
+import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
@@ -64,7 +66,7 @@ public final class Script {
      * nodes a b c                      three machines join
      * networks back ingress            two networks are made; published ports lead through 'ingress'
      * project shop /shop/data          the folder is within the project of the services with compose=shop
-     * machine a has memory=8g ...      also: cpus=4, gpus=2, platform=linux/arm64, software=docker for a stock engine
+     * machine a has memory=8g ...      also: cpus=4, gpus=2, level=7, platform=linux/arm64, software=docker for a stock engine
      * machine a uses podman            its node restarts with that engine
      * machine a loses data             it reboots without that volume or folder of a running writer
      * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns
@@ -82,7 +84,7 @@ public final class Script {
      * deploy atomic; web image=x; ...  a deployment of the stack 'shop': see {@link Deployments#submit}; also: cancel, show deployments
      * cluster deployments              the loop for deployments runs without one, for the deadlines of updates
      * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
-     * task db.1 ready|unready          the result of its probe, if the service is 'probed'; also: task db.1 role primary
+     * task db.1 ready|unready          the result of its probe, if the service is 'probed'; also: task db.1 role|promoted|late primary
      * allow db                         --allow-unavailable for the update of a service, or the drain of a node
      * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1, discard db.1
      * backup db.1 [unattended]         also of a stack; restart|stop|start db.1; these and a move take allow-unavailable
@@ -96,6 +98,7 @@ public final class Script {
      * alerts                           a receiver of alerts is added; show alerts: the new ones
      * show problems                    after the command alerts: the problems with their failed tasks and effects
      * show traffic                     the tasks that the leader lets nodes connect to
+     * show addresses                   those of the workloads on the machines; show roles: the tasks to which roles lead
      * show preemptions                 the tasks that have given way since the last such command
      * show stops                       the causes of the stored tasks that were stopped or have ended
      * show history                     the revisions of all services
@@ -237,9 +240,12 @@ public final class Script {
             throw new IllegalArgumentException("nothing runs as " + slot);
         }
         SimulatedTask task = found.getFirst();
+        List<String> roles = more.subList(1, more.size());
         switch (more.getFirst()) {
             case "ready", "unready" -> task.setReady(more.contains("ready"));
-            case "role" -> task.setRoles(more.subList(1, more.size()));
+            case "role" -> task.setRoles(roles);
+            case "promoted" -> task.setRoles(roles, new ProbeDetails(false, List.of(), roles));
+            case "late" -> task.setRoles(List.of(), new ProbeDetails(false, roles, List.of()));
             default -> fate(more, () -> task.end(1), () -> task.end(0));
         }
     }
@@ -262,6 +268,14 @@ public final class Script {
             case "show data operations" -> operations();
             case "show traffic" -> cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> NetworkFacts.serves(cluster.view(), task)).map(this::line).sorted().toList();
+            case "show addresses" -> cluster.machines().stream().flatMap(machine -> machine.workloads().stream())
+                    .map(task -> Rules.slot(task) + " on " + task.getNodeId() + ", "
+                            + task.getSpec().getContainer().getImage() + ": " + task.getNetworks(0).getAddresses(0))
+                    .sorted().toList();
+            case "show roles" -> cluster.view().find(Table.TASKS, By.ALL).stream()
+                    .flatMap(task -> RoleHolders.rolesOf(cluster.view(), task).stream()
+                            .map(role -> role + ": " + Rules.slot(task) + " on " + task.getNodeId()))
+                    .sorted().toList();
             case "show preemptions" -> cluster.rules().priorities.takePreemptions();
             case "show stops" -> cluster.view().find(Table.TASKS, By.ALL).stream()
                     .flatMap(task -> StopCause.of(task).map(cause -> Rules.slot(task) + ": " + cause.text()).stream())

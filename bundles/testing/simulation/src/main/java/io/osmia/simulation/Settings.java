@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.model.FeatureLevel;
 import io.osmia.model.Ownership;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ProbeLabels;
@@ -101,7 +102,7 @@ final class Settings {
             case "overlap", "missed", "timeout", "suspended" ->
                 spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key() + "." + name, value);
             case "depends-on", "depends-on.started", "on-node-lost", "min-running", "max-unavailable",
-                    "min-start-period", "backup" ->
+                    "min-start-period", "backup", "exclusive-roles" ->
                 label(spec, "osmia." + name, value);
             case "canary", "promote-after", "keep-old", "deadline", "observe" ->
                 label(spec, "osmia.update." + name, value);
@@ -197,6 +198,8 @@ final class Settings {
             String[] parts = setting.split("=", 2);
             if (parts[0].equals("platform")) {
                 machine.setPlatform(platform(parts[1]));
+            } else if (parts[0].equals("level")) {
+                machine.getEngineBuilder().setEngineVersion("simulated").putLabels(FeatureLevel.LABEL, parts[1]);
             } else if (setting.equals("software=docker")) {
                 machine.setEngine(Machine.STOCK);
             } else if (!has(machine.getResourcesBuilder(), parts[0], parts[1])) {

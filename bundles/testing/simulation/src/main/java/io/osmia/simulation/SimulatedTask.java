@@ -7,6 +7,7 @@ import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.model.DataClaims;
 import io.osmia.settings.ProbeLabels;
+import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -32,6 +33,7 @@ final class SimulatedTask {
     private boolean ready;
     private boolean impaired;
     private List<String> roles = List.of();
+    private ProbeDetails details = ProbeDetails.NONE;
 
     /** Number of the current step; the result of an abandoned step is ignored. */
     private int step;
@@ -95,6 +97,8 @@ final class SimulatedTask {
     /** Applies a new or repeated assignment from the manager. */
     void assign(Task again) {
         boolean changed = again.getDesiredState() != task.getDesiredState();
+        Rules.require(!isUsing() || again.getNetworksList().equals(task.getNetworksList()),
+                "a workload keeps its addresses", Rules.slot(task));
         task = again;
         if (changed) {
             giveUp();
@@ -206,7 +210,12 @@ final class SimulatedTask {
     }
 
     void setRoles(List<String> passed) {
+        setRoles(passed, ProbeDetails.NONE);
+    }
+
+    void setRoles(List<String> passed, ProbeDetails how) {
         roles = passed;
+        details = how;
         probe();
     }
 
@@ -219,7 +228,7 @@ final class SimulatedTask {
     private TaskStatus withProbeResults(TaskStatus next) {
         return next.getState() == TaskState.RUNNING && ProbeLabels.readiness(task.getSpec()).isPresent()
                 ? new ProbeResults(ready && !impaired, roles)
-                        .in(next.toBuilder().setErr(ready && !impaired ? "" : "not ready").build())
+                        .in(details.in(next).toBuilder().setErr(ready && !impaired ? "" : "not ready").build())
                 : next;
     }
 

@@ -1,7 +1,6 @@
 package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
 import io.osmia.wire.swarmkit.ServiceSpec;
