@@ -27,7 +27,13 @@ final class ContestedRoles {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** By service id, when the second claim was first seen. */
-    private Map<String, Instant> since = Map.of();
+    private Map<String, Instant> since = new HashMap<>();
+
+    /** Continues from the records of the former leader. */
+    ContestedRoles(View view) {
+        ProblemMessages.stored(view).values().stream().filter(problem -> problem.getCode().equals(ROLE_CONTESTED))
+                .forEach(problem -> since.put(problem.getId(), Instant.EPOCH));
+    }
 
     List<Problem> find(View view, Instant now) {
         Map<String, Instant> contested = new HashMap<>();
@@ -50,13 +56,16 @@ final class ContestedRoles {
         for (String role : ServiceSettings.EXCLUSIVE_ROLES.of(service.getSpec())) {
             // A machine that is off cannot withdraw its claim.
             List<String> claimants = RoleHolders.claimants(view, service.getId(), role).stream()
-                    .filter(task -> TaskConditions.of(view, task).isWorking()).map(task -> Texts.name(task, view)).sorted().toList();
+                    .filter(task -> TaskConditions.of(view, task).isWorking()).map(task -> Texts.name(task, view))
+                    .sorted().toList();
             if (claimants.size() > 1) {
                 Task holder = RoleHolders.holder(view, service.getId(), role).orElseThrow();
                 return Optional.of(Problem.critical(ROLE_CONTESTED, "service", service.getId(), name,
-                        claimants.size() + " tasks claim the role " + role + ": " + String.join(", ", claimants) + ". Only "
+                        claimants.size() + " tasks claim the role " + role + ": " + String.join(", ", claimants)
+                                + ". Only "
                                 + Texts.name(holder, view) + " gets its connections.")
-                        .next("Their data may differ. Demote or restart the wrong ones, or check the role's probe.", "osmia service logs " + name));
+                        .next("Their data may differ. Demote or restart the wrong ones, or check the role's probe.",
+                                "osmia service logs " + name));
             }
         }
         return Optional.empty();

@@ -72,7 +72,7 @@ public final class ProblemKeeper {
     private final FlappingNodes flapping;
     private final UnjoinedManagers unjoined;
     private final CapacityProblems capacity;
-    private final ContestedRoles roles = new ContestedRoles();
+    private final ContestedRoles roles;
     private final SlowCatchUps catchUps = new SlowCatchUps();
     private final ProblemLog log = new ProblemLog();
     private final CertificateProblems certificates = new CertificateProblems();
@@ -97,6 +97,7 @@ public final class ProblemKeeper {
         flapping = new FlappingNodes(store.view());
         unjoined = new UnjoinedManagers(store.view());
         capacity = new CapacityProblems(store.view());
+        roles = new ContestedRoles(store.view());
         ticker = new Ticker("problems", Duration.ofSeconds(1), this::tick);
     }
 
