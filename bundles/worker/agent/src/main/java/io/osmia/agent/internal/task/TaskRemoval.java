@@ -74,7 +74,9 @@ final class TaskRemoval {
             Optional<TaskController> controller = lease.controller();
             if (controller.isPresent()) {
                 requests.call(request.version(), true, "remove", lease, () -> {
-                    context.host().leftovers().removing(request.task(), handle);
+                    if (request.remove()) {
+                        context.host().leftovers().removing(request.task(), handle);
+                    }
                     controller.get().remove();
                     return true;
                 });
