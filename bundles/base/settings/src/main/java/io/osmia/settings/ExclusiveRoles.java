@@ -14,7 +14,8 @@ public final class ExclusiveRoles {
     static Optional<String> problem(List<String> roles, ServiceSpec spec) {
         for (String role : roles) {
             if (!ProbeLabels.roles(spec.getTask()).containsKey(role)) {
-                return Optional.of("the service has no such role; add the label " + ProbeLabels.ROLE_PREFIX + UnknownLabel.shortened(role));
+                return Optional.of("the service has no such role; add the label " + ProbeLabels.ROLE_PREFIX
+                        + UnknownLabel.shortened(role));
             }
         }
         if (!roles.isEmpty() && ProbeLabels.readiness(spec.getTask()).isEmpty()) {

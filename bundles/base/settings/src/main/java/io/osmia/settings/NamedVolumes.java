@@ -172,6 +172,7 @@ public final class NamedVolumes {
 
     /** Whether each slot writes some volume or folder of its own, under any policy. */
     public static boolean anyPerSlot(TaskSpec spec) {
-        return anyMounted(spec) && spec.getContainer().getMountsList().stream().anyMatch(mount -> isPerSlot(mount, true));
+        return anyMounted(spec)
+                && spec.getContainer().getMountsList().stream().anyMatch(mount -> isPerSlot(mount, true));
     }
 }

@@ -21,8 +21,9 @@ public final class ProbeLabels {
     private static final String COMMAND = "exec:";
     private static final String DNS_LABEL = "(?!-)[A-Za-z0-9-]{1,63}(?<!-)";
     /** An IP address is no name: it would look as if the probe connected to it. */
-    private static final Pattern PORT_FORM = Pattern.compile("(?<scheme>https?|tcp)://(?![0-9.]+:)(?<name>(?:" + DNS_LABEL
-            + "\\.){0,9}" + DNS_LABEL + "|):(?<port>[1-9][0-9]{0,4})(?<path>/[!-~]{0,1000})?");
+    private static final Pattern PORT_FORM =
+            Pattern.compile("(?<scheme>https?|tcp)://(?![0-9.]+:)(?<name>(?:" + DNS_LABEL
+                    + "\\.){0,9}" + DNS_LABEL + "|):(?<port>[1-9][0-9]{0,4})(?<path>/[!-~]{0,1000})?");
     /** The names {@code tasks.SERVICE} and {@code preview.SERVICE} have other meanings. */
     private static final Pattern ROLE_NAME = Pattern.compile("(?!(tasks|preview)$)[a-z][a-z0-9-]{0,30}(?<!-)");
     private static final int HIGHEST_PORT = 65_535;
@@ -55,8 +56,9 @@ public final class ProbeLabels {
 
     /** Whether some probe has a URL with https or a name. */
     public static boolean hasTlsOrName(TaskSpec task) {
-        return task.getContainer().getLabelsCount() > 0 && Stream.concat(readiness(task).stream(), roles(task).values().stream())
-                .anyMatch(probe -> probe instanceof Probe.Http http && (http.tls() || !http.name().isEmpty()));
+        return task.getContainer().getLabelsCount() > 0
+                && Stream.concat(readiness(task).stream(), roles(task).values().stream())
+                        .anyMatch(probe -> probe instanceof Probe.Http http && (http.tls() || !http.name().isEmpty()));
     }
 
     public static Duration period(TaskSpec task) {

@@ -6,7 +6,6 @@ import static io.osmia.settings.ValueType.TIME;
 import static io.osmia.settings.ValueType.matching;
 import static io.osmia.settings.ValueType.oneOf;
 import static io.osmia.settings.ValueType.text;
-
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.HostPorts;
 import io.osmia.settings.Setting.Flag.Kind;
@@ -191,9 +190,11 @@ public final class ServiceSettings {
     /** Rule 5.17. It is a label of the service, so adding it restarts no member. */
     public static final Setting<List<String>> EXCLUSIVE_ROLES =
             add(label(PROBES, "osmia.exclusive-roles", ValueType.of("ROLE", HostAccessLabels::entries))
-                    .flag("--exclusive-role", Kind.REPEATED).byDefault("").modes(Modes.NO_JOBS).level(8, "an exclusive role")
+                    .flag("--exclusive-role", Kind.REPEATED).byDefault("").modes(Modes.NO_JOBS)
+                    .level(8, "an exclusive role")
                     .rule(ExclusiveRoles::problem)
-                    .describe("Only one task gets the connections of this role, even if several pass its probe.", "primary"));
+                    .describe("Only one task gets the connections of this role, even if several pass its probe.",
+                            "primary"));
     public static final Setting<Duration> PROBE_PERIOD =
             add(label(PROBES, "osmia.probe-period", TIME.map(ProbeLabels::checkedPeriod))
                     .ofContainer().flag("--probe-period").byDefault("2s").modes(Modes.NO_JOBS).level(7)
@@ -355,7 +356,9 @@ public final class ServiceSettings {
     /** Rule 5.16.4. */
     public static final Setting<String> REVERSE_NAME = add(label(NAMES, "osmia.reverse-name", oneOf("task", "hostname"))
             .flag("--reverse-name").byDefault("task").level(8, "a choice of reverse names")
-            .describe("What a reverse look-up of a task's address gives: the task's name, or its host name if it has one.", "hostname"));
+            .describe(
+                    "What a reverse look-up of a task's address gives: the task's name, or its host name if it has one.",
+                    "hostname"));
 
     public static final Setting<RenewalAction> ON_SECRET_RENEWAL = add(label(FILES, "osmia.on-secret-renewal",
             ValueType.of("ACTION", RenewalAction::parse, "nothing", "restart", "SIGHUP"))

@@ -1,7 +1,6 @@
 package io.osmia.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
@@ -29,7 +28,8 @@ class ProbeLabelsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "true", "http://127.0.0.1:80/", "tcp://db:80", "http://:80@db/", "http://:80/a b", "http://:80/\r\nA:b",
+    @ValueSource(strings = {"", "true", "http://127.0.0.1:80/", "tcp://db:80", "http://:80@db/", "http://:80/a b",
+        "http://:80/\r\nA:b",
         "https://a..b:443", "https://-a:443", "https://db/",
         "tcp://:0", "tcp://:65536", "tcp://:80/a", "exec: ", "exec:sh -c 'a"})
     void anythingElseIsRefusedAndHasNoEffectWhereItIsStored(String text) {
@@ -75,7 +75,7 @@ class ProbeLabelsTest {
 
     @ParameterizedTest
     @CsvSource({"http://:80, localhost:80, false", "https://:443, localhost:443, true", "http://db:80, db, true",
-            "https://a.test:443/b, a.test, true", "https://a.test:80, a.test:80, true"})
+        "https://a.test:443/b, a.test, true", "https://a.test:80, a.test:80, true"})
     void aUrlMayHaveTlsAndAName(String url, String header, boolean needsNewNodes) {
         assertThat(problemWith("osmia.ready", url)).isEmpty();
         assertThat(((Probe.Http) ProbeLabels.parse(url)).host()).isEqualTo(header);

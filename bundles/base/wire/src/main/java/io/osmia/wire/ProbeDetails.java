@@ -36,7 +36,8 @@ public record ProbeDetails(boolean readyLate, List<String> lateRoles, List<Strin
 
     /** The status with these details in place of its own. */
     public TaskStatus in(TaskStatus status) {
-        UnknownFieldSet.Builder fields = status.getUnknownFields().toBuilder().clearField(READY_LATE).clearField(LATE_ROLES).clearField(PROMOTIONS);
+        UnknownFieldSet.Builder fields = status.getUnknownFields().toBuilder().clearField(READY_LATE)
+                .clearField(LATE_ROLES).clearField(PROMOTIONS);
         if (readyLate) {
             fields.mergeVarintField(READY_LATE, 1);
         }

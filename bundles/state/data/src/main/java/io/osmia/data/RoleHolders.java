@@ -53,7 +53,8 @@ public final class RoleHolders {
         }
         // Of several late tasks the last one keeps the role, since the others have lost it to that one.
         return claimants(view, task.getServiceId(), role).stream()
-                .min(presentFirst(view).thenComparing(one -> isLate(one, role)).thenComparing(byLastReport().reversed()))
+                .min(presentFirst(view).thenComparing(one -> isLate(one, role))
+                        .thenComparing(byLastReport().reversed()))
                 .filter(one -> isSame(one, task)).isPresent();
     }
 
@@ -69,7 +70,8 @@ public final class RoleHolders {
     public static List<Task> claimants(View view, String serviceId, String role) {
         StagedUpdate staged = RecordKind.STAGED_UPDATE.get(view, serviceId);
         return view.find(Table.TASKS, By.service(serviceId)).stream()
-                .filter(task -> claims(task).contains(role) && !isLost(view, task) && TaskRole.of(staged, task).getsTraffic())
+                .filter(task -> claims(task).contains(role) && !isLost(view, task)
+                        && TaskRole.of(staged, task).getsTraffic())
                 .toList();
     }
 
@@ -102,7 +104,8 @@ public final class RoleHolders {
         for (Task task : tx.find(Table.TASKS, By.service(holder.getServiceId()))) {
             Annotations.Builder annotations = task.getAnnotations().toBuilder();
             if (isSame(task, holder) && !hasLabel(task, role)) {
-                tx.update(Table.TASKS, task.toBuilder().setAnnotations(annotations.putLabels(HOLDS + role, "true")).build());
+                tx.update(Table.TASKS,
+                        task.toBuilder().setAnnotations(annotations.putLabels(HOLDS + role, "true")).build());
             } else if (!isSame(task, holder) && hasLabel(task, role)) {
                 tx.update(Table.TASKS, task.toBuilder().setAnnotations(annotations.removeLabels(HOLDS + role)).build());
             }
@@ -121,15 +124,18 @@ public final class RoleHolders {
         if (status.getUnknownFields().isEmpty() || Rejections.isOver(task)) {
             return List.of();
         }
-        return Stream.concat(ProbeResults.of(status).roles().stream(), ProbeDetails.of(status).lateRoles().stream()).sorted().toList();
+        return Stream.concat(ProbeResults.of(status).roles().stream(), ProbeDetails.of(status).lateRoles().stream())
+                .sorted().toList();
     }
 
     private static Comparator<Task> presentFirst(View view) {
-        return Comparator.comparing(task -> DataNodes.isDown(view, task.getNodeId()) || TaskConditions.of(view, task).yieldsName());
+        return Comparator.comparing(
+                task -> DataNodes.isDown(view, task.getNodeId()) || TaskConditions.of(view, task).yieldsName());
     }
 
     private static Comparator<Task> byLastReport() {
-        return Comparator.comparing((Task task) -> Times.of(task.getStatus().getAppliedAt())).thenComparing(Task::getId);
+        return Comparator.comparing((Task task) -> Times.of(task.getStatus().getAppliedAt()))
+                .thenComparing(Task::getId);
     }
 
     private static boolean isLost(View view, Task task) {

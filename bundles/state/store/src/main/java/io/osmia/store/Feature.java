@@ -120,9 +120,9 @@ public record Feature(int level, String text) {
             used.add(SECRET_VARIABLE);
         }
         if (ProbeLabels.hasTlsOrName(spec.getTask())) {
- used.add(PROBE_URL);
-}
-if (PortAddresses.namesIpv6(spec.getAnnotations())) {
+            used.add(PROBE_URL);
+        }
+        if (PortAddresses.namesIpv6(spec.getAnnotations())) {
             used.add(IPV6);
         }
         if (NetworkUse.named(spec).stream().anyMatch(network -> PredefinedNetworks.is(network.getTarget()))) {
@@ -168,9 +168,9 @@ if (PortAddresses.namesIpv6(spec.getAnnotations())) {
             used.add(of(ServiceSettings.EXCLUSIVE_ROLES.gate()));
         }
         if (ProbeLabels.hasTlsOrName(task.getSpec())) {
- used.add(PROBE_URL);
-}
-if (AddressWait.is(task)) {
+            used.add(PROBE_URL);
+        }
+        if (AddressWait.is(task)) {
             used.add(SLOT_ADDRESS);
         }
         if (OneOffJobs.is(task.getSpec())) {

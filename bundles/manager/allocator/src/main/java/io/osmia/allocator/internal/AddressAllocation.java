@@ -55,7 +55,8 @@ final class AddressAllocation {
         Map<String, String> awaited = awaited(view, task, wanted, index);
         AddressWait.set(given, List.copyOf(awaited.keySet()));
         for (NetworkAttachmentConfig config : wanted) {
-            Allocation<NetworkAttachment> attachment = attach(view, task, config, awaited.get(config.getTarget()), index);
+            Allocation<NetworkAttachment> attachment =
+                    attach(view, task, config, awaited.get(config.getTarget()), index);
             switch (attachment) {
                 case Allocation.Given<NetworkAttachment>(var object) -> given.addNetworks(object);
                 case Allocation.Waits<NetworkAttachment>(String why) -> {
@@ -68,7 +69,8 @@ final class AddressAllocation {
     }
 
     /** By network id, the addresses that the task will take over from its predecessor. */
-    private static Map<String, String> awaited(View view, Task task, List<NetworkAttachmentConfig> wanted, AllocationIndex index) {
+    private static Map<String, String> awaited(View view, Task task, List<NetworkAttachmentConfig> wanted,
+            AllocationIndex index) {
         Map<String, String> awaited = new TreeMap<>();
         for (NetworkAttachmentConfig config : wanted) {
             String kept = index.slots().of(task).get(config.getTarget());

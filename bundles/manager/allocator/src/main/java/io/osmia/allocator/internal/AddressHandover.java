@@ -28,8 +28,10 @@ final class AddressHandover {
     /** Whether another task of the slot owns the address, and is expected to end before this one starts. */
     static boolean shouldWait(View view, Task task, String address) {
         for (Task other : view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot()))) {
-            if (!Rejections.isOver(other) && !isCancelled(other) && KeptAddresses.addresses(other).containsValue(address)) {
-                return startsAfter(task, other) && view.find(Table.NODES, By.ALL).stream().noneMatch(AddressHandover::isTooOld);
+            if (!Rejections.isOver(other) && !isCancelled(other)
+                    && KeptAddresses.addresses(other).containsValue(address)) {
+                return startsAfter(task, other)
+                        && view.find(Table.NODES, By.ALL).stream().noneMatch(AddressHandover::isTooOld);
             }
         }
         return false;
@@ -53,7 +55,8 @@ final class AddressHandover {
     /** Whether the task waits for addresses, and has no reason for that any more. */
     static boolean isDue(View view, Task task) {
         return AddressWait.is(task) && TaskFacts.isWanted(task) && !Rejections.isOver(task)
-                && task.getNetworksList().stream().filter(one -> AddressWait.networks(task).contains(one.getNetwork().getId()))
+                && task.getNetworksList().stream()
+                        .filter(one -> AddressWait.networks(task).contains(one.getNetwork().getId()))
                         .noneMatch(awaited -> shouldWait(view, task, awaited.getAddresses(0)));
     }
 

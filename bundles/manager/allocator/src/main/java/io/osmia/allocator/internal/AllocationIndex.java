@@ -177,7 +177,8 @@ final class AllocationIndex {
     }
 
     void learn(String taskId, @Nullable Task task) {
-        List<NetworkAttachment> attachments = task == null || isOver(task) || AddressHandover.isCancelled(task) ? List.of() : AddressWait.owned(task);
+        List<NetworkAttachment> attachments =
+                task == null || isOver(task) || AddressHandover.isCancelled(task) ? List.of() : AddressWait.owned(task);
         hold(task(taskId), addresses(attachments));
         nodes.learn(taskId, task);
     }

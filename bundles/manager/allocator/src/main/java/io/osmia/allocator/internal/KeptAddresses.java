@@ -76,7 +76,8 @@ final class KeptAddresses {
 
     void touched(Change<?> change) {
         if (change.object() instanceof Service service) {
-            touched.addAll(kept.subMap(new Slot(service.getId(), 0), new Slot(service.getId(), Long.MAX_VALUE)).keySet());
+            touched.addAll(
+                    kept.subMap(new Slot(service.getId(), 0), new Slot(service.getId(), Long.MAX_VALUE)).keySet());
         } else if (change.object() instanceof Task task && appliesTo(task)) {
             touched.add(Slot.of(task));
             if (change.kind() == Change.Kind.REMOVE && (Rejections.isOnNode(task) || isOrphaned(task))) {

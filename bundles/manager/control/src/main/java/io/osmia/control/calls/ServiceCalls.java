@@ -2,7 +2,6 @@ package io.osmia.control.calls;
 
 import static io.osmia.settings.ServiceSettings.PROMOTE;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
-
 import io.osmia.control.ConstraintRules;
 import io.osmia.control.Refusal;
 import io.osmia.control.admission.ReviewedObjects;

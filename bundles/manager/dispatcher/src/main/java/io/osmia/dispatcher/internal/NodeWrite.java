@@ -91,7 +91,8 @@ record NodeWrite(
         for (Task task : tx.find(Table.TASKS, By.node(nodeId))) {
             if (TaskFacts.isRunning(task) && !Unconfirmed.is(task.getStatus())
                     && tx.get(Table.SERVICES, task.getServiceId()) instanceof Service service
-                    && (StopGate.limits(service.getSpec(), StopCause.Limit.BOTH) || ServiceSettings.EXCLUSIVE_ROLES.isSet(service.getSpec()))) {
+                    && (StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)
+                            || ServiceSettings.EXCLUSIVE_ROLES.isSet(service.getSpec()))) {
                 tx.update(Table.TASKS, task.toBuilder().setStatus(Unconfirmed.set(task.getStatus(), true)).build());
             }
         }

@@ -115,7 +115,8 @@ final class TaskConnector implements AutoCloseable {
     }
 
     private void writeResolvConf(Task task, DNSConfig dns) throws IOException {
-        Files.write(resolvConf(task.getId()), ResolvConf.read(ResolvConf.MACHINE).forTask(dns), StandardCharsets.ISO_8859_1);
+        Files.write(resolvConf(task.getId()), ResolvConf.read(ResolvConf.MACHINE).forTask(dns),
+                StandardCharsets.ISO_8859_1);
     }
 
     void connect(Task task, OptionalLong holder, List<PortConfig> ports)

@@ -1,7 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
-
 import io.osmia.data.RoleHolders;
 import io.osmia.data.TaskConditions;
 import io.osmia.model.AddressWait;
@@ -248,7 +247,7 @@ public final class NetworkFacts {
                         .setAddress(address)
                         .setServing(serves(view, task))
                         .setFallback(isFallback(task) || ConditionRules.isBusy(task, condition))
-.addAllRoles(RoleHolders.rolesOf(view, task))
+                        .addAllRoles(RoleHolders.rolesOf(view, task))
                         .setLeaving(condition.yieldsName())
                         .setName(task.getServiceId().isEmpty() ? task.getAnnotations().getName()
                                 : data(task, Node.getDefaultInstance()).task().name())
@@ -286,7 +285,7 @@ public final class NetworkFacts {
                         .setServiceId(PREVIEW + key.id())
                         .clearVirtualAddress()
                         .clearRoles()
-.clearSlots()
+                        .clearSlots()
                         .clearNames()
                         .addAllNames(service.getNamesList().stream().map(PREVIEW::concat).toList())
                         .build());
@@ -357,8 +356,8 @@ public final class NetworkFacts {
             told.addAllNames(names).setListStarting(ServiceSettings.LIST_STARTING.of(service.getSpec()))
                     .setStack(Ownership.stack(service.getSpec().getAnnotations()))
                     .addAllSlots(SlotNames.of(view, service, network))
-.setReverseHostnames(ServiceSettings.REVERSE_NAME.of(service.getSpec()).equals("hostname"))
-.setStartingFindsItself(ServiceSettings.COMPOSE.isSet(service.getSpec()));
+                    .setReverseHostnames(ServiceSettings.REVERSE_NAME.of(service.getSpec()).equals("hostname"))
+                    .setStartingFindsItself(ServiceSettings.COMPOSE.isSet(service.getSpec()));
         } else {
             addPorts(service, told); // only the ingress network is one that the spec does not name
         }

@@ -2,7 +2,6 @@ package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.settings.ServiceSettings.EXCLUSIVE_ROLES;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
-
 import io.grpc.Status;
 import io.osmia.data.PinnedTasks;
 import io.osmia.data.RoleHolders;
@@ -184,7 +183,8 @@ public final class NetworkFeed implements Reactor {
     /** A role leaves one task in the message in which it reaches another. */
     private void reviewClaims() {
         for (String serviceId : withChangedClaims) {
-            view.find(Table.TASKS, By.service(serviceId)).stream().filter(task -> RoleHolders.dependsOnOthers(view, task))
+            view.find(Table.TASKS, By.service(serviceId)).stream()
+                    .filter(task -> RoleHolders.dependsOnOthers(view, task))
                     .forEach(this::queue);
         }
         withChangedClaims.clear();

@@ -3,13 +3,16 @@ package io.osmia.dispatcher.internal.networks;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.osmia.dispatcher.internal.Sink;
+import io.osmia.model.AddressWait;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.NetworkUse;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.osmia.AwaitWithdrawalResponse;
 import io.osmia.wire.osmia.NetworkEndpoint;
@@ -17,6 +20,7 @@ import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.NetworkService;
+import io.osmia.wire.osmia.SlotAddresses;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
@@ -25,6 +29,7 @@ import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Instant;
@@ -427,5 +432,43 @@ class NetworkFeedTest {
         NetworkService told = follow("worker").facts.get("ingress/service/web").getService();
         assertThat(told.getPortsCount() + told.getBoundPortsCount()).isZero();
         assertThat(told.getRoles(0).getPorts(0).getPublished()).isEqualTo(8080);
+    }
+
+    @Test
+    void aLateTaskIsAFallbackAndLosesItsRoleWhenAnotherTaskHasIt() {
+        Known known = follow("manager");
+        TaskStatus running = TaskStatus.newBuilder().setState(TaskState.RUNNING).build();
+        TaskSpec.Builder probed = TaskSpec.newBuilder();
+        probed.getContainerBuilder().putLabels("osmia.ready", "tcp://:1").putLabels("osmia.role.primary", "tcp://:1");
+
+        change(Table.TASKS, "t1", task -> task.toBuilder().setSpec(probed)
+                .setStatus(new ProbeDetails(true, List.of("primary"), List.of()).in(running)).build());
+        assertThat(known.facts.get("back/task/t1").getEndpoint().getFallback()).isTrue();
+        assertThat(known.facts.get("back/task/t1").getEndpoint().getRolesList()).containsExactly("primary");
+
+        change(Table.TASKS, "t2", task -> task.toBuilder().setSpec(probed)
+                .setStatus(new ProbeResults(true, List.of("primary")).in(running)).build());
+        assertThat(known.facts.get("back/task/t1").getEndpoint().getRolesList()).isEmpty();
+    }
+
+    @Test
+    void nodesLearnTheNamesOfAllSlotsAndNothingOfATaskThatWaitsForItsAddress() {
+        Known known = follow("manager");
+        change(Table.SERVICES, "web", service -> {
+            Service.Builder changed = service.toBuilder();
+            changed.getSpecBuilder().getReplicatedBuilder().setReplicas(2);
+            changed.getSpecBuilder().getTaskBuilder().getContainerBuilder()
+                    .setHostname("{{.Service.Name}}-{{.Task.Slot}}");
+            return changed.build();
+        });
+        store.batch(1, List.of(tx -> RecordKind.SLOT_ADDRESSES.put(tx, "web.2",
+                SlotAddresses.newBuilder().setServiceId("web").setSlot(2).putAddresses("back", "10.0.0.8/24")
+                        .build())));
+        change(Table.TASKS, "t2", task -> AddressWait.set(task.toBuilder(), List.of("back")).build());
+
+        assertThat(known.facts).containsKey("back/task/t1").doesNotContainKey("back/task/t2");
+        assertThat(known.facts.get("back/service/web").getService().getSlotsList())
+                .map(slot -> slot.getHostname() + "=" + slot.getAddress())
+                .containsExactly("shop-1=", "shop-2=10.0.0.8");
     }
 }

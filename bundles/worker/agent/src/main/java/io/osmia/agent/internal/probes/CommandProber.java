@@ -49,7 +49,8 @@ public final class CommandProber implements AutoCloseable {
     }
 
     /** Each call of the result is one run of the probe. */
-    public Supplier<CompletableFuture<ProbeOutcome>> probe(Supplier<TaskHandle> handle, List<String> command, Duration timeout) {
+    public Supplier<CompletableFuture<ProbeOutcome>> probe(Supplier<TaskHandle> handle, List<String> command,
+            Duration timeout) {
         Runs runs = new Runs(new TaskExec.ExecRequest(command, List.of(), "", "", false, false, 0, 0), timeout);
         return () -> runs.start(handle.get());
     }

@@ -95,7 +95,8 @@ final class PortExchange {
 
     private static byte[] request(Probe.Http http) {
         return ("GET " + http.path() + " HTTP/1.1\r\nHost: " + http.host()
-                + "\r\nUser-Agent: osmia-probe\r\nAccept: */*\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+                + "\r\nUser-Agent: osmia-probe\r\nAccept: */*\r\nConnection: close\r\n\r\n")
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Blocks until the response has ended, or {@link #expire} has closed the socket. */

@@ -36,7 +36,8 @@ final class ProbeTls implements X509TrustManager {
 
     /** @param name the server name to ask for; empty for none */
     static Socket over(Socket connected, String name) throws IOException {
-        SSLSocket tls = (SSLSocket) SOCKETS.createSocket(connected, connected.getInetAddress().getHostAddress(), connected.getPort(), true);
+        SSLSocket tls = (SSLSocket) SOCKETS.createSocket(connected, connected.getInetAddress().getHostAddress(),
+                connected.getPort(), true);
         if (!name.isEmpty()) {
             SSLParameters parameters = tls.getSSLParameters();
             parameters.setServerNames(List.of(new SNIHostName(name)));

@@ -76,7 +76,8 @@ final class ProbeRecord {
                 changed();
             }
             case ProbeOutcome.Failed(String why) -> unready(why, false);
-            case ProbeOutcome.Late(Duration timeout) -> unready("no answer within " + timeout.toSeconds() + " s", ready || readyLate);
+            case ProbeOutcome.Late(Duration timeout) ->
+                unready("no answer within " + timeout.toSeconds() + " s", ready || readyLate);
             default -> {
                 // The last result stands.
             }
@@ -131,8 +132,10 @@ final class ProbeRecord {
     }
 
     private synchronized TaskStatus asStatus() {
-        TaskStatus status = TaskStatus.newBuilder().setErr(reasons.isEmpty() ? "" : mask.apply(reasons.getLast())).build();
-        ProbeDetails details = new ProbeDetails(readyLate, List.copyOf(lateRoles), denied.stream().filter(this::claims).toList());
+        TaskStatus status =
+                TaskStatus.newBuilder().setErr(reasons.isEmpty() ? "" : mask.apply(reasons.getLast())).build();
+        ProbeDetails details =
+                new ProbeDetails(readyLate, List.copyOf(lateRoles), denied.stream().filter(this::claims).toList());
         return details.in(new ProbeResults(ready, List.copyOf(roles)).in(status));
     }
 

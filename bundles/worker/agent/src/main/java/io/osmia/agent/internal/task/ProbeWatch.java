@@ -47,7 +47,8 @@ public final class ProbeWatch implements AutoCloseable {
         private long roundsLeft;
         private boolean logged;
 
-        Repetition(Supplier<CompletableFuture<ProbeOutcome>> probe, Supplier<Consumer<ProbeOutcome>> receiver, Duration period) {
+        Repetition(Supplier<CompletableFuture<ProbeOutcome>> probe, Supplier<Consumer<ProbeOutcome>> receiver,
+                Duration period) {
             this.probe = probe;
             this.receiver = receiver;
             this.period = period;
@@ -88,7 +89,8 @@ public final class ProbeWatch implements AutoCloseable {
     private List<Repetition> repetitions(TaskRunner runner) {
         TaskSpec spec = runner.task().getSpec();
         List<Repetition> all = new ArrayList<>();
-        ProbeLabels.readiness(spec).ifPresent(probe -> all.add(repetition(runner, probe, () -> runner.probes()::readiness)));
+        ProbeLabels.readiness(spec)
+                .ifPresent(probe -> all.add(repetition(runner, probe, () -> runner.probes()::readiness)));
         ProbeLabels.roles(spec).forEach(
                 (role, probe) -> all.add(repetition(runner, probe, () -> runner.probes().role(role))));
         return List.copyOf(all);

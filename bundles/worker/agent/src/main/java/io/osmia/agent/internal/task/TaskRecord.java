@@ -78,7 +78,8 @@ final class TaskRecord {
 
     /** The status that the manager has, without what {@link ProblemReporter} had added to it. */
     private static TaskStatus withoutMarks(Task task) {
-        TaskStatus status = ProbeDetails.NONE.in(ProbeResults.NONE.in(Unobserved.unmarked(Interruptions.notWithdrawn(task.getStatus()))));
+        TaskStatus status = ProbeDetails.NONE
+                .in(ProbeResults.NONE.in(Unobserved.unmarked(Interruptions.notWithdrawn(task.getStatus()))));
         return ProbeLabels.readiness(task.getSpec()).isPresent() && status.getState() == TaskState.RUNNING
                 ? status.toBuilder().clearErr().build()
                 : status;

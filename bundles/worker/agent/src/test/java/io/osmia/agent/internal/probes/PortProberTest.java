@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.agent.internal.hosting.NodeNetworks;
 import io.osmia.settings.Probe;
 import io.osmia.wire.swarmkit.ContainerStatus;
@@ -82,5 +81,17 @@ class PortProberTest {
 
         assertThat(start(tcp, LONG).get())
                 .isEqualTo(new ProbeOutcome.Failed("port " + port.number() + " refuses connections"));
+    }
+
+    @Test
+    void aHandshakeAsksForTheNameAndEndsWithTheTimeLimit() throws Exception {
+        Duration limit = Duration.ofSeconds(5);
+        CompletableFuture<ProbeOutcome> outcome = start(new Probe.Http(true, "shop.test", port.number(), "/"), limit);
+
+        try (Socket client = server.accept()) {
+            assertThat(client.getInputStream().readAllBytes()).asString(StandardCharsets.ISO_8859_1)
+                    .contains("shop.test").doesNotContain("GET /");
+        }
+        assertThat(outcome.get()).isEqualTo(new ProbeOutcome.Late(limit));
     }
 }

@@ -39,7 +39,8 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
             String name = task.getName().isEmpty() ? task.getTaskId() : lower(task.getName());
             addresses.put(task.getTaskId(), List.of(task.getAddress()));
             addresses.putIfAbsent(name, List.of(task.getAddress()));
-            boolean byHostname = network.serviceOf(task.getTaskId()).getReverseHostnames() && !task.getHostname().isEmpty();
+            boolean byHostname =
+                    network.serviceOf(task.getTaskId()).getReverseHostnames() && !task.getHostname().isEmpty();
             names.put(task.getAddress(), byHostname ? task.getHostname() : name + suffix);
             if (!task.getLeaving()) {
                 add(starting, task.getServiceId(), List.of(task.getAddress()));
@@ -71,7 +72,8 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
         Map<String, List<String>> addresses = new HashMap<>();
         for (NetworkService service : network.services()) {
             for (NetworkSlot slot : service.getSlotsList()) {
-                add(addresses, slot.getHostname(), slot.getAddress().isEmpty() ? List.of() : List.of(slot.getAddress()));
+                add(addresses, slot.getHostname(),
+                        slot.getAddress().isEmpty() ? List.of() : List.of(slot.getAddress()));
             }
         }
         return addresses;
