@@ -263,6 +263,22 @@ class ImageUpdatesIT {
 
     @Test
     @LongTest
+    void aTagOfTwoNumbersIsReportedUnlessItsPublisherPatchesIt() throws Exception {
+        for (String version : List.of("17.2", "17.6", "1.30", "1.30.1", "1.31")) {
+            registry.images().tag("app", version, push(version));
+        }
+        osmia.runs("service create --replicas 0 --name db " + app + ":17.2");
+        osmia.runs("service create --replicas 0 --name web " + app + ":1.30");
+        assertThat(osmia.runs("image outdated")).contains("17.6 (minor)", "1.31 (minor)");
+        osmia.runs("cluster update --label-add osmia.auto-update.tags=patch");
+        deployAtOnce();
+
+        osmia.awaits("problem ls", "image-newer-tag.*db.*17.2 gets no patches.*17.6");
+        assertThat(osmia.runs("problem ls")).doesNotContain(":1.30");
+    }
+
+    @Test
+    @LongTest
     void updatesPassBetweenThisLeaderAndOneOfRelease110() throws Exception {
         Node older = cluster.newcomer("m2", cluster.tokens().getManager()).inJvm(false)
                 .of(Release.named("1.1.0").launcher());

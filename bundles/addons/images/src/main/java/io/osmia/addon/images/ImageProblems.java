@@ -13,7 +13,7 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
     /** Problem: the tag of a service with {@code osmia.auto-update=notify} has a newer image. */
     private static final String IMAGE_OUTDATED = "image-outdated";
 
-    /** Problem: the registry has a higher version than the tag of a service with {@code osmia.auto-update=notify}. */
+    /** Problem: the registry has a higher version than the tag of a service with {@code osmia.auto-update=notify}, or than a tag that gets no patches. */
     private static final String IMAGE_NEWER_TAG = "image-newer-tag";
 
     /** Problem: the automatic update of an image was rolled back, or could not begin. */
@@ -88,6 +88,11 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
                     followed.name() + " cannot be checked for a newer image: " + known.of(followed).error()));
         } else if (policy.tags() == Policy.Tags.PATCH && newer.failures() == TagState.LASTING) {
             problems.add(unchecked(service, image.tag().name() + " cannot be checked for patches: " + newer.error()));
+        } else if (policy.tags() == Policy.Tags.REPORTED && newer.failures() == TagState.LASTING) {
+            problems.add(unlisted(service, image.tag(), newer.error()));
+        }
+        if (policy.tags() == Policy.Tags.PATCH && newer.withoutPatches() && !newer.minor().isEmpty()) {
+            problems.add(unpatched(service, image.tag(), newer.minor()));
         }
         if (policy.tags() == Policy.Tags.REPORTED) {
             newer.nearest().ifPresent(version -> problems
@@ -98,6 +103,20 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
                                     command(service, image.tag().withVersion(version).name()))));
         }
         return problems;
+    }
+
+    private static Problem unlisted(Service service, PinnedImage.Tag tag, String error) {
+        return warning(IMAGE_UNCHECKED, service, tag.name() + " cannot be checked for newer tags: " + error)
+                .next("Look for new versions yourself. The label " + Policy.TAGS + "=same ends this report.",
+                        "osmia image outdated");
+    }
+
+    /** The second number is a patch for PostgreSQL and a new release for other programs, so the user has to decide. */
+    private static Problem unpatched(Service service, PinnedImage.Tag tag, String minor) {
+        return warning(IMAGE_NEWER_TAG, service,
+                tag.name() + " gets no patches, since its versions have no third number. The newest is " + minor + ".")
+                .next("Deploy that, or a tag with only the first number. The label " + Policy.TAGS
+                        + "=same ends these reports.", command(service, tag.withVersion(minor).name()));
     }
 
     /** The cluster's label also reaches processes and local images, for which this is no fault. */

@@ -11,16 +11,22 @@ import java.util.stream.Stream;
  * The stored form of {@link NewerTags}.
  *
  * @param failures requests for the list of tags that have failed in a row, up to {@link TagState#LASTING}
+ * @param withoutPatches false in the records of release 1.2.0
  */
-record NewerVersions(String patch, String minor, String major, int failures, String error) {
+record NewerVersions(String patch, String minor, String major, int failures, String error, boolean withoutPatches) {
 
     static final NewerVersions NONE = new NewerVersions("", "", "", 0, "");
+
+    NewerVersions(String patch, String minor, String major, int failures, String error) {
+        this(patch, minor, major, failures, error, false);
+    }
 
     NewerVersions after(ResolveImageResponse answer) {
         NewerTags tags = answer.getNewerTags();
         return answer.getProblem().isEmpty()
-                ? new NewerVersions(tags.getPatch(), tags.getMinor(), tags.getMajor(), 0, "")
-                : new NewerVersions(patch, minor, major, Math.min(TagState.LASTING, failures + 1), answer.getProblem());
+                ? new NewerVersions(tags.getPatch(), tags.getMinor(), tags.getMajor(), 0, "", tags.getWithoutPatches())
+                : new NewerVersions(patch, minor, major, Math.min(TagState.LASTING, failures + 1), answer.getProblem(),
+                        withoutPatches);
     }
 
     Optional<String> nearest() {

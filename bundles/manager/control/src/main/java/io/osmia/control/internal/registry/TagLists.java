@@ -20,6 +20,8 @@ final class TagLists {
     /** Fails for a list that is too long, since a part of it may lack the newest version. */
     static NewerTags newer(RegistrySession registry, ImageReference image) throws RegistryException {
         Map<Step, String> newest = new EnumMap<>(Step.class);
+        List<Long> own = numbers(image.tag());
+        boolean hasLongerTag = false;
         String query = "n=1000";
         for (int pages = 0; !query.isEmpty(); pages++) {
             if (pages == MOST_PAGES) {
@@ -28,11 +30,21 @@ final class TagLists {
             RegistrySession.Page page = registry.page(image.path() + "/tags/list?" + query);
             for (String tag : tags(page)) {
                 VersionTag.step(image.tag(), tag).ifPresent(step -> newest.merge(step, tag, TagLists::later));
+                hasLongerTag |= continues(numbers(tag), own);
             }
             query = page.nextQuery();
         }
         return NewerTags.newBuilder().setPatch(newest.getOrDefault(Step.PATCH, ""))
-                .setMinor(newest.getOrDefault(Step.MINOR, "")).setMajor(newest.getOrDefault(Step.MAJOR, "")).build();
+                .setMinor(newest.getOrDefault(Step.MINOR, "")).setMajor(newest.getOrDefault(Step.MAJOR, ""))
+                .setWithoutPatches(own.size() == 2 && !hasLongerTag).build();
+    }
+
+    private static List<Long> numbers(String tag) {
+        return VersionTag.parse(tag).map(VersionTag::numbers).orElse(List.of());
+    }
+
+    private static boolean continues(List<Long> numbers, List<Long> start) {
+        return numbers.size() > start.size() && numbers.subList(0, start.size()).equals(start);
     }
 
     private static List<String> tags(RegistrySession.Page page) {
