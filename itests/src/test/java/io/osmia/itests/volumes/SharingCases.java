@@ -36,7 +36,7 @@ abstract class SharingCases {
         hosts.task("loader_app");
 
         assertThat(up("loader", "loader", "renamed", mounts)).contains("service rm loader_app")
-                .doesNotContain("service rm player_app");
+                .doesNotContain("for separate data", "service rm player_app");
         hosts.awaitOutput("task why loader_renamed.1", "service loader_app, which is not in its Compose file");
     }
 
@@ -49,7 +49,7 @@ abstract class SharingCases {
         assertThat(up("search", "search", "app", "../wiki/pages:/pages")).doesNotContain("service rm");
         hosts.task("search_app");
 
-        assertThat(up("wiki", "twin", "app", "./pages:/pages")).contains("service rm wiki_app")
+        assertThat(up("wiki", "twin", "app", "./pages:/pages")).contains("for separate data", "service rm wiki_app")
                 .doesNotContain("service rm search_app");
         hosts.awaitOutput("task why twin_app.1", "service wiki_app, which is not in its Compose file");
     }

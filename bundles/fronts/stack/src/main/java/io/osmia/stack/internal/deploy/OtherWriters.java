@@ -106,7 +106,10 @@ final class OtherWriters {
         String result = ServiceSettings.COMPOSE.isSet(overlap.wanted())
                 ? ", so " + overlap.wanted().getAnnotations().getName() + " does not start beside it"
                 : ", which destroys a database";
-        return start + NamedVolumes.text(contested) + result + "; remove it with 'osmia service rm " + other + "'; "
+        // A service outside the stack may be the original of which these files are a copy.
+        String advice = stored.containsKey(other) ? "; remove it"
+                : "; for separate data, use another volume name or path; to take its data over, remove it";
+        return start + NamedVolumes.text(contested) + result + advice + " with 'osmia service rm " + other + "'; "
                 + VolumeWriters.REMEDY;
     }
 
