@@ -19,9 +19,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "connect", description = "Put a container of this machine into a network, and print its address there.", sortOptions = false, footer = {
     "", "The network must be made with --attachable. Look at a database with its client:",
-    "  docker run -dit --name client postgres sh",
+    "  docker run -dit --name client redis sh",
     "  osmia network connect back client",
-    "  docker exec -it client psql -h db -U postgres"})
+    "  docker exec -it client redis-cli -h db"})
 final class NetworkConnect extends SessionCommand {
 
     static final Duration POLL = Duration.ofMillis(100);

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "create", description = "Create a network and print its id.", sortOptions = false, footer = {"",
     "Services that find each other by their names:",
     "  osmia network create back",
-    "  osmia service create --name db --image postgres --network back"})
+    "  osmia service create --name db --image redis --network back"})
 final class NetworkCreate extends SessionCommand {
 
     private static final Duration ALLOCATION = Duration.ofSeconds(2);

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "create", description = "Create a volume and print its id. Its driver then creates the storage.", sortOptions = false, footer = {
     "", "A database whose data moves with it to another node:",
     "  osmia volume create --driver nfs.example.org data",
-    "  osmia service create --name db --image postgres \\",
-    "      --mount type=cluster,src=data,dst=/var/lib/postgresql/data"})
+    "  osmia service create --name db --image redis \\",
+    "      --mount type=cluster,src=data,dst=/data"})
 final class VolumeCreate extends SessionCommand {
 
     /** Whether tasks on one node or on several may use the volume at a time. */
