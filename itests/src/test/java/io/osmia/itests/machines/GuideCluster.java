@@ -26,7 +26,7 @@ final class GuideCluster {
             docker tag nginx:alpine docker.io/library/nginx:1.30-alpine
             docker tag traefik:v3.7 docker.io/library/traefik:v3.8
             docker import -c 'CMD ["sh", "-e", "/start"]' -c 'STOPSIGNAL INT' /media/postgres.tar docker.io/library/postgres
-            docker tag postgres docker.io/library/postgres:17
+            docker tag postgres docker.io/library/postgres:17-trixie
             """;
 
     final Site site;

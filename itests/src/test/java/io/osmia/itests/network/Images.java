@@ -11,6 +11,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ public final class Images {
             mkdir -p etc/nginx/conf.d run var/lib/nginx var/log/nginx bin
             ln -s /usr/sbin/nginx bin/
             printf 'root:x:0:\\nnogroup:x:9:\\n' >etc/group
-            echo 'daemon off; user root; events {} http { include conf.d/*; }' >etc/nginx/nginx.conf
+            echo 'user root; events {} http { include conf.d/*; }' >etc/nginx/nginx.conf
             echo 'server { return 200; }' >etc/nginx/conf.d/default.conf
             """;
 
@@ -50,6 +51,26 @@ public final class Images {
 
     /** Copies the files into a container and commits it as an image, as {@code docker build} does. */
     public void build(String image, Path root, String... command) throws IOException {
+        commit(image, root, change("CMD", command));
+    }
+
+    /** Builds an image that starts like the official one of this name. */
+    public void buildWithEntrypoint(String name, Path root, String command) throws IOException {
+        copyScript(name, root.resolve("entrypoint"));
+        commit(name, root, change("ENTRYPOINT", "/entrypoint") + change("CMD", command));
+    }
+
+    /** Copies a script of the folder {@code entrypoints}, so that each user of the image can run it. */
+    public static void copyScript(String name, Path target) throws IOException {
+        Files.write(target, Files.readAllBytes(Path.of("src/test/resources/entrypoints", name)));
+        Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private static String change(String instruction, String... words) {
+        return "&changes=" + URLEncoder.encode(instruction + " " + new Gson().toJson(words), StandardCharsets.UTF_8);
+    }
+
+    private void commit(String image, Path root, String changes) throws IOException {
         String id = JsonParser.parseString(engine.post("/containers/create", new Gson().toJson(Map.of(
                 "Image", engine.image(),
                 "Cmd", List.of("cp", "-a", "/from/.", "/"),
@@ -58,8 +79,7 @@ public final class Images {
         engine.post("/containers/" + id + "/start", "");
         assertThat(engine.post("/containers/" + id + "/wait", "")).contains("\"StatusCode\":0");
         // Podman ignores a command in the body.
-        engine.post("/commit?container=" + id + "&repo=" + image + "&tag=latest&changes="
-                + URLEncoder.encode("CMD " + new Gson().toJson(command), StandardCharsets.UTF_8), "{}");
+        engine.post("/commit?container=" + id + "&repo=" + image + "&tag=latest" + changes, "{}");
         engine.delete("/containers/" + id);
     }
 
@@ -70,10 +90,10 @@ public final class Images {
         Path nginx = with("nginx", "nginx");
         assertThat(Distribution.run(Map.of(), List.of("sh", "-ec", "cd $0\n" + NGINX, nginx.toString())).code())
                 .isZero();
-        build("nginx", nginx, "nginx");
+        build("nginx", nginx, "nginx", "-g", "daemon off;");
         Path redis = with("redis", "redis-server", "redis-cli");
         Files.createDirectory(redis.resolve("data"));
-        build("redis", redis, "redis-server", "--protected-mode", "no", "--dir", "/data");
+        buildWithEntrypoint("redis", redis, "redis-server");
         for (String tag : List.of("alpine", "1.27-alpine", "1.28-alpine", "1.30-alpine")) {
             engine.post("/images/nginx/tag?repo=nginx&tag=" + tag, "");
         }

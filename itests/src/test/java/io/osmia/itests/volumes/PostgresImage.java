@@ -25,7 +25,7 @@ public final class PostgresImage {
             home=$(ls -d /usr/lib/postgresql/* | tail -1)
             mkdir -p bin tmp var/run/postgresql
             chmod 1777 tmp var/run/postgresql
-            for name in postgres initdb psql pg_isready pg_dump pg_dumpall; do
+            for name in postgres initdb pg_ctl psql pg_isready pg_dump pg_dumpall; do
                 cp -uL --parents $home/bin/$name $(ldd $home/bin/$name | grep -o '/[^ ]*') .
                 ln -s $home/bin/$name bin
             done
@@ -33,17 +33,8 @@ public final class PostgresImage {
             cp -L --parents /usr/share/zoneinfo/UTC .
             """;
 
-    private static final String START = """
-            export PGDATA=${PGDATA:-%s}
-            mkdir -p $PGDATA
-            chown nobody $PGDATA
-            chmod 700 $PGDATA
-            if [ ! -e $PGDATA/PG_VERSION ]; then
-                su nobody -c 'initdb --username postgres --auth trust --no-sync --wal-segsize 1'
-                echo 'host all all all trust' >>$PGDATA/pg_hba.conf
-            fi
-            exec su nobody -c 'exec postgres -h 0.0.0.0 -c jit=off'
-            """.formatted(DATA);
+    /** The command for tests whose clients have no password. */
+    private static final String START = "POSTGRES_HOST_AUTH_METHOD=trust exec /entrypoint postgres\n";
 
     private PostgresImage() {}
 
@@ -58,6 +49,7 @@ public final class PostgresImage {
         Path root = dir.resolve("postgres-image");
         if (!Files.exists(root)) {
             Files.writeString(Files.createDirectories(root).resolve("start"), START);
+            Images.copyScript("postgres", root.resolve("entrypoint"));
             Distribution.Result copied = Distribution.run(Map.of(), List.of("sh", "-ec", FILES, root.toString()));
             assertThat(copied.code()).as(copied.err()).isZero();
         }

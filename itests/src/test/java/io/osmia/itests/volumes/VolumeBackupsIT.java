@@ -3,20 +3,16 @@ package io.osmia.itests.volumes;
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
-import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
-import io.osmia.itests.network.Images;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups that go wrong, and the manual's recipes, on one machine with an S3 server. */
+/** Backups that go wrong, on one machine with an S3 server. */
 @LongTest
 @ExtendWith({NodeLogs.class, SharedCluster.class})
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
@@ -33,13 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 class VolumeBackupsIT {
 
     private static final String PASSWORD = "RESTIC_PASSWORD=x\n";
-    private static final String MARIADB = """
-            flags="--user=root --datadir=${DATA:-/var/lib/mysql} --innodb-log-file-size=4M"
-            mkdir -p /run/mysqld
-            [ -d ${DATA:-/var/lib/mysql}/mysql ] || mariadb-install-db --force --skip-test-db $flags
-            echo "alter user root@localhost identified by '$MARIADB_ROOT_PASSWORD';" >/init.sql
-            exec mariadbd $flags --skip-networking --init-file=/init.sql
-            """;
 
     @TempDir(factory = OnDisk.class)
     private static Path dir;
@@ -139,51 +128,6 @@ class VolumeBackupsIT {
         }
     }
 
-    @Test
-    void theRecipeForRedisFailsWithoutThePassword() throws Exception {
-        Wanted.command("redis-server", "redis-server");
-        Images images = new Images(hosts.engine(1), dir);
-        images.build("localhost/redis", images.with("redis", "redis-server", "redis-cli"), "redis-server", "--dir",
-                "/data", "--requirepass", "word");
-        hosts.osmia(
-                "service create --wait --no-resolve-image --name redis --backup @yearly --volume redis:/data localhost/redis");
-        backUpWith("redis", Recipe.of("Redis").save());
-        assertThat(hosts.refusal("volume backup redis.1")).contains("ended with code 1");
-
-        hosts.osmia("service update --wait --env-add REDISCLI_AUTH=word redis");
-        awaitServer("redis", "redis-cli -e set row saved");
-        hosts.osmia("volume backup redis.1");
-        exec("redis", "redis-cli flushall");
-        hosts.osmia("volume restore --overwrite redis.1");
-        awaitServer("redis", "redis-cli -e ping");
-        assertThat(exec("redis", "redis-cli get row")).isEqualTo("saved");
-    }
-
-    @Test
-    void theRecipeForMariaDbBringsTheRowsIntoANewFolder() throws Exception {
-        Wanted.command("mariadbd", "mariadb-server-core");
-        Wanted.command("mariadb-dump", "mariadb-client");
-        Images images = new Images(hosts.engine(1), dir);
-        Path root =
-                images.with("maria", "mariadbd", "mariadb", "mariadb-dump", "mariadb-install-db", "my_print_defaults");
-        cluster.hosts().sh(1, "cp -r --parents $(ls -d /usr/share/mysql /usr/share/mariadb) " + root);
-        Files.writeString(root.resolve("start"), MARIADB);
-        images.build("localhost/maria", root, "sh", "-e", "/start");
-        hosts.osmia(
-                "service create --wait --no-resolve-image --name maria --backup @yearly --env MARIADB_ROOT_PASSWORD=word"
-                        + " --volume maria:/var/lib/mysql localhost/maria");
-        awaitServer("maria", "mariadb -pword -e 'create database shop; create table shop.items as select 42'");
-        backUpWith("maria", Recipe.of("MariaDB").save());
-        hosts.osmia("volume backup maria.1");
-        exec("maria", "rm /var/lib/mysql/dump.sql");
-
-        hosts.osmia("volume restore --overwrite maria.1");
-        hosts.osmia("service update --wait --env-add DATA=/var/lib/mysql/new maria");
-        awaitServer("maria", "mariadb -pword -e 'create database shop'");
-        exec("maria", Recipe.of("MariaDB").load());
-        assertThat(exec("maria", "mariadb -pword -Ne 'select * from shop.items'")).isEqualTo("42");
-    }
-
     private Task create(String name, String flags) throws Exception {
         hosts.create(name, "--backup @yearly --volume " + name + ":/data " + flags, "sleep 100000");
         return hosts.task(name);
@@ -197,11 +141,6 @@ class VolumeBackupsIT {
         hosts.osmia("secret create " + secret + " "
                 + Files.writeString(dir.resolve(secret + ".env"), variables + PASSWORD));
         hosts.osmia("cluster update --backup-restic " + secret);
-    }
-
-    private void awaitServer(String service, String script) {
-        Awaitility.await().atMost(Node.SOON).pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> exec(service, script));
     }
 
     private String exec(String service, String script) throws Exception {
