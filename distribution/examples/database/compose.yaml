@@ -27,16 +27,17 @@ services:
       PGPASSWORD: {secret: password}
       PATRONI_RESTAPI_USERNAME: patroni
       PATRONI_RESTAPI_PASSWORD: {secret: password}
+    shm_size: 1g # parallel queries need more than the default of 64 MB
     volumes: ["pg:/data"]
     networks: [default, clients]
-    ports: ["${LISTEN:-127.0.0.1}:5432:5432"]
+    ports: ["${LISTEN:-127.0.0.1}:${LISTEN_PORT:-5432}:5432"]
     labels:
       osmia.ready: http://:8008/read-only?lag=16MB
       osmia.role.primary: http://:8008/primary
       osmia.role.replica: http://:8008/replica
     deploy:
       <<: *members
-      labels: {osmia.max-unavailable: 1, osmia.port-roles: 5432=primary}
+      labels: {osmia.max-unavailable: 1, osmia.port-roles: "${LISTEN_PORT:-5432}=primary"}
   dump:
     <<: *task
     command: sleep infinity
@@ -50,9 +51,9 @@ services:
         osmia.backup.command: pg_dumpall -h replica.pg --clean --if-exists -f /data/dump.sql
 
 volumes:
-  etcd: {name: "db-etcd-{{.Task.Slot}}"}
-  pg: {name: "db-pg-{{.Task.Slot}}"}
-  dump: {name: "db-dump-{{.Task.Slot}}"}
+  etcd: {name: "${COMPOSE_PROJECT_NAME:-db}-etcd-{{.Task.Slot}}"}
+  pg: {name: "${COMPOSE_PROJECT_NAME:-db}-pg-{{.Task.Slot}}"}
+  dump: {name: "${COMPOSE_PROJECT_NAME:-db}-dump-{{.Task.Slot}}"}
 networks:
   clients:
 secrets:

@@ -21,4 +21,5 @@ bootstrap:
     synchronous_mode_strict: true
     postgresql:
       use_pg_rewind: true
-      parameters: {hot_standby_feedback: "on", wal_keep_size: 1GB}
+      # Without max_slot_wal_keep_size, the others keep their log for a member that cannot catch up, until their disks are full.
+      parameters: {hot_standby_feedback: "on", wal_keep_size: 1GB, max_slot_wal_keep_size: 4GB}

@@ -47,7 +47,7 @@ public final class Prepared {
 
     /** The files of a base image with the packages that the examples install. */
     public static Path debian13Image() {
-        return folder("machines", "debian-13-image");
+        return folder("machines", "debian-13-slim");
     }
 
     /** The folder with the kernel of User-mode Linux. */

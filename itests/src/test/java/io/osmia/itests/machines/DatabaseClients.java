@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A writer that records each confirmed row, and an observer that counts the ready members. Both are outside the cluster. */
+/** A writer that records each confirmed row, pgbench, and an observer that counts the ready members. All are outside the cluster. */
 final class DatabaseClients {
 
-    private static final String SCRIPT = "sh " + Site.SCRIPTS + "/database ";
+    static final String SCRIPT = "sh " + Site.SCRIPTS + "/database ";
     private static final String ROWS = "rows.log";
     private static final String MEMBERS = "members.log";
+
+    final Pgbench pgbench;
 
     private final Site site;
 
@@ -22,10 +24,12 @@ final class DatabaseClients {
 
     DatabaseClients(Site site) {
         this.site = site;
+        pgbench = new Pgbench(site);
     }
 
     void start() throws Exception {
         query("create table numbers (n bigint)");
+        pgbench.start();
         site.start(ROWS, SCRIPT + "write");
         site.start(MEMBERS, SCRIPT + "count");
     }
@@ -38,7 +42,7 @@ final class DatabaseClients {
         site.sh("HOSTS=" + host + " " + SCRIPT + "query 'insert into numbers values (0)'");
     }
 
-    /** Runs an action while the writer has no connection. */
+    /** Runs an action while the writer and pgbench have no connection. */
     void withoutWriter(Site.Action action) throws Exception {
         site.sh("touch paused; flock writing true");
         try {

@@ -23,6 +23,8 @@ final class DatabaseCluster {
     /** The machine with the files of the stack. */
     final Machine first;
 
+    private String stack = "db";
+
     DatabaseCluster(Site site) {
         this.site = site;
         clients = new DatabaseClients(site);
@@ -62,7 +64,14 @@ final class DatabaseCluster {
     void deploy() throws Exception {
         run("Deploy", 0);
         run("Connect", 0);
+        use(stack, "database");
         clients.start();
+    }
+
+    /** Makes the clients and {@link #heal} use the stack with this name and folder. */
+    void use(String name, String folder) throws Exception {
+        stack = name;
+        site.sh("echo " + first.sh("cat " + folder + "/password") + " >password");
     }
 
     /** Runs a block of the guide, and logs its output. */
@@ -128,7 +137,7 @@ final class DatabaseCluster {
         Site.await("a whole database", () -> {
             assertThat(clients.query("select sync_state from pg_stat_replication").lines())
                     .containsExactly("quorum", "quorum");
-            assertThat(first.sh("osmia service ls | grep db_").lines()).hasSize(3)
+            assertThat(first.sh("osmia service ls | grep " + stack + "_").lines()).hasSize(3)
                     .allMatch(line -> line.matches(".*\\b([23])/\\1\\b.*"));
             for (Machine machine : machines) {
                 clients.assertWritesAt(machine.address);

@@ -17,6 +17,13 @@ enum DatabaseEvent {
         }
     },
 
+    JOINS {
+        @Override
+        void happen(DatabaseCluster cluster) throws Exception {
+            cluster.clients.pgbench.assertThreeJoinsRunAtOnce();
+        }
+    },
+
     /** Another stack connects by the names of the roles. */
     CLIENT_STACK {
         @Override
@@ -124,12 +131,10 @@ enum DatabaseEvent {
         }
     },
 
-    NEW_COPY {
+    STALE_MEMBER {
         @Override
         void happen(DatabaseCluster cluster) throws Exception {
-            String slot = cluster.clients.query("select right(min(application_name), 1) from pg_stat_replication");
-            assertThat(cluster.first.sh(DatabaseCluster.GUIDE.commands("When a machine fails", 0).replace("2", slot)))
-                    .contains("Reinitialize is completed");
+            new StaleMember(cluster).play();
         }
     },
 
@@ -193,6 +198,27 @@ enum DatabaseEvent {
                 assertKept(cluster, survivors, Duration.ofSeconds(65));
                 lost.boot();
             });
+        }
+    },
+
+    /** This event is the last one, since it removes the stack that the others name. */
+    NEW_STACK {
+        @Override
+        void happen(DatabaseCluster cluster) throws Exception {
+            cluster.clients.query("create user app password $$own$$");
+            // The official image gives its databases this locale.
+            cluster.clients.query("create database imported owner app template template0 locale $$en_US.utf8$$");
+            cluster.run("Move to a new stack", 0);
+            cluster.clients.withoutWriter(() -> {
+                cluster.run("Move to a new stack", 1);
+                cluster.run("Move to a new stack", 2);
+                cluster.use("db2", "database2");
+            });
+            cluster.heal();
+            String psql = "osmia task exec db2_pg.1 psql -h primary.pg -At ";
+            assertThat(cluster.first.sh(psql + "-c 'select $$a$$ < $$B$$' 'user=app password=own dbname=imported'"))
+                    .isEqualTo("t");
+            assertThat(cluster.first.sh(psql + "-c 'select user' -U replicator postgres")).isEqualTo("replicator");
         }
     };
 

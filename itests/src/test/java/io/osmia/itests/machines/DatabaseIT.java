@@ -45,7 +45,8 @@ class DatabaseIT {
             assertAll(event.name(), () -> event.happen(cluster), cluster::heal,
                     () -> Site.progress("writes paused for at most %d ms; all %d confirmed rows are there"
                             .formatted(cluster.clients.longestPause(begun).toMillis(),
-                                    cluster.clients.assertNoRowIsLost())));
+                                    cluster.clients.assertNoRowIsLost())),
+                    cluster.clients.pgbench::assertNoTransactionIsLost);
             Site.progress(event + " passed");
         } catch (AssertionError e) {
             Site.progress(event + " FAILED: " + e.getMessage());
