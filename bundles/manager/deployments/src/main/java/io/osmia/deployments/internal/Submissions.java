@@ -16,6 +16,7 @@ import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
 import io.osmia.wire.DeploymentId;
+import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.ServiceProgress;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.StoredDeployment;
@@ -145,7 +146,8 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                             Specs.service(view, name).map(Service::getSpec).filter(this::isInStack)
                                     .orElseThrow(() -> Refusal.notFound("service", Lines.cut(name)).exception())));
         }
-        undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
+        services.keySet().removeAll(leftToOthers(view));
+undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
                 name -> Specs.expecting(name, Specs.present(view, name))));
         Set<String> suspects = Suspects.of(view, request);
         return services.values().stream()
@@ -153,7 +155,21 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                 .toList();
     }
 
-    /** Deployments that have ended go first. */
+    /** The services that an atomic deployment is changing beside this one. Its failure would fail this one, or its rollback supersede it. */
+private Set<String> leftToOthers(View view) {
+List<String> written = request.getWritesList().stream().map(ServiceWrites::name).toList();
+Set<String> names = new TreeSet<>();
+for (StoredDeployment other : DeploymentRecords.ofStack(view, request.getStack())) {
+Deployment state = other.getDeployment();
+boolean goesOn = !state.hasEnded() && other.getServicesList().stream().map(ServiceProgress::getName).noneMatch(written::contains);
+if (goesOn && state.getAtomic() && !written.isEmpty()) {
+state.getChangesList().forEach(change -> names.add(change.getName()));
+}
+}
+return names;
+}
+
+/** Deployments that have ended go first. */
     private void removeOldest() {
         View view = parts.view();
         List<StoredDeployment> all = DeploymentRecords.ofStack(view, request.getStack());
