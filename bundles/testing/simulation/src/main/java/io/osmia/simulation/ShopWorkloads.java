@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import io.osmia.model.Subnet;
+import io.osmia.wire.ProbeDetails;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -113,7 +114,7 @@ final class ShopWorkloads {
         }
         SimulatedTask elected = cluster.chance().of(answering("pg")).process;
         primaryId = elected.task().getId();
-        elected.setRoles(List.of(PRIMARY));
+        elected.setRoles(List.of(PRIMARY), new ProbeDetails(false, List.of(), List.of(PRIMARY)));
         return true;
     }
 

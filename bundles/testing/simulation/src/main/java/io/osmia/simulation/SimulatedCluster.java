@@ -45,6 +45,7 @@ final class SimulatedCluster {
 
     private @Nullable Leader leader;
     private long term;
+private Runnable onNewLeader = () -> {};
     private Faults faults = Faults.NONE;
     private boolean jobs;
     private boolean schedules;
@@ -153,9 +154,14 @@ final class SimulatedCluster {
         store.requireTerm(term);
         leader = new Leader(this, term);
         history.add("manager %d leads", term);
+onNewLeader.run();
     }
 
-    void leaderDied(Leader died, String when) {
+    void onNewLeader(Runnable action) {
+onNewLeader = action;
+}
+
+void leaderDied(Leader died, String when) {
         if (died != leader) {
             return;
         }
