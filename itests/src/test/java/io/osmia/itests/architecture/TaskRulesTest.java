@@ -1,7 +1,6 @@
 package io.osmia.itests.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.osmia.wire.TaskCondition;
 import java.io.IOException;

@@ -76,7 +76,8 @@ class DashboardServicesIT extends OneManager {
     void aServiceShowsItsReadyTasksAndRoles() throws IOException {
         Links.run(node, "service", "create", "--name", "pg", "--replicas", "2", "--env", "SLOT={{.Task.Slot}}",
                 "--ready", "exec:sh -c 'test $SLOT = 1 -o -e " + dir + "/synced'",
-                "--role", "primary=exec:sh -c 'test $SLOT = 1'", "--role", "replica=exec:false",
+                "--role", "primary=exec:sh -c 'test $SLOT = 1'", "--role", "replica=exec:false", "--exclusive-role",
+                "primary",
                 "osmia/host", "sleep", "100000");
         browser.go("/services/pg").awaitIn("Details", "Ready\\s+1 of 2 tasks", "primary: 1 task", "replica: 0 tasks")
                 .awaitIn("Slots 2", "pg.1 primary\\s+ready", "pg.2\\s+unready").picture("probes");

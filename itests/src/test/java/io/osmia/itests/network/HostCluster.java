@@ -266,7 +266,7 @@ public final class HostCluster implements AutoCloseable {
     }
 
     /** The command prefix that runs a program with the network and the files of a task. */
-    static List<String> inside(Task task) {
+    public static List<String> inside(Task task) {
         return List.of("nsenter", "--mount", "--net", "--target",
                 Integer.toString(task.getStatus().getContainer().getPid()));
     }

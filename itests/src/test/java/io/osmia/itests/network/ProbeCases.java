@@ -5,12 +5,14 @@ import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.cluster.PluginJars;
+import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -39,7 +41,8 @@ abstract class ProbeCases {
         cluster.osmia("network", "create", "--internal", "probed");
         create("pg", SERVER, "--network", "probed", "--ready", "http://:8008/ready", "--role",
                 "primary=http://:8008/primary",
-                "--publish", "7432:5432", "--publish", "7433:5432", "--port-role", "7432=primary");
+                "--publish", "7432:5432", "--publish", "7433:5432", "--port-role", "7432=primary", "--exclusive-role",
+                "primary");
         List<String> app = HostCluster.inside(cluster.task("pg-client", 1, "sleep", "--network", "probed"));
         List<String> outside = hosts.node(hosts.client());
         awaitError("pg", "HTTP status 404");
@@ -116,12 +119,76 @@ abstract class ProbeCases {
     @Test
     @LongTest
     void aCommandThatHangsOrIsMissingFails() throws Exception {
-        create("hanging", "exec sleep 600", "--ready", "exec:sleep 500");
+        create("hanging", "exec sleep 600", "--ready", "exec:sh -c 'sleep 500 | cat'");
         create("missing", "exec sleep 600", "--ready", "exec:no-such-program");
 
         awaitError("hanging", "no answer within 5 s");
         awaitError("missing", "no-such-program");
+        for (int host : List.of(2, 3)) {
+            String list = "pgrep --ns " + task("hanging", host).getStatus().getContainer().getPid()
+                    + " --nslist pid -xf 'sleep 500' || true";
+            Set<String> seen = new HashSet<>();
+            await("a further run on n" + host, () -> {
+                List<String> running = hosts.sh(host, list).lines().toList();
+                assertThat(running).hasSizeLessThan(2);
+                seen.addAll(running);
+                return seen.size() > 1;
+            });
+        }
         cluster.osmia("service", "rm", "hanging", "missing");
+    }
+
+    @Test
+    @LongTest
+    void aBusyPrimaryKeepsItsClientsAndASecondClaimWaitsAndIsReported() throws Exception {
+        String whenIdle = "exec:sh -c 'while [ -e /busy ]; do sleep 1; done'";
+        cluster.osmia("network", "create", "--internal", "claimed");
+        create("kv", SERVER, "--network", "claimed", "--ready", whenIdle, "--role", "primary=" + whenIdle,
+                "--exclusive-role", "primary");
+        List<String> app = HostCluster.inside(cluster.task("kv-client", 1, "sleep", "--network", "claimed"));
+        awaitStatus("kv", status -> ProbeResults.of(status).equals(new ProbeResults(true, List.of("primary"))));
+        await("the role has a task", () -> !greeting(app, "primary.kv:5432").isEmpty());
+        String holder = greeting(app, "primary.kv:5432");
+
+        try (HeldConnection held = new HeldConnection(app, "primary.kv:5432", holder)) {
+            Files.createFile(file("kv", 2, "busy"));
+            Files.createFile(file("kv", 3, "busy"));
+            awaitStatus("kv", status -> ProbeResults.of(status).equals(ProbeResults.NONE));
+            Awaitility.await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(2)).until(() -> {
+                assertThat(greeting(app, "primary.kv:5432")).isEqualTo(holder);
+                assertThat(greeting(app, "kv:5432")).startsWith("kv-n");
+                return cluster.manager().cli("status").out().contains("role-contested");
+            });
+            assertThat(held.isOpen()).isTrue();
+        }
+        cluster.osmia("service", "rm", "kv", "kv-client");
+    }
+
+    @Test
+    @LongTest
+    void aServerThatDemandsTlsAndItsNameGetsReady() throws Exception {
+        Wanted.command("nginx", "nginx-light");
+        cluster.osmia("network", "create", "--internal", "strict");
+        cluster.osmia("service", "create", "--name", "strict", "--image", "osmia/host", "--replicas", "2", "--network",
+                "strict",
+                "--ready", "https://shop.test:8443/", "--role", "nameless=https://:8443/", "--role",
+                "plain=http://shop.test:8443/",
+                "--command", "sh", "--args", "-ec", "--args", """
+                        mkdir /site; cd /site
+                        openssl req -x509 -config /dev/null -newkey rsa:2048 -nodes -subj /CN=other -keyout key -out cert
+                        cat >conf <<END
+                        daemon off; master_process off; user root; pid /site/pid; events {}
+                        http {
+                            access_log off; $(printf '%s_temp_path /site; ' client_body proxy fastcgi uwsgi scgi)
+                            server { listen 8443 ssl; ssl_reject_handshake on; return 400; }
+                            server { listen 8443 ssl; server_name shop.test; ssl_certificate cert; ssl_certificate_key key; return 200; }
+                        }
+                        END
+                        exec /usr/sbin/nginx -e stderr -c /site/conf
+                        """);
+
+        awaitStatus("strict", status -> ProbeResults.of(status).equals(new ProbeResults(true, List.of())));
+        cluster.osmia("service", "rm", "strict");
     }
 
     /** Creates a service with one task in Docker and one in Podman. */

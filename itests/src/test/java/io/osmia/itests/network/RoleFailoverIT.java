@@ -64,7 +64,8 @@ class RoleFailoverIT {
             cluster.osmia("network", "create", "back");
             cluster.service("pg", MEMBER, "--mode", "global", "--network", "back", "--hostname", "{{.Node.Hostname}}",
                     "--on-node-lost", "keep", "--ready", "tcp://:5432", "--role", "primary=http://:8008/", "--role",
-                    "member=exec:true", "--publish", "5432:5432", "--port-role", "5432=primary");
+                    "member=exec:true", "--publish", "5432:5432", "--port-role", "5432=primary", "--exclusive-role",
+                    "primary");
             await("all pass", () -> cluster.running("pg").stream()
                     .filter(task -> ProbeResults.of(task.getStatus()).equals(new ProbeResults(true, List.of("member"))))
                     .count() == 3);
