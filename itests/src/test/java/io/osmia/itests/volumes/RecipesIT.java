@@ -2,6 +2,7 @@ package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -187,6 +188,8 @@ class RecipesIT {
     }
 
     private String exec(String service, String script) throws Exception {
-        return cluster.osmia("task", "exec", service + ".1", "sh", "-c", script);
+        Distribution.Result result = cluster.manager().cli("task", "exec", service + ".1", "sh", "-c", script);
+        assertThat(result.code()).as("%s: %s", script, result.err()).isZero();
+        return result.out().strip();
     }
 }
