@@ -27,7 +27,7 @@ final class NodeTables {
 
     NodeTables(SimulatedCluster cluster) {
         this.cluster = cluster;
-cluster.onNewLeader(this::tick); // simulated agents do not await the withdrawal of a task, so no table may lag
+        cluster.onNewLeader(this::tick); // simulated agents do not await the withdrawal of a task, so no table may lag
     }
 
     void tick() {

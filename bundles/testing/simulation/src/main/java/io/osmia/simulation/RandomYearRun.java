@@ -113,11 +113,10 @@ final class RandomYearRun extends SeededRun {
         }
     }
 
-    /** A single database is stopped for its backup. */
+    /** A single database is stopped for its backup. That of a member only lets a verdict rest. */
     private void backupBegins(String service) {
-        if (service.equals(ShopStack.service("db"))) {
-            outages.allow(OutageOracle.Cause.BACKUP, YearCalendar.FAILOVER);
-        }
+        boolean isSingle = service.equals(ShopStack.service("db"));
+        outages.allow(OutageOracle.Cause.BACKUP, isSingle ? YearCalendar.FAILOVER : Duration.ZERO);
     }
 
     Map<OutageOracle.Cause, Long> secondsOfOutage() {

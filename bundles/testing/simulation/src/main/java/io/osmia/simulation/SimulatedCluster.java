@@ -45,7 +45,7 @@ final class SimulatedCluster {
 
     private @Nullable Leader leader;
     private long term;
-private Runnable onNewLeader = () -> {};
+    private Runnable onNewLeader = () -> {};
     private Faults faults = Faults.NONE;
     private boolean jobs;
     private boolean schedules;
@@ -154,14 +154,14 @@ private Runnable onNewLeader = () -> {};
         store.requireTerm(term);
         leader = new Leader(this, term);
         history.add("manager %d leads", term);
-onNewLeader.run();
+        onNewLeader.run();
     }
 
     void onNewLeader(Runnable action) {
-onNewLeader = action;
-}
+        onNewLeader = action;
+    }
 
-void leaderDied(Leader died, String when) {
+    void leaderDied(Leader died, String when) {
         if (died != leader) {
             return;
         }

@@ -124,9 +124,8 @@ final class YearCalendar {
 
     private void restartSlot() {
         String slot = chance.of(List.of("db.1", "pg.1", "pg.2"));
-        if (slot.equals("db.1")) {
-            outages.allow(Cause.COMMAND, FAILOVER);
-        }
+        // The stop of one member of pg must cost no request, but a verdict rests after it (rule 3.18.10).
+        outages.allow(Cause.COMMAND, slot.equals("db.1") ? FAILOVER : Duration.ZERO);
         users.attempt(() -> new DataCommands(cluster, users).run("restart " + ShopStack.service(slot)));
     }
 }

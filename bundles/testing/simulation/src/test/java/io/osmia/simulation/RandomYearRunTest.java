@@ -1,7 +1,6 @@
 package io.osmia.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -20,7 +19,7 @@ class RandomYearRunTest {
                     "volumes."),
             "it acts on a node, in an engine or in the network, which are not simulated",
             List.of("devices", "privileged", "shm-size", "pid", "ipc", "selinux-relabel", "docker-", "port-",
-                    "list-starting-tasks", "probe-period", "reverse-name", 
+                    "list-starting-tasks", "probe-period", "reverse-name",
                     "stop-delay", "role.", "route"),
             "it needs restic, Prometheus or a provider of secrets",
             List.of("backup.", "autoscale.query", "on-secret-renewal"));

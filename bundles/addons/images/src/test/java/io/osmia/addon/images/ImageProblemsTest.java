@@ -1,7 +1,6 @@
 package io.osmia.addon.images;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.notification.Problem;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.Service;
@@ -45,7 +44,8 @@ class ImageProblemsTest {
         List<Service> services = List.of(service.build());
         String key = PinnedImage.of(service.getSpec()).orElseThrow().tag().key();
         TagState state = new TagState(key, "old", Map.of(), 0, "", 0, Map.of(), newer);
-        Survey survey = new Survey(services, labels, new NodePlatforms(List.of()), new DependencyGraph(services), InstantSource.system());
+        Survey survey = new Survey(services, labels, new NodePlatforms(List.of()), new DependencyGraph(services),
+                InstantSource.system());
         return new ImageProblems(survey, new TagChecks.Known(Map.of(key, state)), null, List.of())
                 .ofTags(services.getFirst());
     }

@@ -147,7 +147,7 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                                     .orElseThrow(() -> Refusal.notFound("service", Lines.cut(name)).exception())));
         }
         services.keySet().removeAll(leftToOthers(view));
-undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
+        undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
                 name -> Specs.expecting(name, Specs.present(view, name))));
         Set<String> suspects = Suspects.of(view, request);
         return services.values().stream()
@@ -156,20 +156,21 @@ undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
     }
 
     /** The services that an atomic deployment is changing beside this one. Its failure would fail this one, or its rollback supersede it. */
-private Set<String> leftToOthers(View view) {
-List<String> written = request.getWritesList().stream().map(ServiceWrites::name).toList();
-Set<String> names = new TreeSet<>();
-for (StoredDeployment other : DeploymentRecords.ofStack(view, request.getStack())) {
-Deployment state = other.getDeployment();
-boolean goesOn = !state.hasEnded() && other.getServicesList().stream().map(ServiceProgress::getName).noneMatch(written::contains);
-if (goesOn && state.getAtomic() && !written.isEmpty()) {
-state.getChangesList().forEach(change -> names.add(change.getName()));
-}
-}
-return names;
-}
+    private Set<String> leftToOthers(View view) {
+        List<String> written = request.getWritesList().stream().map(ServiceWrites::name).toList();
+        Set<String> names = new TreeSet<>();
+        for (StoredDeployment other : DeploymentRecords.ofStack(view, request.getStack())) {
+            Deployment state = other.getDeployment();
+            boolean goesOn = !state.hasEnded()
+                    && other.getServicesList().stream().map(ServiceProgress::getName).noneMatch(written::contains);
+            if (goesOn && state.getAtomic() && !written.isEmpty()) {
+                state.getChangesList().forEach(change -> names.add(change.getName()));
+            }
+        }
+        return names;
+    }
 
-/** Deployments that have ended go first. */
+    /** Deployments that have ended go first. */
     private void removeOldest() {
         View view = parts.view();
         List<StoredDeployment> all = DeploymentRecords.ofStack(view, request.getStack());
