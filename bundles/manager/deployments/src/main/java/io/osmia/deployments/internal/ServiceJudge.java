@@ -12,6 +12,7 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.UpdateTimes;
 import io.osmia.settings.convergence.UpdateVerdict;
 import io.osmia.settings.convergence.WaitingTasks;
+import io.osmia.store.Table;
 import io.osmia.wire.TaskCondition;
 import io.osmia.wire.Times;
 import io.osmia.wire.UpdateCodes;
@@ -83,11 +84,20 @@ final class ServiceJudge {
             return Finding.DONE;
         }
         Finding finding = awaitReady(passed, now);
-        if (rollsBack && state().getJob() && finding instanceof Finding.Failed) {
-            progress.setReady(now); // an old migration may refuse the newer schema; its services decide the rollback
+        if (leavesVerdictToOthers(finding)) {
+            progress.setReady(now);
             return Finding.DONE;
         }
         return finding;
+    }
+
+    private boolean leavesVerdictToOthers(Finding finding) {
+        if (rollsBack) {
+            return state().getJob() && finding instanceof Finding.Failed; // an old migration may refuse the newer schema
+        }
+        // A machine may stay off for days, in which nothing would observe the changed services.
+        return progress.getBystander() && stored.getDeployment().getUnattended() && finding instanceof Finding.Waiting
+                && new LostNodes(tasks).awaited().isPresent();
     }
 
     private Finding awaitReady(long passed, Timestamp now) {
@@ -210,7 +220,7 @@ final class ServiceJudge {
         if (code == UpdateCode.AWAITING_DEPENDENCY || tasks.counted().stream().anyMatch(Dependencies::isHeld)) {
             awaited.addAll(ServiceSettings.DEPENDS_ON.of(service.getSpec()));
         } else if (state().getWaitingTotal() > 0
-                && state().getWaitingList().stream().allMatch(task -> task.getPreviousErr().isEmpty())) {
+                && state().getWaitingList().stream().noneMatch(this::keepsFailing)) {
             awaited.add(progress.getName());
         }
         if (stored.getServicesList().stream().anyMatch(other -> !other.hasReady() && other.getSpec() != 0
@@ -222,6 +232,13 @@ final class ServiceJudge {
                         .stream())
                 .findFirst()
                 .map(node -> new Finding.Waiting("service " + progress.getName() + " waits for node " + node, false));
+    }
+
+    /** A kept task was ready after the last failure in its slot. */
+    private boolean keepsFailing(WaitingTask waiting) {
+        boolean isKept = tasks.view().get(Table.TASKS, waiting.getTaskId()) instanceof Task task
+                && TaskConditions.of(tasks.view(), task) == TaskCondition.KEPT;
+        return !isKept && !waiting.getPreviousErr().isEmpty();
     }
 
     /** A migration may take any time, and must not be stopped halfway, unless its own label asks for that. */
