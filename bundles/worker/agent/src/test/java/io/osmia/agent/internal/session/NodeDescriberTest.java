@@ -46,7 +46,7 @@ class NodeDescriberTest {
         assertThat(description.getResources().getMemoryBytes()).isEqualTo(1 << 30);
         assertThat(description.getResources().getGenericList()).isEqualTo(resources.getGenericList());
         assertThat(description.getEngine().getEngineVersion()).isEqualTo("0.1.0");
-        assertThat(description.getEngine().getLabelsMap()).containsEntry("osmia.feature-level", "7");
+        assertThat(description.getEngine().getLabelsMap()).containsEntry("osmia.feature-level", "8");
         assertThat(description.getTlsInfo().getTrustRoot().toByteArray()).containsExactly(1);
         assertThat(description.getTlsInfo().getCertIssuerPublicKey().toByteArray()).containsExactly(3);
     }
