@@ -37,7 +37,7 @@ services:
       osmia.role.replica: http://:8008/replica
     deploy:
       <<: *members
-      labels: {osmia.max-unavailable: 1, osmia.port-roles: "${LISTEN_PORT:-5432}=primary"}
+      labels: {osmia.max-unavailable: 1, osmia.exclusive-roles: primary, osmia.port-roles: "${LISTEN_PORT:-5432}=primary"}
   dump:
     <<: *task
     command: sleep infinity
