@@ -105,7 +105,7 @@ public final class DeploymentDriver implements Reactor {
     public Deployment submit(SubmitDeploymentRequest request) {
         // An earlier deployment passes its rollback on only if nothing else has superseded it.
         advanceStack(request.getStack());
-        DeploymentRun run = run(new Submissions(parts, request).store());
+        DeploymentRun run = run(new Submissions(parts, ConcurrentDeployments.separate(parts.view(), request)).store());
         runs.keySet().removeIf(key -> new DeploymentRecords(key).read(parts.view()).isEmpty());
         Context.ROOT.run(() -> run.advance(0));
         advanceStack(request.getStack());

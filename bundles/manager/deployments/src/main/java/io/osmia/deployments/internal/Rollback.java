@@ -127,7 +127,7 @@ final class Rollback {
         }
     }
 
-    private static boolean changesSomething(ServiceWrite write) {
+    static boolean changesSomething(ServiceWrite write) {
         return !Specs.same(write.getBefore(), write.getAfter())
                 || !write.getBefore().getReplicated().equals(write.getAfter().getReplicated());
     }

@@ -16,7 +16,6 @@ import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
 import io.osmia.wire.DeploymentId;
-import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.ServiceProgress;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.StoredDeployment;
@@ -146,28 +145,13 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                             Specs.service(view, name).map(Service::getSpec).filter(this::isInStack)
                                     .orElseThrow(() -> Refusal.notFound("service", Lines.cut(name)).exception())));
         }
-        services.keySet().removeAll(leftToOthers(view));
+
         undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
                 name -> Specs.expecting(name, Specs.present(view, name))));
         Set<String> suspects = Suspects.of(view, request);
         return services.values().stream()
                 .map(service -> service.toBuilder().setBystander(!suspects.contains(service.getName())).build())
                 .toList();
-    }
-
-    /** The services that an atomic deployment is changing beside this one. Its failure would fail this one, or its rollback supersede it. */
-    private Set<String> leftToOthers(View view) {
-        List<String> written = request.getWritesList().stream().map(ServiceWrites::name).toList();
-        Set<String> names = new TreeSet<>();
-        for (StoredDeployment other : DeploymentRecords.ofStack(view, request.getStack())) {
-            Deployment state = other.getDeployment();
-            boolean goesOn = !state.hasEnded()
-                    && other.getServicesList().stream().map(ServiceProgress::getName).noneMatch(written::contains);
-            if (goesOn && state.getAtomic() && !written.isEmpty()) {
-                state.getChangesList().forEach(change -> names.add(change.getName()));
-            }
-        }
-        return names;
     }
 
     /** Deployments that have ended go first. */
