@@ -20,7 +20,8 @@ final class DeploymentProblems {
     static Optional<Problem> of(StoredDeployment stored) {
         Deployment deployment = stored.getDeployment();
         boolean awaitsJob = deployment.getChangesLeft() > 0 && !deployment.getReason().isEmpty();
-        if (!(deployment.hasEnded() || awaitsJob) || !deployment.hasFailure()
+        boolean isDue = deployment.hasEnded() || awaitsJob || deployment.getUnattended(); // a rollback can take long
+        if (!isDue || !deployment.hasFailure()
                 || deployment.getState() == Deployment.State.SUPERSEDED
                 || stored.getServicesCount() == 0) {
             return Optional.empty();
