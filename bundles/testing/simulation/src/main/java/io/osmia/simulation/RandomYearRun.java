@@ -16,8 +16,7 @@ final class RandomYearRun extends SeededRun {
     private static final Duration TICK = Duration.ofSeconds(2);
     /** Shortly before the default window for images. */
     private static final LocalTime NIGHT = LocalTime.of(3, 57);
-    /** A new primary has to pass its probe, and a leader has to tell the nodes. */
-    private static final Duration SWITCHOVER = Duration.ofSeconds(30);
+
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration LONGEST_EPISODE = Duration.ofHours(3);
 
@@ -102,7 +101,7 @@ final class RandomYearRun extends SeededRun {
         cluster.after(TICK, this::tick);
         workloads.tick();
         if (workloads.electPrimary()) {
-            outages.allow(OutageOracle.Cause.SWITCHOVER, SWITCHOVER);
+            outages.allow(OutageOracle.Cause.SWITCHOVER, YearCalendar.SWITCHOVER);
         }
         tables.tick();
         backups.tick();

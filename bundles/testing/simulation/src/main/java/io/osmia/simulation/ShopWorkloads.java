@@ -118,7 +118,11 @@ final class ShopWorkloads {
         return true;
     }
 
-    /** Its address, or none. A primary gives up its role at its stop signal. */
+    boolean isPrimary(String slot) {
+        return running.get(primaryId) instanceof Workload member && Rules.isCalled(member.process.task(), slot);
+    }
+
+    /** The primary's address, or none. A primary gives up its role at its stop signal. */
     List<String> primary() {
         return running.get(primaryId) instanceof Workload member && member.process.answers() && !member.process.ending()
                 ? List.of(member.address)

@@ -9,6 +9,8 @@ final class YearCalendar {
     /** A node is DOWN after about 15 s, or 30 s under a new leader. Then tasks restart after 5 s, and pass their probes, in start order. */
     static final Duration FAILOVER = Duration.ofSeconds(75);
 
+    /** A new primary has to pass its probe, and a leader has to tell the nodes. */
+    static final Duration SWITCHOVER = Duration.ofSeconds(30);
     /** Autoscaling has to notice the load, and its new tasks have to get ready. */
     private static final Duration SCALING = Duration.ofSeconds(90);
     private static final Duration PROBE = Duration.ofSeconds(15);
@@ -126,6 +128,9 @@ final class YearCalendar {
         String slot = chance.of(List.of("db.1", "pg.1", "pg.2"));
         // The stop of one member of pg must cost no request, but a verdict rests after it (rule 3.18.10).
         outages.allow(Cause.COMMAND, slot.equals("db.1") ? FAILOVER : Duration.ZERO);
+        if (workloads.isPrimary(ShopStack.service(slot))) {
+            outages.allow(Cause.SWITCHOVER, SWITCHOVER);
+        }
         users.attempt(() -> new DataCommands(cluster, users).run("restart " + ShopStack.service(slot)));
     }
 }
