@@ -110,8 +110,8 @@ class StackRollbackIT {
                         service -> service.getSpec()));
     }
 
-    private static List<String> web() {
-        return first.running().stream().filter(task -> task.getServiceAnnotations().getName().equals("s_web"))
+    private static List<String> running(String service) {
+        return first.running().stream().filter(task -> task.getServiceAnnotations().getName().equals(service))
                 .map(Task::getId).toList();
     }
 
@@ -119,7 +119,7 @@ class StackRollbackIT {
     void failedMigrationsLeadBackToTheVersionThatRuns() throws IOException {
         deploy(0, "--wait", FILE.formatted("v1", "true"));
         Map<String, ServiceSpec> specs = specs();
-        List<String> web = web();
+        List<String> web = running("s_web");
         assertThat(osmia(1, "stack rollback s").err()).contains("no earlier revision");
         assertThat(osmia(1, "stack rollback s --to 0").err()).contains("had no services");
 
@@ -134,7 +134,7 @@ class StackRollbackIT {
 
         assertThat(deploy(5, "--atomic", FILE.formatted("v4", "false")).err()).contains("s_migrate", "was taken back");
         assertThat(specs()).isEqualTo(specs);
-        assertThat(web()).hasSize(1).isEqualTo(web);
+        assertThat(running("s_web")).hasSize(1).isEqualTo(web);
         assertThat(osmia(1, "stack rollback s --to 99").err()).contains("has no revision 99");
     }
 
@@ -146,6 +146,19 @@ class StackRollbackIT {
 
         assertThat(deploy(5, "--atomic", FILE.formatted("v2", "false")).err())
                 .contains("was taken back; job s_migrate has not completed with its former spec");
+    }
+
+    @Test
+    @LongTest
+    void aCommandThatIsRepeatedAfterItsTimeoutLeavesTheMigrationRunning() throws IOException {
+        deploy(0, "--atomic", FILE.formatted("v1", "true"));
+        String slow = FILE.formatted("v2", "sleep 100000");
+        assertThat(deploy(5, "--atomic --timeout 8s", slow).err())
+                .contains("s_migrate is taken back when it has ended");
+        List<String> migration = running("s_migrate");
+
+        deploy(5, "--atomic --timeout 8s", slow);
+        assertThat(running("s_migrate")).hasSize(1).isEqualTo(migration);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.osmia.store.loop.Reactor;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.ServiceProgress;
+import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.StoredDeployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Resource;
@@ -107,7 +108,14 @@ public final class DeploymentDriver implements Reactor {
         advanceStack(request.getStack());
         DeploymentRun run = run(new Submissions(parts, ConcurrentDeployments.separate(parts.view(), request)).store());
         runs.keySet().removeIf(key -> new DeploymentRecords(key).read(parts.view()).isEmpty());
-        Context.ROOT.run(() -> run.advance(0));
+        Context.ROOT.run(() -> {
+            // These are the stored writes, so a repeated request ends nothing.
+            List<ServiceWrite> wanted = List.copyOf(
+                    DeploymentRecords.of(run.present()).writes(parts.view(), DeploymentRecords.Queue.FORWARD).values());
+            runs.values().stream().filter(other -> other.present().getSequence() < run.present().getSequence())
+                    .forEach(other -> other.giveWay(wanted));
+            run.advance(0);
+        });
         advanceStack(request.getStack());
         return run.present().getDeployment();
     }

@@ -85,6 +85,14 @@ final class DeploymentRun {
         }
     }
 
+    /** Ends a rollback that has yet to write one of these services: a new deployment wants it as it is. */
+    void giveWay(List<ServiceWrite> wanted) {
+        Rollback.pendingAmong(parts.view(), present(), wanted).ifPresent(name -> {
+            end(State.SUPERSEDED, "service " + name + " was deployed again");
+            save();
+        });
+    }
+
     private void step(long passed) {
         if (isTimed()) {
             stored.setElapsed(stored.getElapsed() + passed);

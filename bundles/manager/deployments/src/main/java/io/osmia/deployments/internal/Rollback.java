@@ -22,6 +22,7 @@ import io.osmia.wire.swarmkit.UpdateStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,8 +52,10 @@ final class Rollback {
         }
         for (StoredDeployment earlier : DeploymentRecords.ofStack(view, request.getStack())) {
             Deployment state = earlier.getDeployment();
-            if (!state.hasEnded() && !earlier.getBackUp()
-                    && earlier.getServicesList().stream().map(ServiceProgress::getName).anyMatch(changed::contains)) {
+            boolean isSuperseded =
+                    earlier.getServicesList().stream().map(ServiceProgress::getName).anyMatch(changed::contains)
+                            || pendingAmong(view, earlier, request.getWritesList()).isPresent();
+            if (!state.hasEnded() && !earlier.getBackUp() && isSuperseded) {
                 DeploymentRecords.of(earlier).writes(view, DeploymentRecords.Queue.UNDO).values()
                         .forEach(inherited -> undo
                                 .merge(ServiceWrites.name(inherited), inherited,
@@ -60,6 +63,16 @@ final class Rollback {
             }
         }
         return undo.values().stream().filter(Rollback::changesSomething).toList();
+    }
+
+    /** The first service of the writes that the deployment is about to take back. */
+    static Optional<String> pendingAmong(View view, StoredDeployment stored, List<ServiceWrite> writes) {
+        if (stored.getDeployment().getState() != Deployment.State.ROLLING_BACK) {
+            return Optional.empty();
+        }
+        List<String> pending = DeploymentRecords.of(stored).writes(view, DeploymentRecords.Queue.BACKWARD).values()
+                .stream().map(ServiceWrites::name).toList();
+        return writes.stream().map(ServiceWrites::name).filter(pending::contains).findFirst();
     }
 
     /** As for the rollback of one service, a spec that has never run, has paused or was not promoted is no way back. */

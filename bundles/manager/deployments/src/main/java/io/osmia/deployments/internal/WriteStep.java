@@ -85,6 +85,10 @@ record WriteStep(DeploymentParts parts, StoredDeployment stored) {
     }
 
     private Finding write(ServiceWrite write, Consumer<Tx> dequeue) {
+        if (restartsWorkingJob(write)) {
+            parts.write(dequeue);
+            return Finding.DONE;
+        }
         for (int tries = 0; tries < TRIES; tries++) {
             try {
                 if (rollsBack()) {
@@ -104,6 +108,12 @@ record WriteStep(DeploymentParts parts, StoredDeployment stored) {
             }
         }
         return Finding.BUSY;
+    }
+
+    /** A command that is repeated after its timeout would cut the migration off. The run that is under way counts instead. */
+    private boolean restartsWorkingJob(ServiceWrite write) {
+        return stored.getDeployment().getAtomic() && !Rollback.changesSomething(write)
+                && WorkingJobs.among(parts.view(), List.of(write), parts.access().clock().now()).holdBack(write);
     }
 
     private static Finding refusedByStore(ServiceWrite write, StoreException refusal) {

@@ -96,6 +96,9 @@ final class LeaderVerdict {
     }
 
     private Failure takenBack(Deployment deployment) {
+        if (deployment.getState() == State.ROLLBACK_FAILED) {
+            return Failure.notUpdated("stack " + steps.name() + " has its former specs, but " + deployment.getReason());
+        }
         return Failure.notUpdated("the deployment of stack " + steps.name() + " was taken back"
                 + (deployment.getReason().isEmpty() ? "" : "; " + deployment.getReason()));
     }
