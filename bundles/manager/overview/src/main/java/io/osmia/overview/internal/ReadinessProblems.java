@@ -28,7 +28,7 @@ import java.util.TreeSet;
 /** The problems of a service whose tasks fail their probes, or wait at the gate for planned stops (rule 3.19.6). */
 record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
 
-    /** Problem: running tasks have failed their readiness probe for too long, or most of them for three minutes. */
+    /** Problem: running tasks have failed their readiness probe for too long, or half of them for three minutes. */
     static final String TASKS_UNREADY = "tasks-unready";
     /** Problem: an update or a drain has waited too long for enough ready replicas. */
     static final String STOP_BLOCKED = "stop-blocked";
@@ -38,7 +38,7 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
     /** A service without any ready task is down, so that is reported before the usual time. */
     private static final Duration OUTAGE = Duration.ofMinutes(1);
 
-    /** If most tasks are unready, the others may be overloaded, or lack their quorum. */
+    /** If half of the tasks are unready, the others may be overloaded, or lack their quorum. */
     private static final Duration SHORTAGE = Duration.ofMinutes(3);
 
     Optional<Concern> unready() {
@@ -52,7 +52,9 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
                 - facts.index().lost(service).values().stream().mapToInt(Integer::intValue).sum();
         boolean down = unready.size() >= running;
         Task task = unready.getFirst();
-        boolean isUrgent = 2 * unready.size() > running && hasLasted(down ? OUTAGE : SHORTAGE, task.getMeta());
+        long wanted = service.getSpec().hasReplicated() ? service.getSpec().getReplicated().getReplicas() : running;
+        boolean isUrgent =
+                2L * (running - unready.size()) <= wanted && hasLasted(down ? OUTAGE : SHORTAGE, task.getMeta());
         if (!isUrgent && !hasLasted(facts.patience(), task.getMeta())) {
             return Optional.empty();
         }
