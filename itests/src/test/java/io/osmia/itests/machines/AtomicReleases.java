@@ -32,6 +32,7 @@ final class AtomicReleases {
         assertThat(versions("migrate")).containsExactly("2");
 
         sql("delete from steps where step = 'hold 2'");
+        Site.await("the former migration", () -> assertThat(sql(STEPS)).endsWith("ended 1"));
         awaitHistory("rolled back");
         assertThat(sql(STEPS).lines()).containsExactly("begun 1", "ended 1", "begun 2", "ended 2", "begun 1",
                 "ended 1");
@@ -39,10 +40,10 @@ final class AtomicReleases {
     }
 
     void rebootDuringObservation() throws Exception {
-        other.sh("systemd-run -E VERSION=3 -E OBSERVE=1m sh -c '" + DEPLOY
+        other.sh("systemd-run -E VERSION=3 -E OBSERVE=90s -E HOME sh -c '" + DEPLOY
                 + " >/root/deploy.log 2>&1; echo exit $? >>/root/deploy.log'");
         awaitHistory("observing");
-        database.sh("systemctl poweroff");
+        database.sh("systemctl reboot");
         database.awaitOff();
         Site.await("web to exit",
                 () -> assertThat(other.sh("osmia service ps --all app_web")).contains("non-zero exit (1)"));
@@ -60,11 +61,12 @@ final class AtomicReleases {
     }
 
     private String sql(String query) throws Exception {
-        return database.sh("docker exec $(docker ps -q -f name=app_db) psql -U postgres -Atc \"" + query + "\"");
+        return database.sh("osmia task exec app_db.1 psql -U postgres -Atc \"" + query + "\"");
     }
 
     private List<String> versions(String service) throws Exception {
         return cluster
-                .onAll("docker ps -q -f name=app_" + service + " | xargs -I ID docker exec ID sh -c 'echo $VERSION'");
+                .onAll("docker ps -q -f name=app_" + service
+                        + " | xargs -r docker inspect -f '{{.Config.Env}}' | grep -oP 'VERSION=\\K[0-9]' || true");
     }
 }
