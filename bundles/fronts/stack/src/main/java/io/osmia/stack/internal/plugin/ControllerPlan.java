@@ -120,7 +120,7 @@ final class ControllerPlan implements StackPlan {
     }
 
     private void select(List<StackChange> all) {
-        Set<String> written = writtenServices();
+        Set<String> written = writtenServices(all);
         if (!request.retry() && written.isEmpty() && all.stream().noneMatch(ControllerPlan::changesASpec)) {
             return;
         }
@@ -134,16 +134,18 @@ final class ControllerPlan implements StackPlan {
     }
 
     /** What an interrupted attempt has written. Such a service may have rolled back since, and a job must not run twice. */
-    private Set<String> writtenServices() {
+    private Set<String> writtenServices(List<StackChange> all) {
         Set<String> written = new HashSet<>();
         for (StackRevision revision : stored.revisions()) {
             if (revision.getDeployment().equals(deploymentId())) {
                 revision.getChangesList().forEach(change -> written.add(change.getService()));
             }
         }
-        // The history lacks the run of a job whose spec has stayed the same.
+        // The history lacks the run of a job whose spec has stayed the same. A run with another spec was not this attempt's.
+        List<String> differing = all.stream().filter(change -> change.request().hasUpdateService())
+                .filter(ControllerPlan::changesASpec).map(StackChange::name).toList();
         stored.services().forEach((name, service) -> {
-            if (!Schedule.isPeriodic(service.getSpec())
+            if (!Schedule.isPeriodic(service.getSpec()) && !differing.contains(name)
                     && Times.of(service.getJobStatus().getLastExecution()).isAfter(request.began())) {
                 written.add(name);
             }
