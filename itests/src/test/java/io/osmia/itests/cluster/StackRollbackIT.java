@@ -26,6 +26,7 @@ import io.osmia.stack.model.DeployOptions;
 import io.osmia.stack.model.StackInput;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -111,7 +112,8 @@ class StackRollbackIT {
     }
 
     private static List<String> running(String service) {
-        return first.running().stream().filter(task -> task.getServiceAnnotations().getName().equals(service))
+        return OsmiaClient.over(first.channel()).linearizable().services().handle(service).tasks().stream()
+                .filter(task -> task.getStatus().getState() == TaskState.RUNNING)
                 .map(Task::getId).toList();
     }
 
