@@ -1,6 +1,7 @@
 package io.osmia.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.HealthCheck;
@@ -19,7 +20,7 @@ interface HealthEndsTck extends Suite {
     default void whatIsWellAndEndsTellsItsCode() throws Exception {
         ExecutorTask task = well(Program.endsOnceChecked(3), Duration.ofMillis(500));
         TaskExit exit = Call.of(bench().started(task)::await).value(bench().patience());
-        assertThat(exit.code()).hasValue(3);
+        assertThat(exit.code()).as("the code of %s", exit).hasValue(3);
         assertThat(exit.message()).doesNotContain(TaskExit.UNHEALTHY);
         assertThat(bench().executor().recover(bench().handle(task))).isEqualTo(new Recovery.Exited(exit));
         bench().swap();

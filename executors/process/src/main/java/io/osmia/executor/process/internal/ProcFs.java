@@ -29,6 +29,8 @@ final class ProcFs {
 
     /** Flag of kernel threads. */
     private static final long KERNEL = 0x0020_0000;
+    /** Flag of a process that has begun to exit. */
+    private static final long EXITING = 0x4;
 
     /** Content of the command line file for a process without arguments. */
     private static final String NO_WORDS = "\0\0";
@@ -49,6 +51,13 @@ final class ProcFs {
         boolean alive() {
             OptionalLong now = ProcFs.startTicks(pid);
             return now.isPresent() && now.getAsLong() == startTicks;
+        }
+
+        /** The first process of a container stays alive for seconds after its program has ended, while its files are synced. */
+        boolean runsProgram() {
+            String[] fields = stat(pid);
+            return fields.length > START && Long.parseLong(fields[START]) == startTicks
+                    && (Long.parseLong(fields[FLAGS]) & EXITING) == 0;
         }
     }
 
