@@ -59,17 +59,22 @@ final class RollingUpdate {
 
     private boolean reviewed;
     private boolean over;
+    /** False while it only removes second tasks, as after a failure during a drain. Failures then say nothing about the spec. */
+    private boolean changesTasks;
 
-    RollingUpdate(Service service, Collection<Slot> dirty, UpdateParts parts) {
+    RollingUpdate(View view, Service service, Collection<Slot> dirty, UpdateParts parts) {
         this.parts = parts;
         this.service = service;
         this.rules = UpdateRules.of(service);
         this.failures = new UpdateFailures();
-        add(dirty);
+        this.changesTasks = service.hasUpdateStatus() && !Updates.hasCompleted(service);
+        add(view, dirty);
     }
 
-    private void add(Collection<Slot> dirty) {
+    private void add(View view, Collection<Slot> dirty) {
         for (Slot slot : dirty) {
+            changesTasks =
+                    changesTasks || slot.tasks().stream().anyMatch(task -> parts.check().dirty(view, service, task));
             SlotKey key = slot.key();
             if (!busy.containsKey(key) && waiting.add(slot)) {
                 if (slot.tasks().size() > 1) {
@@ -156,10 +161,10 @@ final class RollingUpdate {
     }
 
     /** Continues with the newer service, and adds the slots that have become outdated. */
-    void follow(Service newer, Collection<Slot> dirty) {
+    void follow(View view, Service newer, Collection<Slot> dirty) {
         service = newer;
         rules = UpdateRules.of(newer);
-        add(dirty);
+        add(view, dirty);
     }
 
     /** Checks a changed task of the service for a failure. */
@@ -198,7 +203,7 @@ final class RollingUpdate {
         inWork.forEach(key -> busy.computeIfPresent(key, (k, work) -> advanceSlot(steps, k, work, now)));
         int before = edits.size();
         doubled.removeIf(key -> !waiting.contains(key) || steps.isSingle(key));
-        if (failures.tooMany(rules)) {
+        if (changesTasks && failures.tooMany(rules)) {
             over = true;
             SlotTasks.of(view, service).values().forEach(steps::leaveToOld);
             edits.add(UpdateReport.failed(service, rules, failures.last()));

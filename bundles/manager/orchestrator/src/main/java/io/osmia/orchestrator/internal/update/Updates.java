@@ -59,7 +59,7 @@ public final class Updates {
                 .sorted(Comparator.comparing(Slot::key))
                 .toList();
         if (current != null && current.continues(service)) {
-            current.follow(service, dirty);
+            current.follow(view, service, dirty);
             deadlines.set(service.getId(), now);
             return begun(service);
         }
@@ -69,7 +69,7 @@ public final class Updates {
         if (dirty.isEmpty() && !takesOver) {
             return settle(service, state);
         }
-        RollingUpdate update = new RollingUpdate(service, dirty, new UpdateParts(check, tasks, restarts, holds));
+        RollingUpdate update = new RollingUpdate(view, service, dirty, new UpdateParts(check, tasks, restarts, holds));
         if (current != null) {
             update.inherit(view, current);
         }
