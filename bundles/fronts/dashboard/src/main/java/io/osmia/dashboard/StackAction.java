@@ -54,7 +54,7 @@ final class StackAction {
                 case EXPORT -> export();
                 case DEPLOY -> planOrApply(deployment(), this::deploy);
                 case ROLL_BACK -> planOrApply(rollback(), this::deploy);
-                case PROMOTE -> promote(StackPromotion.of(name, services()));
+                case PROMOTE -> planOrApply(StackPromotion.of(name, services()).asUpdates(), operation::apply);
                 case REMOVE -> planOrApply(new StackChanges(found(stacks.removal(name).changes())), operation::apply);
                 case UNRECOGNIZED -> throw new StackException("the action is unknown; load the page again");
             }
@@ -90,10 +90,6 @@ final class StackAction {
         found(stacks.services(name));
         StackRollback history = new StackRollback(client, name);
         return operation.toRevision(history, request.getRevision() == 0 ? history.previous() : request.getRevision());
-    }
-
-    private void promote(StackPromotion promotion) {
-        planOrApply(promotion.asUpdates(), _ -> promotion.run(client, _ -> {}));
     }
 
     private void planOrApply(StackChanges changes, Consumer<StackChanges> apply) {

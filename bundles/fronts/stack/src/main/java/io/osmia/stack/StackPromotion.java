@@ -43,7 +43,7 @@ public record StackPromotion(List<Service> services) {
                         && UpdateCodes.of(service.getUpdateStatus()) == UpdateCode.AWAITING_DEPENDENCY);
     }
 
-    /** For a plan, which knows a promotion only as an update with its label. */
+    /** Unlike {@link #run}, updates with the label can be planned, and promote only the planned specs. */
     public StackChanges asUpdates() {
         return new StackChanges(services.stream().map(StackPromotion::update).toList());
     }
