@@ -1,6 +1,7 @@
 // A button whose dialog shows the plan of a change before it offers to make the change.
 import { call } from '../api.js';
 import { html, useEffect, useLayoutEffect, useRef, useState } from '../lib/preact.js';
+import { InCluster } from '../ui/cluster-name.js';
 import { useDeployer, useOperator } from '../ui/live.js';
 import { Notice } from '../ui/state.js';
 import { Text } from '../ui/text.js';
@@ -107,7 +108,7 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
     <dialog ref=${dialog} aria-labelledby="action-title" onClose=${onClose}>
       <form onSubmit=${submit}>
         <div>
-          <h2 id="action-title">${label}: <${Text} value=${subject} limit=${120} /></h2>
+          <h2 id="action-title">${label}: <${Text} value=${subject} limit=${120} /><${InCluster} /></h2>
           ${explanation && html`<p class="muted">${explanation}</p>`}
         </div>
         ${field && html`<label class="field">${field.label}${input}</label>`}

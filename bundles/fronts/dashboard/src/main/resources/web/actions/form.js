@@ -2,6 +2,7 @@
 
 import { fromBytes } from '../api.js';
 import { html, useLayoutEffect, useRef, useState } from '../lib/preact.js';
+import { InCluster } from '../ui/cluster-name.js';
 import { bytes } from '../ui/format.js';
 import { announceChange } from '../ui/live.js';
 import { Pending } from '../ui/page.js';
@@ -47,7 +48,7 @@ function Form({ label, subject, explanation, submit, danger, children, onClose }
     <dialog class="small" ref=${dialog} aria-labelledby="action-title" onClose=${onClose}>
       <form onSubmit=${submitted} autocomplete="off">
         <div>
-          <h2 id="action-title">${label}${subject && html`: <${Text} value=${subject} limit=${120} />`}</h2>
+          <h2 id="action-title">${label}${subject && html`: <${Text} value=${subject} limit=${120} />`}<${InCluster} /></h2>
           ${explanation && html`<p class="muted">${explanation}</p>`}
         </div>
         ${children}

@@ -1,6 +1,7 @@
 // The navigation, the session and the state of the connection.
 import { signOut } from '../api.js';
 import { html, useEffect, useState } from '../lib/preact.js';
+import { ClusterName } from './cluster-name.js';
 import { Icon } from './icon.js';
 import { useConnection } from './live.js';
 import { href } from './route.js';
@@ -37,8 +38,9 @@ function focusSearch(event) {
   search.focus();
 }
 
-export const Brand = () =>
-  html`<a class="brand" href=${href()}><img src="logo.svg" alt="" width="22" height="22" />Osmia</a>`;
+/** @param {{name?: string}} props */
+export const Brand = ({ name }) =>
+  html`<a class="brand" href=${href()}><img src="logo.svg" alt="" width="22" height="22" /><${Text} value=${name || 'Osmia'} limit=${40} /></a>`;
 
 /** @param {{section: string, summary?: Wire.ClusterSummary, children: unknown}} props */
 export function Frame({ section, summary, children }) {
@@ -58,7 +60,7 @@ export function Frame({ section, summary, children }) {
     <div class="frame ${lost ? 'stale' : ''}">
       <button class="skip" onClick=${() => document.querySelector('main')?.focus()}>Skip to the content</button>
       <header class="side ${unfolded ? '' : 'folded'}">
-        <${Brand} />
+        <${Brand} name=${summary?.name} />
         <button class="menu" aria-label="Menu" aria-expanded=${unfolded} onClick=${() => setUnfolded(!unfolded)}>
           <${Icon} name="menu" />Menu${summary && html`<${ProblemCount} summary=${summary} />`}
         </button>
@@ -94,7 +96,7 @@ export function Frame({ section, summary, children }) {
               <${Notice} tone="warn"><strong>The cluster has no leader.</strong> Tasks keep running, but nothing can be changed.<//>`
           }
         </div>
-        <main tabindex="-1">${children}</main>
+        <main tabindex="-1"><${ClusterName.Provider} value=${summary?.name ?? ''}>${children}<//></main>
       </div>
     </div>`;
 }

@@ -1,5 +1,6 @@
 // The layout of a view.
-import { html, useEffect } from '../lib/preact.js';
+import { html, useContext, useEffect } from '../lib/preact.js';
+import { ClusterName } from './cluster-name.js';
 import { href, useParameter } from './route.js';
 import { Notice } from './state.js';
 import { Command, Text, visible } from './text.js';
@@ -9,9 +10,10 @@ import { Command, Text, visible } from './text.js';
  *   crumbs: the name and the address of each page above this one
  */
 export function Page({ title, crumbs, state, actions, children }) {
+  const cluster = useContext(ClusterName);
   useEffect(() => {
-    document.title = `${visible(title, 80)} · Osmia`;
-  }, [title]);
+    document.title = [visible(title, 80), visible(cluster, 40), 'Osmia'].filter(Boolean).join(' · ');
+  }, [title, cluster]);
   return html`
     <header class="page-head">
       <div>

@@ -37,7 +37,11 @@ public final class FeatureLevel {
     /** Version and level of a node, for users. A node of other software, such as a Docker Engine, has a version only. */
     public static String describe(Node node) {
         EngineDescription engine = node.getDescription().getEngine();
-        boolean osmia = engine.getLabelsMap().keySet().stream().anyMatch(label -> label.startsWith("osmia."));
-        return osmia ? engine.getEngineVersion() + " (level " + of(engine) + ")" : engine.getEngineVersion();
+        return isOsmia(node) ? engine.getEngineVersion() + " (level " + of(engine) + ")" : engine.getEngineVersion();
+    }
+
+    public static boolean isOsmia(Node node) {
+        return node.getDescription().getEngine().getLabelsMap().keySet().stream()
+                .anyMatch(label -> label.startsWith("osmia."));
     }
 }

@@ -13,6 +13,7 @@ import io.osmia.listener.access.Callers;
 import io.osmia.listener.access.InProcessCallers;
 import io.osmia.listener.access.OpenCalls;
 import io.osmia.listener.access.Quotas;
+import io.osmia.listener.access.SshCallers;
 import io.osmia.listener.access.TaskViewers;
 import io.osmia.listener.audit.AuditLog;
 import io.osmia.listener.audit.AuditService;
@@ -205,7 +206,7 @@ final class Listeners {
                     loops,
                     handlers(ListenerKind.LOCAL),
                     callers.administrators(),
-                    interceptors);
+                    Stream.concat(Stream.of(new SshCallers(callers)), interceptors.stream()).toList());
             socket.restrict();
         } catch (IOException e) {
             throw new BindFailure("the control API cannot listen on " + socket + ": " + reason(e)

@@ -48,6 +48,7 @@ public record Feature(int level, String text) {
 
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
     public static final Feature SLOT_ADDRESS = new Feature(8, "waiting for the address of a slot");
+    public static final Feature FORWARD = new Feature(8, "forwarding a port");
     public static final Feature PROBE_URL = new Feature(8, "a probe with HTTPS or a name");
     public static final Feature DEPLOYMENTS = new Feature(7, "a deployment by the leader");
     public static final Feature STOPPED_SLOT = new Feature(7, "stopping or restarting one slot");

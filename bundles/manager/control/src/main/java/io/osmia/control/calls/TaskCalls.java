@@ -1,5 +1,6 @@
 package io.osmia.control.calls;
 
+import io.osmia.data.RoleHolders;
 import io.osmia.data.StopGate;
 import io.osmia.data.TaskConditions;
 import io.osmia.model.ContainerTasks;
@@ -55,6 +56,7 @@ public final class TaskCalls {
                     .setCondition(condition.name())
                     .setWord(condition.word())
                     .setAllowsExec(condition.allowsExec())
+                    .addAllRoles(RoleHolders.rolesOf(view, task))
                     .setStoppedBy(StopCause.external(task).map(StopCause::text).orElse("")));
         }
         return response.build();

@@ -1,6 +1,7 @@
 package io.osmia.overview.internal;
 
 import io.osmia.loops.Ticker;
+import io.osmia.model.ClusterName;
 import io.osmia.model.MassSilence;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
@@ -344,6 +345,7 @@ public final class Overview {
     private ClusterSummary cluster(List<Concern> all) {
         return ClusterSummary.newBuilder()
                 .setClusterId(view.find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getId).findFirst().orElse(""))
+                .setName(view.find(Table.CLUSTERS, By.ALL).stream().map(ClusterName::of).findFirst().orElse(""))
                 .setManagerId(managerId)
                 .setLeaderId(members.stream().filter(Membership.Member::leader).map(Membership.Member::nodeId)
                         .findFirst().orElse(""))

@@ -1,7 +1,9 @@
 package io.osmia.listener.access;
 
 import io.grpc.Attributes;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Grpc;
+import io.grpc.ServerCall;
 import io.grpc.ServerTransportFilter;
 import io.osmia.listener.server.Addresses;
 import io.osmia.roles.ApiUser;
@@ -87,6 +89,17 @@ public final class Callers {
             case ApiUser.Administrator administrator -> administrator(administrator);
             case ApiUser.Certified certified -> certified(certified);
             case ApiUser.Named named -> named(named);
+        };
+    }
+
+    /** The call with this caller in place of that of its connection. */
+    static <Q, A> ServerCall<Q, A> madeBy(Attributes caller, ServerCall<Q, A> call) {
+        Attributes all = call.getAttributes().toBuilder().setAll(caller).build();
+        return new SimpleForwardingServerCall<>(call) {
+            @Override
+            public Attributes getAttributes() {
+                return all;
+            }
         };
     }
 

@@ -2,7 +2,6 @@ package io.osmia.listener.access;
 
 import io.grpc.Attributes;
 import io.grpc.ClientInterceptor;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -53,12 +52,6 @@ public final class InProcessCallers implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Attributes caller = Objects.requireNonNull(headers.get(HEADER), "an in-process call without a caller");
         headers.discardAll(HEADER);
-        Attributes all = call.getAttributes().toBuilder().setAll(caller).build();
-        return next.startCall(new SimpleForwardingServerCall<>(call) {
-            @Override
-            public Attributes getAttributes() {
-                return all;
-            }
-        }, headers);
+        return next.startCall(Callers.madeBy(caller, call), headers);
     }
 }

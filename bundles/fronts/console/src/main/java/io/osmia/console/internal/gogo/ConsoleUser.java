@@ -2,6 +2,7 @@ package io.osmia.console.internal.gogo;
 
 import io.grpc.Status;
 import io.osmia.roles.ApiUser;
+import io.osmia.transport.SshLogin;
 import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.AuditRecord;
 import java.util.List;
@@ -11,6 +12,13 @@ public record ConsoleUser(String name, ClientRole role, String way, String addre
 
     /** Anybody who can open the control socket. */
     static final ConsoleUser LOCAL = new ConsoleUser("", ClientRole.OPERATOR, ApiUser.LOCAL.way(), "", List.of());
+
+    /** The user of the current call on the control socket. */
+    static ConsoleUser ofSocket() {
+        SshLogin login = SshLogin.CURRENT.get();
+        return login == null ? LOCAL
+                : new ConsoleUser(login.name(), ClientRole.OPERATOR, login.user().way(), login.address(), List.of());
+    }
 
     /** An operator counts as the administrator, because Gogo's language reaches every object of the node anyway. */
     ApiUser forApi() {

@@ -24,6 +24,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
     private static final Logger LOG = LoggerFactory.getLogger(ShellCall.class);
 
     private final Consoles consoles;
+    private final ConsoleUser user = ConsoleUser.ofSocket();
     private final PacedSender<ShellOutput> output;
     private final CallInput feed;
     private @Nullable Thread runner; // used by gRPC's callbacks only
@@ -95,7 +96,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
                 OutputStream err = new Sending(data -> ShellOutput.newBuilder().setError(data).build())) {
             int columns = start.getColumns();
             return consoles.run(
-                    ConsoleUser.LOCAL,
+                    user,
                     start.getLine(),
                     feed,
                     columns > 0 ? Consoles.screen(out, columns) : out,
@@ -109,7 +110,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
         try (LineDisciplineTerminal opened =
                 RemoteTerminals.open(start.getTerminal().getType(), size.getColumns(), size.getRows(), screen)) {
             terminal = opened;
-            return consoles.atTerminal(ConsoleUser.LOCAL, opened, feed);
+            return consoles.atTerminal(user, opened, feed);
         }
     }
 

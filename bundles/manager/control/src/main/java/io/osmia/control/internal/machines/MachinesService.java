@@ -16,14 +16,17 @@ import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.transport.NodeCallRegistry;
 import io.osmia.wire.osmia.CheckImagesRequest;
+import io.osmia.wire.osmia.GetBootRequest;
 import io.osmia.wire.osmia.GetRemovedOutputRequest;
 import io.osmia.wire.osmia.GetSpaceRequest;
+import io.osmia.wire.osmia.MachineBoot;
 import io.osmia.wire.osmia.MachineQuery;
 import io.osmia.wire.osmia.MachineReport;
 import io.osmia.wire.osmia.MachinesGrpc;
 import io.osmia.wire.osmia.NodeSpace;
 import io.osmia.wire.osmia.PruneImagesRequest;
 import io.osmia.wire.osmia.PulledImages;
+import io.osmia.wire.osmia.RebootRequest;
 import io.osmia.wire.osmia.RemovedOutput;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -39,6 +42,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class MachinesService extends MachinesGrpc.MachinesImplBase {
 
     private static final Duration READING = Duration.ofSeconds(5);
+    private static final Duration SYSTEMD = Duration.ofSeconds(25);
     private static final Duration PRUNING = Duration.ofMinutes(10);
 
     private final StoreAccess store;
@@ -72,6 +76,26 @@ public final class MachinesService extends MachinesGrpc.MachinesImplBase {
         Answers.unary(request,
                 _ -> ask(request.getNodeId(), MachineQuery.newBuilder().setPrune(request), PRUNING).getImages(),
                 answer);
+    }
+
+    @Override
+    public void getBoot(GetBootRequest request, StreamObserver<MachineBoot> answer) {
+        Answers.unary(RebootRequest.newBuilder().setNodeId(request.getNodeId()).build(), this::boot, answer);
+    }
+
+    @Override
+    public void reboot(RebootRequest request, StreamObserver<MachineBoot> answer) {
+        Answers.unary(request, _ -> {
+            Refusal.raise(
+                    Refusal.when(request.getBootId().isEmpty(), "a reboot needs the boot id; GetBoot returns it"));
+            return boot(request);
+        }, answer);
+    }
+
+    private MachineBoot boot(RebootRequest request) {
+        MachineReport report = ask(request.getNodeId(), MachineQuery.newBuilder().setReboot(request), SYSTEMD);
+        return report.hasBoot() ? report.getBoot()
+                : MachineBoot.newBuilder().setRefusal("it runs an older Osmia; upgrade it").build();
     }
 
     @Override

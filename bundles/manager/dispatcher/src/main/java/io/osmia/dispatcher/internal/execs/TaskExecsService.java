@@ -7,12 +7,15 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.data.TaskConditions;
 import io.osmia.dispatcher.rendezvous.Protocol;
 import io.osmia.dispatcher.rendezvous.Rendezvous;
+import io.osmia.model.FeatureLevel;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
+import io.osmia.store.Feature;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.teams.TeamScope;
+import io.osmia.text.HostPort;
 import io.osmia.transport.Caller;
 import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.AttendExecsRequest;
@@ -20,6 +23,7 @@ import io.osmia.wire.osmia.ExecInput;
 import io.osmia.wire.osmia.ExecOutput;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.WaitingExec;
+import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -68,7 +72,21 @@ public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase impl
         if (!objection.isEmpty()) {
             throw Status.FAILED_PRECONDITION.withDescription("task " + taskId + objection).asException();
         }
+        if (start.getStart().getPort() != 0) {
+            checkPort(start.getStart().getPort(), view.get(Table.NODES, task.getNodeId()));
+        }
         return new Rendezvous.Destination<>(task.getNodeId(), start);
+    }
+
+    private static void checkPort(int port, @Nullable Node node) throws StatusException {
+        if (Integer.toUnsignedLong(port) > HostPort.GREATEST_PORT) {
+            throw Status.INVALID_ARGUMENT.withDescription("a port is at most " + HostPort.GREATEST_PORT).asException();
+        }
+        if (node != null && FeatureLevel.isBelow(node, Feature.FORWARD.level())) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription(Feature.FORWARD.requirement() + "; upgrade " + node.getDescription().getHostname())
+                    .asException();
+        }
     }
 
     private String objection(Task task, TaskCondition condition) {

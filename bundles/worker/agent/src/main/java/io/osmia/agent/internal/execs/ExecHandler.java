@@ -150,6 +150,11 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
 
     private Session begin(ExecStart start, TaskHandle handle, ExecutorRegistry.Offer offer)
             throws ExecutorException, InterruptedException {
+        if (start.getPort() != 0) {
+            return PortSession.open(worker.port(start.getTaskId(), start.getPort())
+                    .orElseThrow(
+                            () -> ExecutorException.permanent("task " + start.getTaskId() + " does not run here")));
+        }
         if (start.getCommandCount() == 0 && worker.oneOff(start.getTaskId()).orElse(null) instanceof OneOffTask task) {
             return AttachedProgram.start(task, offer.executor(), start.getSize());
         }

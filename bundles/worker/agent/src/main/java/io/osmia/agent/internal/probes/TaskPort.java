@@ -7,8 +7,10 @@ import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.ContainerStatus;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,6 +78,25 @@ public final class TaskPort {
         }
         InetAddress bound = listener.address(container.getPid());
         return connect(SocketChannel.open(), bound.isAnyLocalAddress() ? LOOPBACK : bound);
+    }
+
+    /** Connects a socket that blocks, also to a program that listens only on the task's loopback. Only for platform threads. */
+    public SocketChannel open() throws IOException, ExecutorException {
+        try {
+            return connected(connect());
+        } catch (ConnectException refused) {
+            if (inOverlay == null) {
+                throw refused;
+            }
+            return connected(connect(new Place(inOverlay.namespace(), LOOPBACK)));
+        }
+    }
+
+    /** A failure closes the socket. */
+    private static SocketChannel connected(SocketChannel socket) throws IOException {
+        socket.configureBlocking(true);
+        socket.finishConnect();
+        return socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
     }
 
     /** An engine on another machine reports process ids that mean something else here. */

@@ -95,6 +95,7 @@ public final class SpaceComponent implements TaskLeftovers {
     private final DiskProbe probe;
     private final PressureWatch pressure;
     private final MemoryEviction eviction;
+    private final long evictBytes;
     private final ImageLedger ledger;
     private final ImagePruner pruner;
     private final ImageCleaning cleaning;
@@ -118,7 +119,8 @@ public final class SpaceComponent implements TaskLeftovers {
                 new SpaceMeter.Reserve(config.memory_reserve_percent(), config.memory_reserve_bytes()));
         probe = new DiskProbe(settings.stateDir());
         pressure = new PressureWatch(usage::samples);
-        eviction = new MemoryEviction(config.memory_evict_bytes(), MachineMemory::available, Path.of("/proc"),
+        evictBytes = config.memory_evict_bytes();
+        eviction = new MemoryEviction(evictBytes, MachineMemory::available, Path.of("/proc"),
                 this.agent.worker()::evictable, this.agent.worker()::evict);
         ledger = new ImageLedger(settings.stateDir().resolve("worker/images"), clock);
         pruner = new ImagePruner(ledger, this.agent.worker()::tasks, clock);
@@ -135,7 +137,7 @@ public final class SpaceComponent implements TaskLeftovers {
         if (config.pressure_seconds() > 0) {
             chores.add(new Ticker("pressure", Duration.ofSeconds(config.pressure_seconds()), pressure::look));
         }
-        if (config.memory_evict_bytes() > 0 && MachineMemory.total() > 0) {
+        if (evictBytes > 0 && MachineMemory.total() > 0) {
             chores.add(new Ticker("eviction", MemoryEviction.PERIOD, eviction::look));
         }
     }
@@ -181,7 +183,9 @@ public final class SpaceComponent implements TaskLeftovers {
                 case PRUNE -> report.setImages(
                         PulledImages.newBuilder().addAllImages(cleaning.pruneAll(from, query.getPrune().getPlan())));
                 case OUTPUT -> report.setOutput(output.next(query.getOutput()));
-                case REQUEST_NOT_SET -> report.setSpace(measure().setTime(Times.of(clock.now())));
+                case REBOOT -> report.setBoot(MachineReboot.end(query.getReboot().getBootId()));
+                case REQUEST_NOT_SET ->
+                    report.setSpace(measure().setMemoryEvictBytes(evictBytes).setTime(Times.of(clock.now())));
             };
         } catch (IOException | StatusRuntimeException e) {
             return report.setError(String.valueOf(e.getMessage()));

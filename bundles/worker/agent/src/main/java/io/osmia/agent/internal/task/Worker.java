@@ -5,6 +5,7 @@ import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.probes.TaskPort;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.loops.RunningTime;
@@ -330,6 +331,12 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     public Optional<OneOffTask> oneOff(String taskId) {
         return Optional.ofNullable(runners.get(taskId)).filter(runner -> OneOffJobs.is(runner.task().getSpec()))
                 .map(OneOffTask::new);
+    }
+
+    public Optional<TaskPort> port(String taskId, int number) {
+        return Optional.ofNullable(runners.get(taskId))
+                .map(runner -> new TaskPort(runner.task(), () -> runner.status().getContainer(), host.networks(),
+                        number));
     }
 
     public boolean knows(String taskId) {
