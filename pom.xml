@@ -79,6 +79,7 @@
     <module>bundles/addons/alerts</module>
     <module>bundles/addons/baseline</module>
     <module>bundles/addons/routes</module>
+    <module>bundles/addons/reboots</module>
     <module>bundles/addons/retire</module>
     <module>bundles/addons/git</module>
     <module>bundles/addons/images</module>

@@ -58,6 +58,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-vault</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-alerts</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-baseline</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-reboots</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-retire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-git</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-images</artifactId></dependency>

@@ -17,6 +17,7 @@
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-git</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-images</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-reboots</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId></dependency>

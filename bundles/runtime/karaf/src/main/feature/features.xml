@@ -19,6 +19,7 @@
     <configfile finalname="osmia/plugins/osmia-addon-alerts.jar" override="true">mvn:io.osmia/osmia-addon-alerts/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-addon-routes.jar" override="true">mvn:io.osmia/osmia-addon-routes/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-addon-baseline.jar" override="true">mvn:io.osmia/osmia-addon-baseline/${project.version}</configfile>
+    <configfile finalname="osmia/plugins/osmia-addon-reboots.jar" override="true">mvn:io.osmia/osmia-addon-reboots/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-addon-retire.jar" override="true">mvn:io.osmia/osmia-addon-retire/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-addon-git.jar" override="true">mvn:io.osmia/osmia-addon-git/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-addon-images.jar" override="true">mvn:io.osmia/osmia-addon-images/${project.version}</configfile>

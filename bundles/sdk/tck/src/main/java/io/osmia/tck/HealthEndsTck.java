@@ -1,7 +1,6 @@
 package io.osmia.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.HealthCheck;

@@ -8,6 +8,7 @@ import io.osmia.control.calls.ClusterQueries;
 import io.osmia.control.calls.ConfigCalls;
 import io.osmia.control.calls.ExtensionCalls;
 import io.osmia.control.calls.NetworkCalls;
+import io.osmia.control.calls.NodeCalls;
 import io.osmia.control.calls.NodeQueries;
 import io.osmia.control.calls.ResourceCalls;
 import io.osmia.control.calls.SecretCalls;
@@ -21,9 +22,12 @@ import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.DeploymentsGrpc;
 import io.osmia.wire.osmia.ListDeploymentsResponse;
 import io.osmia.wire.swarmkit.ControlGrpc;
+import io.osmia.wire.swarmkit.ListNodesResponse;
+import io.osmia.wire.swarmkit.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /** The gRPC services of the present leader, without the threads of their components. */
 final class LeaderServices {
@@ -31,19 +35,25 @@ final class LeaderServices {
 
     static List<BindableService> of(SimulatedCluster cluster, SimulatedRegistry registry) {
         StoreAccess access = new StoreAccess(cluster.store(), cluster.term(), cluster.clock(), cluster.ids());
-        return List.of(new Control(access, cluster.placement()), new DeploymentCalls(cluster), new Convergence(cluster),
+        return List.of(new Control(access, cluster.placement(), node -> node), new DeploymentCalls(cluster),
+                new Convergence(cluster),
                 registry,
                 new RevisionService(access::term, cluster.store()),
                 new TrialService(access::term, cluster.placement(), _ -> {}, Policies.NONE, cluster.store(),
                         cluster.clock(), cluster.ids()));
     }
 
-    private static final class Control extends UnaryService {
-        Control(StoreAccess access, Placement placement) {
+    static final class Control extends UnaryService {
+        /** @param listed adds what only a Raft group knows to a node */
+        Control(StoreAccess access, Placement placement, UnaryOperator<Node> listed) {
             super(ControlGrpc.getServiceDescriptor());
             serve(ControlGrpc.getListServicesMethod(), new ServiceCalls(access, placement)::list);
-            serve(ControlGrpc.getListNodesMethod(),
-                    new NodeQueries(access, new SimulatedPlans.NoManagers(), () -> false)::list);
+            SimulatedPlans.NoManagers none = new SimulatedPlans.NoManagers();
+            NodeQueries nodes = new NodeQueries(access, none, () -> false);
+            serve(ControlGrpc.getListNodesMethod(), request -> ListNodesResponse.newBuilder()
+                    .addAllNodes(nodes.list(request).getNodesList().stream().map(listed).toList()).build());
+            serve(ControlGrpc.getGetNodeMethod(), nodes::get);
+            serve(ControlGrpc.getUpdateNodeMethod(), new NodeCalls(access, none, none, SimulatedCluster.ID)::update);
             serve(ControlGrpc.getListClustersMethod(), new ClusterQueries(access)::list);
             serve(ControlGrpc.getListNetworksMethod(), new NetworkCalls(access)::list);
             serve(ControlGrpc.getListSecretsMethod(), new SecretCalls(access)::list);
@@ -58,7 +68,7 @@ final class LeaderServices {
         }
     }
 
-    private static final class DeploymentCalls extends UnaryService {
+    static final class DeploymentCalls extends UnaryService {
         DeploymentCalls(SimulatedCluster cluster) {
             super(DeploymentsGrpc.getServiceDescriptor());
             Deployments deployments = cluster.deployments();

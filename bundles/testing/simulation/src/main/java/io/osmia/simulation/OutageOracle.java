@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,7 +12,7 @@ import java.util.function.BinaryOperator;
 /** Gives each failed request of the year a cause from the calendar, and checks the alerts. It reads nothing of the store. */
 final class OutageOracle {
     enum Cause {
-        MACHINE, BAD_VERSION, CACHE, BACKUP, DATABASE_UPDATE, COMMAND, LOAD, WEDGED_TASK, SWITCHOVER
+        MACHINE, BAD_VERSION, CACHE, BACKUP, DATABASE_UPDATE, COMMAND, LOAD, WEDGED_TASK, SWITCHOVER, REBOOT
     }
 
     private static final Duration LASTING = Duration.ofMinutes(5);
@@ -77,6 +78,12 @@ final class OutageOracle {
     /** Whether the alert is open, or has come since that time. */
     boolean wasTold(String codeAndName, Instant since) {
         return openAlerts.containsKey(codeAndName) || lastBegun.getOrDefault(codeAndName, Instant.EPOCH).isAfter(since);
+    }
+
+    /** The alerts that have come since that time, as "code name". */
+    List<String> toldSince(Instant since) {
+        return lastBegun.entrySet().stream().filter(alert -> alert.getValue().isAfter(since)).map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Call it when all faults have been over for long. */

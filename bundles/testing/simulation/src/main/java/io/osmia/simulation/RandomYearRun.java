@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,6 +15,7 @@ import java.util.Map;
  */
 final class RandomYearRun extends SeededRun {
     private static final int EPISODES = 26;
+    private static final int EPISODES_PER_KERNEL = 4;
     private static final Duration TICK = Duration.ofSeconds(2);
     /** Shortly before the default window for images. */
     private static final LocalTime NIGHT = LocalTime.of(3, 57);
@@ -30,6 +33,7 @@ final class RandomYearRun extends SeededRun {
     private final YearCalendar calendar = new YearCalendar(cluster, workloads, clients, releases, outages, versions);
     private final SimulatedBackups backups = new SimulatedBackups(cluster, users, this::backupBegins);
 
+    private final RebootNights reboots = new RebootNights(cluster, workloads, releases, outages, problems);
     private boolean isOpen;
 
     RandomYearRun(long seed) {
@@ -46,8 +50,12 @@ final class RandomYearRun extends SeededRun {
         cluster.run(Duration.ofMinutes(3));
         isOpen = true;
         outages.succeeded();
-        try (releases) {
+        try (releases; reboots) {
+            List<RebootNights.Case> nights = new ArrayList<>(List.of(RebootNights.Case.values()));
             for (int episode = 0; episode < EPISODES; episode++) {
+                if (episode % EPISODES_PER_KERNEL == 0) {
+                    reboot(nights.remove(chance.below(nights.size())));
+                }
                 step();
             }
         }
@@ -71,6 +79,15 @@ final class RandomYearRun extends SeededRun {
             skipTo(1, NIGHT.plusMinutes(3));
             settle();
         }
+        versions.requireGoodVersions();
+        outages.requireNoCriticalAlert();
+    }
+
+    private void reboot(RebootNights.Case tonight) {
+        Runnable skip = () -> skipTo(1, RebootNights.OPENS);
+        skip.run();
+        reboots.play(tonight, skip);
+        settle();
         versions.requireGoodVersions();
         outages.requireNoCriticalAlert();
     }

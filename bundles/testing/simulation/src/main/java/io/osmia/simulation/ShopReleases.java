@@ -25,7 +25,7 @@ final class ShopReleases implements AutoCloseable {
         this.cluster = cluster;
         this.oracle = oracle;
         registry = new SimulatedRegistry(oracle::imagePulled);
-        api = new SimulatedApi(cluster, registry);
+        api = new SimulatedApi(cluster, () -> LeaderServices.of(cluster, registry));
         delivery = cluster.chance().in(3) ? new Delivery.FromPipeline(api)
                 : new Delivery.FromGit(new SimulatedController("git", api, problems), cluster.clock()::now);
         images = new SimulatedController("images", api, problems);

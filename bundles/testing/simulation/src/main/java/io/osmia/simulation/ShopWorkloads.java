@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Lets the workloads of the {@link ShopStack} behave as programs do. It sees only the machines. */
 final class ShopWorkloads {
@@ -37,6 +38,7 @@ final class ShopWorkloads {
     /** By the id of their task. */
     private final SortedMap<String, Workload> running = new TreeMap<>();
     private final Set<Workload> wedged = new HashSet<>();
+    private Predicate<Workload> isOutOfOrder = _ -> false;
     private int schema;
     private String primaryId = "";
     private Instant cacheDownUntil = Instant.EPOCH;
@@ -87,7 +89,8 @@ final class ShopWorkloads {
         } else {
             boolean lacksBackend = isWeb && (cluster.now().isBefore(cacheDownUntil) || !hasDatabase);
             workload.process
-                    .setImpaired(lacksBackend || (isDue && flaw == Release.Flaw.STALLING) || wedged.contains(workload));
+                    .setImpaired(lacksBackend || (isDue && flaw == Release.Flaw.STALLING) || wedged.contains(workload)
+                            || isOutOfOrder.test(workload));
         }
     }
 
@@ -149,6 +152,11 @@ final class ShopWorkloads {
     void wedge(Workload workload, Duration time) {
         wedged.add(workload);
         cluster.after(time, () -> wedged.remove(workload));
+    }
+
+    /** These workloads fail their probes until the next call, also after a restart. */
+    void putOutOfOrder(Predicate<Workload> which) {
+        isOutOfOrder = which;
     }
 
     /** The cache is outside of the cluster. Web servers are unready without it. */

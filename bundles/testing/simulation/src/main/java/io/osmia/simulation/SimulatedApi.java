@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.grpc.BindableService;
 import io.grpc.Contexts;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -15,11 +16,13 @@ import io.grpc.util.MutableHandlerRegistry;
 import io.osmia.client.OsmiaClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** The calls that the add-ons and the reader of stacks make. Each runs on its caller's thread, so a seed still has one history. */
 final class SimulatedApi implements AutoCloseable {
     private final SimulatedCluster cluster;
-    private final SimulatedRegistry registry;
+    private final Supplier<List<BindableService>> services;
     private final String name = InProcessServerBuilder.generateName();
     private final MutableHandlerRegistry handlers = new MutableHandlerRegistry();
     private final Server server;
@@ -27,9 +30,10 @@ final class SimulatedApi implements AutoCloseable {
     private String caller = "";
     private long term;
 
-    SimulatedApi(SimulatedCluster cluster, SimulatedRegistry registry) {
+    /** @param services asked once for each leader */
+    SimulatedApi(SimulatedCluster cluster, Supplier<List<BindableService>> services) {
         this.cluster = cluster;
-        this.registry = registry;
+        this.services = services;
         try {
             server = InProcessServerBuilder.forName(name).directExecutor().fallbackHandlerRegistry(handlers)
                     .intercept(new AsCaller()).build().start();
@@ -54,7 +58,7 @@ final class SimulatedApi implements AutoCloseable {
         }
         if (term != cluster.term()) {
             term = cluster.term();
-            LeaderServices.of(cluster, registry).forEach(handlers::addService);
+            services.get().forEach(handlers::addService);
         }
         caller = author;
         try {

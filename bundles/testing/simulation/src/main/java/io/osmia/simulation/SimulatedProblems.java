@@ -11,6 +11,8 @@ import io.osmia.overview.internal.alerts.Outbox;
 import io.osmia.roles.Membership;
 import io.osmia.store.Subscription;
 import io.osmia.store.View;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.Acknowledgement;
 import io.osmia.wire.osmia.AlertedProblem;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.TaskFailure;
@@ -93,6 +95,18 @@ final class SimulatedProblems {
     void report(String source, Collection<Problem> found) {
         reported.put(source, found.stream()
                 .map(problem -> ProblemMessages.of(problem).toBuilder().setSource(source).build()).toList());
+    }
+
+    void acknowledge(String key, Duration time) {
+        Acknowledgement note =
+                Acknowledgement.newBuilder().setUntil(Times.of(cluster.clock().now().plus(time))).build();
+        for (Concern problem : problems) {
+            if (problem.getKey().equals(key)) {
+                cluster.store().batch(cluster.term(),
+                        List.of(tx -> ProblemMessages.STORED.put(tx, key,
+                                problem.toBuilder().setAcknowledgement(note).build())));
+            }
+        }
     }
 
     List<Concern> problems() {

@@ -303,7 +303,7 @@ final class Users {
         });
     }
 
-    private void changeCluster(Consumer<ClusterSpec.Builder> change) {
+    void changeCluster(Consumer<ClusterSpec.Builder> change) {
         write(tx -> {
             Cluster.Builder changed =
                     there(tx.get(Table.CLUSTERS, SimulatedCluster.ID), SimulatedCluster.ID).toBuilder();

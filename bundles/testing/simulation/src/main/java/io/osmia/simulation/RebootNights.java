@@ -1,0 +1,239 @@
+package io.osmia.simulation;
+
+import io.osmia.addon.reboots.RebootPasses;
+import io.osmia.addon.reboots.Window;
+import io.osmia.control.Refusal;
+import io.osmia.store.Table;
+import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.MachineBoot;
+import io.osmia.wire.swarmkit.ManagerStatus;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec.Availability;
+import io.osmia.wire.swarmkit.RaftMemberStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+
+/** The nights of the year in which all machines ask for a reboot, also after they have had it. The real add-on drives the rounds. */
+final class RebootNights implements AutoCloseable {
+
+    static final LocalTime OPENS = LocalTime.of(1, 0);
+
+    private static final Window WINDOW = new Window("0 1 * * *", "UTC", Duration.ofMinutes(40));
+    private static final Duration PASS = Duration.ofSeconds(4);
+
+    enum Case {
+        QUIET, ONE_IS_OFF, ONE_DOES_NOT_RETURN, DEPLOYMENT, GATE_STAYS_SHUT, MANAGERS_NEED_A_PERSON,
+        SET_ASIDE_BY_A_PERSON
+    }
+
+    private final SimulatedCluster cluster;
+    private final Users users;
+    private final ShopWorkloads workloads;
+    private final ShopReleases releases;
+    private final OutageOracle outages;
+    private final SimulatedApi api;
+    private final SimulatedController controller;
+    private final RebootPasses passes;
+
+    /** The machines that have rebooted in this night. */
+    private final List<String> rebooted = new ArrayList<>();
+    private List<String> managers = List.of();
+    private boolean machinesReturn;
+    private Instant nextPass = Instant.EPOCH;
+
+    RebootNights(SimulatedCluster cluster, ShopWorkloads workloads, ShopReleases releases, OutageOracle outages,
+            SimulatedProblems problems) {
+        this.cluster = cluster;
+        this.users = new Users(cluster);
+        this.workloads = workloads;
+        this.releases = releases;
+        this.outages = outages;
+        api = new SimulatedApi(cluster, () -> RebootServices.of(cluster, problems, this));
+        controller = new SimulatedController("reboots", api, problems);
+        passes = new RebootPasses(controller, WINDOW, cluster.clock()::now);
+    }
+
+    /** Call it when the window opens. */
+    void play(Case tonight, Runnable skipToNextNight) {
+        cluster.history().add("reboots: %s", tonight);
+        managers = ShopStack.MACHINES.subList(0, 3);
+        machinesReturn = tonight != Case.ONE_DOES_NOT_RETURN;
+        switch (tonight) {
+            case QUIET -> quiet();
+            case ONE_IS_OFF -> oneIsOff();
+            case ONE_DOES_NOT_RETURN -> oneDoesNotReturn();
+            case DEPLOYMENT -> deployment();
+            case GATE_STAYS_SHUT -> gateStaysShut(skipToNextNight);
+            case MANAGERS_NEED_A_PERSON -> managersNeedAPerson();
+            case SET_ASIDE_BY_A_PERSON -> setAside();
+        }
+    }
+
+    /** The night's backups stop tasks too, which may cause alerts. */
+    private void awaitBackups() {
+        cluster.run(Duration.ofMinutes(8));
+    }
+
+    private void quiet() {
+        awaitBackups();
+        Instant begun = cluster.now();
+        cluster.after(cluster.chance().millis(0, 900_000), cluster::leaderFails);
+        night();
+        requireRebooted(ShopStack.MACHINES);
+        Rules.require(outages.toldSince(begun).isEmpty(), "a planned absence causes no alert",
+                outages.toldSince(begun));
+    }
+
+    private void oneIsOff() {
+        Machine off = cluster.machine(cluster.chance().of(ShopStack.MACHINES));
+        outages.allow(OutageOracle.Cause.MACHINE, WINDOW.length().plusMinutes(5));
+        off.killMachine();
+        night();
+        requireRebooted(List.of());
+        requireAlert("node-down " + off.id());
+        off.start();
+    }
+
+    private void oneDoesNotReturn() {
+        night();
+        requireRebooted(List.of(ShopStack.MACHINES.getFirst()));
+        requireAlert("node-down " + rebooted.getFirst());
+        requireAlert("reboot-failed reboots");
+        cluster.machine(rebooted.getFirst()).start();
+    }
+
+    /** The night's job and backups are due as well. */
+    private void deployment() {
+        releases.pushCommit();
+        releases.poll();
+        night();
+        Rules.require(!rebooted.isEmpty(), "a round goes on after a deployment", rebooted);
+    }
+
+    private void gateStaysShut(Runnable skipToNextNight) {
+        awaitBackups();
+        ShopWorkloads.Workload member =
+                workloads.answering("pg").stream().filter(one -> !workloads.primary().contains(one.address()))
+                        .findFirst().orElseThrow();
+        workloads.putOutOfOrder(one -> one.service().equals("pg") && one.machine().equals(member.machine()));
+        cluster.run(Duration.ofSeconds(15));
+        List<ShopWorkloads.Workload> others = workloads.answering("pg");
+        night();
+        skipToNextNight.run();
+        night();
+        Rules.require(workloads.answering("pg").containsAll(others), "a shut gate stops no member", rebooted);
+        requireAlert("reboot-postponed reboots");
+        workloads.putOutOfOrder(_ -> false);
+        outages.allow(OutageOracle.Cause.WEDGED_TASK, Duration.ZERO);
+    }
+
+    private void managersNeedAPerson() {
+        managers = ShopStack.MACHINES.subList(0, 1 + cluster.chance().below(3));
+        autolock(managers.size() == 3);
+        night();
+        requireRebooted(ShopStack.MACHINES.stream().filter(name -> !managers.contains(name)).toList());
+        autolock(false);
+    }
+
+    private void autolock(boolean isOn) {
+        users.changeCluster(spec -> spec.getEncryptionConfigBuilder().setAutoLockManagers(isOn));
+    }
+
+    /** {@link #night} checks that the availability stays. */
+    private void setAside() {
+        String name = cluster.chance().of(ShopStack.MACHINES);
+        Availability aside = cluster.chance().of(List.of(Availability.DRAIN, Availability.PAUSE));
+        outages.allow(OutageOracle.Cause.COMMAND, WINDOW.length().plusMinutes(5));
+        users.change(name, spec -> spec.setAvailability(aside));
+        night();
+        users.change(name, spec -> spec.setAvailability(Availability.ACTIVE));
+    }
+
+    /** Plays the window, the end of a turn that outlasts it, and the waiting time of alerts. */
+    private void night() {
+        rebooted.clear();
+        List<Availability> before = availabilities();
+        Duration open = Duration.between(OPENS, LocalTime.ofInstant(cluster.clock().now(), ZoneOffset.UTC));
+        Instant end = cluster.now().plus(WINDOW.length().minus(open)).plusSeconds(90);
+        while (cluster.now().isBefore(end) || !availabilities().equals(before) || cluster.leader() == null) {
+            Rules.require(cluster.now().isBefore(end.plus(Duration.ofMinutes(15))),
+                    "a round restores each availability", availabilities());
+            if (!cluster.now().isBefore(nextPass)) {
+                controller.run(() -> nextPass = cluster.now().plus(passes.next()));
+            }
+            cluster.machines().stream()
+                    .filter(machine -> !machine.running() || availability(machine.id()) == Availability.DRAIN)
+                    .forEach(this::allowAbsence);
+            cluster.run(PASS);
+        }
+    }
+
+    private void allowAbsence(Machine machine) {
+        outages.allow(OutageOracle.Cause.REBOOT, machine.disk.has("data") ? YearCalendar.FAILOVER : Duration.ZERO);
+        if (machine.workloads().stream()
+                .anyMatch(task -> workloads.isPrimary(task.getServiceId() + "." + task.getSlot()))) {
+            outages.allow(OutageOracle.Cause.SWITCHOVER, YearCalendar.SWITCHOVER);
+        }
+    }
+
+    /** The answer of a machine's node. */
+    MachineBoot reboot(String name, String bootId) {
+        Machine machine = cluster.machine(name);
+        if (!machine.isReachable()) {
+            throw Refusal.precondition("it is disconnected").exception();
+        }
+        String id = "boot-" + Collections.frequency(rebooted, name);
+        if (id.equals(bootId)) {
+            cluster.after(Duration.ZERO, () -> reboot(machine));
+        }
+        return MachineBoot.newBuilder().setId(id).setRebootRequired(true).build();
+    }
+
+    private void reboot(Machine machine) {
+        cluster.history().add("machine %s reboots", machine.id());
+        Rules.require(!rebooted.contains(machine.id()), "a machine reboots once in a window", machine);
+        Rules.require(cluster.machines().stream().allMatch(Machine::running), "one machine is away at a time", machine);
+        Rules.require(machine.workloads().isEmpty(), "a reboot ends no workload", machine);
+        Rules.require(cluster.deployments().all().stream().allMatch(Deployment::hasEnded),
+                "a reboot waits for deployments", machine);
+        rebooted.add(machine.id());
+        machine.killMachine();
+        if (machinesReturn) {
+            cluster.after(cluster.chance().millis(10_000, 150_000), machine::start);
+        }
+    }
+
+    Node withManagerStatus(Node node) {
+        ManagerStatus.Builder status = ManagerStatus.newBuilder().setReachability(
+                cluster.machine(node.getId()).running() ? RaftMemberStatus.Reachability.REACHABLE
+                        : RaftMemberStatus.Reachability.UNREACHABLE);
+        return managers.contains(node.getId()) ? node.toBuilder().setManagerStatus(status).build() : node;
+    }
+
+    private List<Availability> availabilities() {
+        return ShopStack.MACHINES.stream().map(this::availability).toList();
+    }
+
+    private Availability availability(String name) {
+        return Objects.requireNonNull(cluster.view().get(Table.NODES, name)).getSpec().getAvailability();
+    }
+
+    private void requireRebooted(List<String> names) {
+        Rules.require(rebooted.equals(names), "these machines reboot: " + names, rebooted);
+    }
+
+    private void requireAlert(String codeAndName) {
+        Rules.require(outages.wasTold(codeAndName, cluster.now()), "an alert is open", codeAndName);
+    }
+
+    @Override
+    public void close() {
+        api.close();
+    }
+}
