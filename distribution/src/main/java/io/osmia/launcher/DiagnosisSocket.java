@@ -31,7 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.logging.Logger;
 
 /**
- * Answers {@code osmia node report}, {@code node doctor} and {@code node log-level}: a word in, a text out. It needs no bundle, no role and no virtual
+ * Answers {@code osmia node report}, {@code node doctor}, {@code node join} and {@code node log-level}: a word in, a text out. It needs no bundle, no role and no virtual
  * thread, so it also works in a node that hangs.
  */
 final class DiagnosisSocket implements AutoCloseable {
@@ -95,6 +95,7 @@ final class DiagnosisSocket implements AutoCloseable {
         }
         return switch (request) {
             case "state" -> state();
+            case "phase" -> node.state().phase() + " " + node.state().role();
             case "stall" -> String.valueOf(isLeaderStalled());
             case "log" -> Logging.TAIL.text();
             case "threads" -> threads();

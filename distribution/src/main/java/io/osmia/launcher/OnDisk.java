@@ -58,6 +58,7 @@ public final class OnDisk {
         Path stateDir = stateDir(command, env);
         Path home = Path.of(System.getProperty("osmia.home", "."));
         switch (command) {
+            case OfflineCommand.Join join -> out.println(new Join(join, stateDir).run(env));
             case OfflineCommand.Leave leave -> new Leave(stateDir, leave.force, out).run();
             case OfflineCommand.Recover recover ->
                 new Recover(stateDir, unlockKey(recover.unlockKey, env), out).run(recover.dryRun);

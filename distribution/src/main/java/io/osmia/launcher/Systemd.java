@@ -17,7 +17,7 @@ final class Systemd {
     private static final int TERMINATED = 143;
 
     /** In the unit's RestartPreventExitStatus. */
-    private static final int LOCKED = 78;
+    static final int LOCKED = 78;
 
     /** How long a node with open state and ports waits for a leader. The remaining failures of a start show within this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);

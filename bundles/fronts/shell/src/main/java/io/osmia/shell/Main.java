@@ -2,6 +2,7 @@ package io.osmia.shell;
 
 import io.osmia.api.program.Program;
 import io.osmia.client.connect.Connections;
+import io.osmia.shell.internal.ssh.DialStdio;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.AtTerminal.Screen;
 import io.osmia.shell.internal.thin.ThinClient;
@@ -30,6 +31,9 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        if (args.length == 2 && args[0].equals(DialStdio.COMMAND)) {
+            Runtime.getRuntime().halt(DialStdio.run(args[1], System.getenv()));
+        }
         PrintStream out = stream(FileDescriptor.out, 1);
         PrintStream err = stream(FileDescriptor.err, 2);
         if (AtTerminal.is(err)) {

@@ -2,6 +2,7 @@ package io.osmia.shell;
 
 import io.grpc.Channel;
 import io.osmia.shell.internal.command.CommandContext;
+import io.osmia.shell.internal.ssh.SshConnector;
 import io.osmia.shell.internal.thin.ThinCall;
 import io.osmia.shell.internal.tree.CommandRunner;
 import io.osmia.shell.process.Surroundings;
@@ -29,6 +30,8 @@ public final class Shell {
 
     /** Runs the command that the words name; errors are one line on standard error. Returns the exit code. */
     public int run(String... words) {
-        return new CommandRunner(surroundings, CommandContext.COMMAND_LINE).run(words);
+        try (SshConnector connector = new SshConnector(surroundings.connector(), surroundings.environment())) {
+            return new CommandRunner(surroundings.with(connector), CommandContext.COMMAND_LINE).run(words);
+        }
     }
 }

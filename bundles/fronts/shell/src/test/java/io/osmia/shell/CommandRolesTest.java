@@ -47,7 +47,8 @@ class CommandRolesTest {
     @Test
     void viewersGiveTheseCommandsAndNoOthers() {
         assertThat(of("viewer")).containsExactly(
-                "cluster inspect", "cluster leader", "cluster ls", "cluster status", "cluster what-if",
+                "cluster doctor", "cluster inspect", "cluster leader", "cluster ls", "cluster status",
+                "cluster what-if",
                 "config inspect", "config ls",
                 "count",
                 "events",
@@ -78,9 +79,11 @@ class CommandRolesTest {
     void theseAreForNobody() {
         assertThat(of("nobody"))
                 .containsExactly("cluster certificate", "cluster import", "cluster recover", "cluster restore",
-                        "completion", "dashboard", "docker context", "docker env", "image push", "login", "node doctor",
+                        "cluster upgrade", "completion", "context ls", "context rm", "context set", "context use",
+                        "dashboard",
+                        "docker context", "docker env", "image push", "login", "node add", "node doctor", "node join",
                         "node leave", "node log-level", "node report",
-                        "quickstart", "shell", "stack pull");
+                        "quickstart", "service forward", "shell", "stack pull");
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.osmia.shell.offline;
 import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.UsageErrors;
+import io.osmia.shell.internal.service.progress.WaitOptions;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,24 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
     public static final class Leave extends OfflineCommand {
         @Option(names = "--force", description = "Also a manager, or a node whose tasks may still run; its state is lost.")
         public boolean force;
+    }
+
+    @Command(name = "join", description = "Start the systemd service of this machine as a node of a cluster, and wait until it is ready.", footer = {
+        "",
+        "Run it as root. It can be repeated; without arguments it only starts and waits for a node that has joined."})
+    public static final class Join extends OfflineCommand {
+
+        @Parameters(paramLabel = "HOST:PORT", arity = "0..1", description = "A manager of the cluster.")
+        public String address = "";
+
+        @Option(names = "--token-file", paramLabel = "FILE", description = "File with the join token; - for standard input. Default: OSMIA_JOIN_TOKEN.")
+        public String tokenFile = "";
+
+        @Option(names = "--init", description = "Initialize a new cluster instead.")
+        public boolean init;
+
+        @Option(names = "--timeout", paramLabel = "TIME", description = "How long to wait for the manager and the node. Default: 2m.")
+        public Duration timeout = Duration.ofMinutes(2);
     }
 
     @Command(name = "doctor", description = "Tell what this machine lacks or blocks for a node, and how to mend it.", footer = {
@@ -90,6 +110,7 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
      */
     public static OfflineCommand parse(List<String> words) {
         OfflineCommand command = switch (String.join(" ", words.stream().limit(2).toList())) {
+            case "node join" -> new Join();
             case "node leave" -> new Leave();
             case "node doctor" -> new Doctor();
             case "node report" -> new Report();
@@ -99,7 +120,8 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
             default -> throw new IllegalArgumentException("is no command");
         };
         try {
-            new CommandLine(command).setExpandAtFiles(false).setOverwrittenOptionsAllowed(true)
+            new CommandLine(command).registerConverter(Duration.class, new WaitOptions.Time()).setExpandAtFiles(false)
+                    .setOverwrittenOptionsAllowed(true)
                     .parseArgs(words.stream().skip(2).toArray(String[]::new));
         } catch (ParameterException e) {
             throw new IllegalArgumentException(UsageErrors.text(e), e);

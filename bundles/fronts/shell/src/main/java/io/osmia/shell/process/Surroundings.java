@@ -40,6 +40,10 @@ public record Surroundings(
                 place -> manager);
     }
 
+    public Surroundings with(Connector other) {
+        return new Surroundings(in, out, err, environment, home, clock, pause, other);
+    }
+
     private static void sleep(Duration pause) {
         try {
             Thread.sleep(pause);

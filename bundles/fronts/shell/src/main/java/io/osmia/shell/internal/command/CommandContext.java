@@ -19,7 +19,8 @@ public record CommandContext(@Nullable ClientRole role, List<Entry> more, Consum
 
     /** Matches the start of a command that a message quotes, unless only the command line has that command. */
     private static final Pattern COMMANDS_HERE =
-            Pattern.compile("'osmia (?!node -|node leave|cluster re|dashboard|quickstart|shell)");
+            Pattern.compile(
+                    "'osmia (?!node -|node leave|node add|context|cluster upgrade|cluster re|dashboard|quickstart|shell)");
 
     /** The changing commands that a deployer has inside a node. Others, such as 'stack deploy', would read the node's files. */
     private static final Pattern OF_DEPLOYERS =

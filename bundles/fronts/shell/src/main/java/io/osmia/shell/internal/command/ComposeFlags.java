@@ -50,7 +50,7 @@ public final class ComposeFlags {
     public static String[] afterCommand(String... words) {
         int group = 0;
         while (group < words.length && words[group].startsWith("-")) {
-            group += words[group].matches("-s|--socket|--host|--certificates") ? 2 : 1;
+            group += words[group].matches("-s|--socket|--host|--context|--certificates") ? 2 : 1;
         }
         if (group >= words.length || !words[group].equals("stack")) {
             return words;

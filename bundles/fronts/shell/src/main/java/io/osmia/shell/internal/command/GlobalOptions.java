@@ -26,6 +26,7 @@ public final class GlobalOptions implements Runnable {
     private boolean noTrunc;
     private boolean tls;
     private @Nullable String host;
+    private @Nullable String context;
     private @Nullable Path certificates;
     private boolean linearizable;
     private @Nullable Runnable whenBare;
@@ -55,11 +56,17 @@ public final class GlobalOptions implements Runnable {
         this.tls |= tls;
     }
 
-    @Option(names = "--host", paramLabel = "HOST:PORT", scope = ScopeType.INHERIT, order = 103, preprocessor = HostEntry.class, description = "A manager's remote API, instead of a socket; several with commas. Needs --certificates. Default: OSMIA_HOST.")
+    @Option(names = "--host", paramLabel = "HOST:PORT", scope = ScopeType.INHERIT, order = 103, preprocessor = HostEntry.class, description = "A manager's remote API, which needs --certificates, or ssh://USER@MACHINE; several with commas. Default: OSMIA_HOST.")
     void setHost(@Nullable String host) {
         if (host != null) {
             this.host = host;
         }
+    }
+
+    /** Not inherited, because the command of a plugin may have a flag of this name. */
+    @Option(names = "--context", paramLabel = "NAME", order = 103, description = "A saved cluster; write it before the command. Default: OSMIA_CONTEXT, else that of 'osmia context use'.")
+    void setContext(@Nullable String context) {
+        this.context = context;
     }
 
     @Option(names = "--certificates", paramLabel = "DIR", scope = ScopeType.INHERIT, order = 104, description = "Folder with your certificate for --host: made by 'osmia cluster certificate', or 'certificates' of a manager. Default: OSMIA_CERTIFICATES.")
@@ -119,8 +126,35 @@ public final class GlobalOptions implements Runnable {
         return copy;
     }
 
+    static GlobalOptions forContext(String name) {
+        GlobalOptions options = new GlobalOptions();
+        options.context = name;
+        return options;
+    }
+
+    /** The name of the selected context. Other flags and variables win over the current one. */
+    Optional<String> context(Map<String, String> environment) {
+        if (context != null) {
+            return ContextFiles.named(context);
+        }
+        boolean isAddressed = inNode || certificates != null || managers(environment) != null
+                || SocketPath.named(socket, environment).isPresent();
+        return isAddressed ? Optional.empty() : new ContextFiles(environment).current();
+    }
+
+    Optional<Path> certificates() {
+        return Optional.ofNullable(certificates);
+    }
+
     /** The address of the manager that the flags and the environment select. */
     ManagerAddress place(Map<String, String> environment) {
+        if (context != null && (host != null || socket != null || certificates != null)) {
+            throw Failure.usage("give --context without --host, --socket and --certificates");
+        }
+        Optional<String> saved = context(environment);
+        if (saved.isPresent()) {
+            return new ContextFiles(environment).get(saved.get()).address();
+        }
         String managers = managers(environment);
         if (managers == null && certificates != null) {
             throw Failure
@@ -131,6 +165,12 @@ public final class GlobalOptions implements Runnable {
         }
         if (socket != null) {
             throw Failure.usage("give either --host, for a remote manager, or --socket, for a node on this machine");
+        }
+        if (NamedContext.isSsh(managers)) {
+            if (certificates != null) {
+                throw Failure.usage("ssh:// needs no --certificates; leave them out");
+            }
+            return new ManagerAddress.Remote(managers, Path.of(""));
         }
         String folder = environment.getOrDefault("OSMIA_CERTIFICATES", "");
         if (certificates == null && folder.isEmpty()) {
@@ -145,7 +185,7 @@ public final class GlobalOptions implements Runnable {
     /** Each flag wins over the variable. */
     private @Nullable String managers(Map<String, String> environment) {
         String variable = environment.getOrDefault(HOST_VARIABLE, "");
-        return host != null || socket != null || variable.isBlank() ? host : variable;
+        return host != null || socket != null || context != null || variable.isBlank() ? host : variable;
     }
 
     /** The socket if it was discovered outside the default state directory; empty if the user named an address. */
@@ -153,7 +193,8 @@ public final class GlobalOptions implements Runnable {
         if (discovered) {
             return Optional.ofNullable(socket);
         }
-        return managers(environment) == null ? SocketPath.found(socket, environment) : Optional.empty();
+        return managers(environment) == null && context(environment).isEmpty() ? SocketPath.found(socket, environment)
+                : Optional.empty();
     }
 
     @Nullable

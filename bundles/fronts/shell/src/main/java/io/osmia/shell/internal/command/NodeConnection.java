@@ -52,6 +52,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,38 @@ public final class NodeConnection {
     /** The node that the global flags name. It is not contacted. */
     public ManagerAddress address() {
         return options.place(surroundings.environment());
+    }
+
+    /** The name of the context that {@link #address} is from. */
+    public Optional<String> context() {
+        return options.context(surroundings.environment());
+    }
+
+    public ContextFiles contexts() {
+        return new ContextFiles(surroundings.environment());
+    }
+
+    /** A connection to the cluster of a saved context. */
+    public NodeConnection inContext(String name) {
+        return new NodeConnection(surroundings, GlobalOptions.forContext(name));
+    }
+
+    /** The value of {@code --certificates}. */
+    public Optional<Path> certificates() {
+        return options.certificates();
+    }
+
+    /** The URLs in {@link #address}; none unless it is reached by SSH. */
+    public List<String> sshHosts() {
+        return address() instanceof ManagerAddress.Remote remote && NamedContext.isSsh(remote.address())
+                ? NamedContext.hostsOf(remote)
+                : List.of();
+    }
+
+    /** The context or the address; empty for a node of this machine. */
+    public Optional<String> remoteName() {
+        return context().or(() -> address() instanceof ManagerAddress.Remote remote ? Optional.of(remote.address())
+                : Optional.empty());
     }
 
     /** A suffix for errors that names the socket if it was discovered, and is not that of the user's own quickstart. */

@@ -4,6 +4,7 @@ import io.osmia.settings.VolumeWriters;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.TableSource;
 import io.osmia.text.Terminal;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +33,8 @@ public final class Prompt {
 
     /** Only for a session with a person. */
     public static boolean agrees(NodeConnection session) {
-        session.err().print("Go on? [y/N] ");
+        session.err().print(VisibleText
+                .line("Go on" + session.remoteName().map(" in the cluster "::concat).orElse("") + "? [y/N] "));
         session.err().flush();
         return readLine(session.surroundings().in()).matches("(?i)\\s*y(es)?\\s*");
     }

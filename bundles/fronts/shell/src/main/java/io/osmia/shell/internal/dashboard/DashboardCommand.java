@@ -1,17 +1,24 @@
 package io.osmia.shell.internal.dashboard;
 
-import java.lang.ProcessBuilder.Redirect;
 import io.osmia.api.program.Program;
 import io.osmia.client.connect.ManagerAddress;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.LoopbackPort;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.ShutdownHook;
+import io.osmia.shell.internal.ssh.Ssh;
+import io.osmia.shell.internal.ssh.SshConnector;
+import io.osmia.shell.internal.ssh.SshTarget;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.text.HostPort;
 import io.osmia.wire.osmia.CreateDashboardLinkRequest;
 import io.osmia.wire.osmia.CreateDashboardLinkResponse;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,11 +35,16 @@ public final class DashboardCommand extends SessionCommand {
     }
 
     @Override
-    protected void run() {
+    protected void run() throws IOException {
         CreateDashboardLinkResponse link =
                 session.dashboards().createLink(CreateDashboardLinkRequest.getDefaultInstance());
         if (!link.getUrl().matches("https?://[!-~]+")) {
             throw Failure.refused("the manager's answer is not a link");
+        }
+        Optional<SshTarget> machine = SshConnector.machineOf(session);
+        if (link.getLoopback() && machine.isPresent()) {
+            forward(URI.create(link.getUrl()), machine.get());
+            return;
         }
         session.out().println(link.getUrl());
         if (link.getLoopback() && session.address() instanceof ManagerAddress.Remote) {
@@ -41,6 +53,20 @@ public final class DashboardCommand extends SessionCommand {
                     + ":127.0.0.1:" + port + " MANAGER', or start the manager with --listen-dashboard.");
         } else if (!printOnly && AtTerminal.is(session.out())) {
             open(link.getUrl());
+        }
+    }
+
+    private void forward(URI link, SshTarget machine) throws IOException {
+        try (LoopbackPort port = new LoopbackPort(0);
+                Ssh ssh = Ssh.shared(machine, session.surroundings().environment());
+                ShutdownHook _ = ShutdownHook.run(ssh::close)) {
+            String url = link.toString().replace(link.getAuthority(), port.address().toString());
+            session.out().println(url);
+            session.err().println("The dashboard is forwarded from " + machine + " until you press Ctrl-C.");
+            if (!printOnly && AtTerminal.is(session.out())) {
+                open(url);
+            }
+            port.serve(session, browser -> ssh.forward(browser, HostPort.parse(link.getAuthority())));
         }
     }
 

@@ -2,7 +2,9 @@ package io.osmia.shell.internal.docker;
 
 import io.osmia.client.connect.ManagerAddress;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NamedContext;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.ssh.SshTarget;
 import io.osmia.text.HostPort;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,8 @@ final class DockerEndpoint {
     String host(NodeConnection session) {
         return switch (session.address()) {
             case ManagerAddress.Socket local -> "unix://" + socket(local.path());
+            case ManagerAddress.Remote remote when NamedContext.isSsh(remote.address()) ->
+                overSsh(session.sshHosts().getFirst());
             case ManagerAddress.Remote remote -> "tcp://" + remote(remote.address().split(",", 2)[0].strip());
         };
     }
@@ -40,6 +44,16 @@ final class DockerEndpoint {
         return socket;
     }
 
+    private String overSsh(String url) {
+        if (port != null) {
+            throw Failure.usage("--port is not for ssh://");
+        }
+        SshTarget machine = SshTarget.parse(url);
+        Path control = Path.of(machine.socket().isEmpty() ? "/var/lib/osmia/osmia.sock" : machine.socket());
+        return new SshTarget(machine.user(), machine.host(), machine.port(),
+                control.resolveSibling("docker.sock").toString()).url();
+    }
+
     private HostPort remote(String manager) {
         if (port != null && (port < 1 || port > HostPort.GREATEST_PORT)) {
             throw Failure.usage("--port takes 1 to " + HostPort.GREATEST_PORT + ", not " + port);
@@ -53,7 +67,7 @@ final class DockerEndpoint {
 
     /** The folder with Docker's TLS files; empty for a unix socket. */
     Optional<Path> certificates(NodeConnection session) {
-        if (!(session.address() instanceof ManagerAddress.Remote remote)) {
+        if (!session.sshHosts().isEmpty() || !(session.address() instanceof ManagerAddress.Remote remote)) {
             return Optional.empty();
         }
         Path folder = remote.certificates().toAbsolutePath().normalize();

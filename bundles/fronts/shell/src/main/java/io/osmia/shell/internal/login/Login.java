@@ -55,7 +55,8 @@ final class Login extends SessionCommand {
 
     @Override
     protected void run() throws GeneralSecurityException, InterruptedException {
-        if (!(session.address() instanceof ManagerAddress.Remote(String address, Path folder))) {
+        if (!session.sshHosts().isEmpty()
+                || !(session.address() instanceof ManagerAddress.Remote(String address, Path folder))) {
             throw Failure.usage(
                     "a login needs --host HOST:PORT, and --certificates DIR, the folder in which to save your certificate");
         }

@@ -26,6 +26,7 @@ public final class NodeCommands {
                     Entry.command("doctor", session -> new OfflineCommand.Doctor()),
                     Entry.command("report", session -> new OfflineCommand.Report()),
                     Entry.command("log-level", session -> new OfflineCommand.LogLevel()),
+                    Entry.command("join", session -> new OfflineCommand.Join()),
                     Entry.command("leave", session -> new OfflineCommand.Leave())))
             .withFooter("A node is run by 'osmia node --state-dir DIR'; its flags: 'osmia node --help'.");
 

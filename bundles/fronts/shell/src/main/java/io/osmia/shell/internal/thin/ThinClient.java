@@ -1,6 +1,8 @@
 package io.osmia.shell.internal.thin;
 
 import io.osmia.client.connect.SocketPath;
+import io.osmia.shell.internal.command.ContextFiles;
+import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.GlobalOptions;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.process.ExitCode;
@@ -43,7 +45,7 @@ public final class ThinClient {
     public OptionalInt run(List<String> given) {
         boolean named = given.size() > 2 && Set.of("-s", "--socket").contains(given.getFirst());
         List<String> words = named ? given.subList(2, given.size()) : given;
-        boolean remote = !named && !environment.getOrDefault(GlobalOptions.HOST_VARIABLE, "").isBlank();
+        boolean remote = !named && isRemote();
         if (remote || !ShortCommands.isListed(words) || namesAnotherNode(words)
                 || ShortCommands.mayReadProject(words, environment)
                 || (AtTerminal.is(err) && ShortCommands.mayAsk(words) && Terminal.is(0))) {
@@ -56,6 +58,15 @@ public final class ThinClient {
                     AtTerminal.is(out), AtTerminal.is(err), words, variablesOf(words)));
         } catch (InvalidPathException e) {
             return OptionalInt.empty();
+        }
+    }
+
+    private boolean isRemote() {
+        try {
+            return !environment.getOrDefault(GlobalOptions.HOST_VARIABLE, "").isBlank()
+                    || new ContextFiles(environment).current().isPresent();
+        } catch (Failure | InvalidPathException reportedByTheCommand) {
+            return true;
         }
     }
 

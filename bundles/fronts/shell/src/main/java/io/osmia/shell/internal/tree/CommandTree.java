@@ -1,20 +1,20 @@
 package io.osmia.shell.internal.tree;
 
 import io.osmia.shell.internal.attach.ShellCommand;
-import io.osmia.shell.internal.cluster.ClusterCommands;
 import io.osmia.shell.internal.cluster.StatusCommand;
 import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.GlobalOptions;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.VersionCommand;
+import io.osmia.shell.internal.context.ContextCommands;
 import io.osmia.shell.internal.dashboard.DashboardCommand;
 import io.osmia.shell.internal.docker.DockerCommands;
 import io.osmia.shell.internal.events.AuditCommand;
 import io.osmia.shell.internal.events.EventsCommand;
 import io.osmia.shell.internal.login.LoginCommands;
+import io.osmia.shell.internal.machines.MachineCommands;
 import io.osmia.shell.internal.network.NetworkCommands;
-import io.osmia.shell.internal.node.NodeCommands;
 import io.osmia.shell.internal.payload.PayloadCommands;
 import io.osmia.shell.internal.plugin.ExecutorCommands;
 import io.osmia.shell.internal.plugin.PluginCommands;
@@ -26,6 +26,7 @@ import io.osmia.shell.internal.registry.RegistryCommands;
 import io.osmia.shell.internal.run.RunCommand;
 import io.osmia.shell.internal.service.ServiceCommands;
 import io.osmia.shell.internal.stack.StackCommands;
+import io.osmia.shell.internal.task.ServiceForward;
 import io.osmia.shell.internal.task.TaskCommands;
 import io.osmia.shell.internal.team.TeamCommands;
 import io.osmia.shell.internal.volume.VolumeCommands;
@@ -52,7 +53,7 @@ public final class CommandTree {
 
     /** Flags that a shell inside a node lacks: it always calls its own node. */
     private static final List<String> FLAGS_OF_THE_COMMAND_LINE =
-            List.of("--socket", "--tls", "--host", "--certificates", "--version");
+            List.of("--socket", "--tls", "--host", "--context", "--certificates", "--version");
 
     /** In a shell of the node, they would let a viewer read the node's files. */
     private static final List<String> FILES_OF_A_PROJECT = List.of("--file", "--env-file");
@@ -95,14 +96,16 @@ public final class CommandTree {
         Map<String, List<Entry>> topics = new LinkedHashMap<>();
         topics.put("Overview", List.of(StatusCommand.ENTRY, ProblemCommands.GROUP, EventsCommand.ENTRY,
                 Entry.command("dashboard", DashboardCommand::new)));
-        topics.put("Applications", List.of(ServiceCommands.GROUP, StackCommands.GROUP, RunCommand.ENTRY,
-                TaskCommands.GROUP.with(TaskWhy.ENTRY)));
+        topics.put("Applications",
+                List.of(ServiceCommands.GROUP.with(ServiceForward.ENTRY), StackCommands.GROUP, RunCommand.ENTRY,
+                        TaskCommands.GROUP.with(TaskWhy.ENTRY)));
         topics.put("Resources", List.of(NetworkCommands.GROUP, VolumeCommands.GROUP, PayloadCommands.SECRETS,
                 PayloadCommands.CONFIGS, RegistryCommands.GROUP, DockerCommands.IMAGES));
-        topics.put("Cluster", List.of(Entry.command("quickstart", QuickstartCommand::new), NodeCommands.GROUP,
-                ClusterCommands.GROUP));
-        topics.put("Access", List.of(LoginCommands.LOGIN, LoginCommands.ISSUERS, TeamCommands.GROUP,
-                PolicyCommands.GROUP, AuditCommand.ENTRY));
+        topics.put("Cluster", List.of(Entry.command("quickstart", QuickstartCommand::new), MachineCommands.NODES,
+                MachineCommands.CLUSTER));
+        topics.put("Access",
+                List.of(ContextCommands.GROUP, LoginCommands.LOGIN, LoginCommands.ISSUERS, TeamCommands.GROUP,
+                        PolicyCommands.GROUP, AuditCommand.ENTRY));
         topics.put("Plugins", List.of(PluginCommands.GROUP, ExecutorCommands.GROUP, StrategyCommands.GROUP));
         topics.put("Tools", List.of(DockerCommands.GROUP, Entry.command("shell", ShellCommand::new),
                 Entry.command("completion", CompletionCommand::new),

@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class HelpLayout {
 
     private static final Set<String> CONNECTION =
-            Set.of("--socket", "--host", "--certificates", "--tls", "--linearizable");
+            Set.of("--socket", "--host", "--context", "--certificates", "--tls", "--linearizable");
     private static final String SECTION = "connection";
 
     private HelpLayout() {}

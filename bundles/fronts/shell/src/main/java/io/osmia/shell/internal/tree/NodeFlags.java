@@ -2,7 +2,7 @@ package io.osmia.shell.internal.tree;
 
 import io.osmia.settings.node.NodeSetting;
 import io.osmia.shell.internal.command.Entry;
-import io.osmia.shell.internal.node.NodeCommands;
+import io.osmia.shell.internal.machines.MachineCommands;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,7 +19,7 @@ public final class NodeFlags {
         addTo(node);
         node.usageMessage().sortOptions(false).customSynopsis("osmia node --state-dir DIR [OPTIONS]")
                 .description("Run a node in the foreground. 'osmia help node' describes the commands for nodes: "
-                        + NodeCommands.GROUP.children().stream().map(Entry::name).collect(Collectors.joining(", "))
+                        + MachineCommands.NODES.children().stream().map(Entry::name).collect(Collectors.joining(", "))
                         + ".", "")
                 .footer("", """
                         A new node founds a cluster, or joins the one that --join-addr and a join token name; the token says \

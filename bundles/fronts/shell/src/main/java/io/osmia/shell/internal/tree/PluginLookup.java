@@ -18,7 +18,8 @@ import picocli.CommandLine;
 /** Adds the commands of plugins to a context. Built-in commands do not wait for that. */
 public final class PluginLookup {
 
-    private static final Set<String> FLAGS_WITH_VALUES = Set.of("-s", "--socket", "--host", "--certificates");
+    private static final Set<String> FLAGS_WITH_VALUES =
+            Set.of("-s", "--socket", "--host", "--context", "--certificates");
 
     private PluginLookup() {}
 

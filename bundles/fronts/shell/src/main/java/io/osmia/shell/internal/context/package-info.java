@@ -1,0 +1,5 @@
+/** {@code osmia context}. */
+@NullMarked
+package io.osmia.shell.internal.context;
+
+import org.jspecify.annotations.NullMarked;

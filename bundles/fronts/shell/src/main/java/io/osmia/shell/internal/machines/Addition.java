@@ -1,0 +1,113 @@
+package io.osmia.shell.internal.machines;
+
+import io.osmia.model.ClusterName;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.shell.internal.cluster.Clusters;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NamedContext;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.OptionalQueries;
+import io.osmia.shell.internal.command.Warning;
+import io.osmia.shell.internal.ssh.SshTarget;
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.osmia.NodeSpace;
+import io.osmia.wire.swarmkit.JoinTokens;
+import io.osmia.wire.swarmkit.KeyRotation;
+import java.io.ByteArrayInputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Carries an {@link AdditionPlan} out. Each step can be repeated. */
+record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
+
+    static final long EVICT_BYTES = 200_000_000;
+
+    /** @param becomesCurrent whether later commands use the new cluster */
+    void run(List<Installation> installations, boolean becomesCurrent) {
+        Machines.inParallel(plan.machines(), machine -> install(installations.get(plan.machines().indexOf(machine))));
+        try {
+            if (plan.initializes()) {
+                initialize(plan.machines().getFirst(), becomesCurrent);
+            }
+            if (plan.network().wireGuard()) {
+                label(Map.of(NetworkLabels.WIREGUARD, "true"));
+            }
+            joinAll(plan.machines().stream().skip(plan.initializes() ? 1 : 0).toList());
+        } finally {
+            Machines.inParallel(plan.machines(), this::diagnose);
+        }
+    }
+
+    private void install(Installation installation) {
+        if (!installation.text().isEmpty()) {
+            logins.report(installation.machine(), "installing " + installation.text());
+            installation.run();
+        }
+    }
+
+    /** The context is saved first, so that a later run knows the machine's state as its own. */
+    private void initialize(Machine first, boolean becomesCurrent) {
+        String name = cluster.context().orElseThrow();
+        List<String> hosts = List.of(first.ssh().target().url());
+        cluster.contexts().put(new NamedContext(name, hosts, "", true));
+        if (becomesCurrent) {
+            cluster.contexts().use(name);
+        }
+        logins.report(first, "initializing the cluster");
+        first.ssh().run("join", Long.toString(EVICT_BYTES), "--init");
+        label(Map.of(ClusterName.LABEL, name, ServiceSettings.VOLUMES.key(), "stay"));
+        cluster.contexts().put(new NamedContext(name, hosts, "", false));
+        logins.report(first, "ready as a manager");
+    }
+
+    private void joinAll(List<Machine> machines) {
+        JoinTokens tokens = cluster.client().linearizable().clusters().get(Clusters.NAME).getRootCa().getJoinTokens();
+        String evictBytes = Long.toString(plan.initializes() ? EVICT_BYTES
+                : OptionalQueries.space(cluster, AdditionPlan.leader(plan.members()).getId())
+                        .map(NodeSpace::getMemoryEvictBytes).orElse(0L));
+        // Raft adds one member at a time.
+        machines.stream().filter(plan::isManager).forEach(manager -> join(manager, tokens.getManager(), evictBytes));
+        Machines.inParallel(machines.stream().filter(one -> !plan.isManager(one)).toList(),
+                worker -> join(worker, tokens.getWorker(), evictBytes));
+    }
+
+    private void join(Machine machine, String token, String evictBytes) {
+        machine.ssh().run(new ByteArrayInputStream(token.getBytes(StandardCharsets.UTF_8)),
+                OutputStream.nullOutputStream(), "join",
+                evictBytes, "--token-file", "-", "--", plan.network().address());
+        remember(machine.ssh().target());
+        logins.report(machine, "ready as a " + plan.role(machine));
+    }
+
+    private synchronized void remember(SshTarget login) {
+        List<String> hosts = cluster.sshHosts();
+        if (cluster.context().isPresent() && !hosts.isEmpty()) {
+            cluster.contexts().put(new NamedContext(cluster.context().get(),
+                    Stream.concat(hosts.stream(), Stream.of(login.url())).distinct().toList(), "", false));
+        }
+    }
+
+    /** Names the missing firewall rules, which are also the usual cause of a failed join. */
+    private void diagnose(Machine machine) {
+        try {
+            machine.ssh().run("doctor").lines()
+                    .forEach(problem -> Warning.print(cluster, machine.name() + ": " + problem));
+        } catch (Failure e) {
+            Warning.print(cluster, e.getMessage());
+        }
+    }
+
+    static Map<String, String> labels(NodeConnection cluster) {
+        return cluster.client().linearizable().clusters().get(Clusters.NAME).getSpec().getAnnotations().getLabelsMap();
+    }
+
+    private void label(Map<String, String> wanted) {
+        if (!labels(cluster).entrySet().containsAll(wanted.entrySet())) {
+            Clusters.update(cluster, Clusters.NAME, spec -> spec.getAnnotationsBuilder().putAllLabels(wanted),
+                    KeyRotation.getDefaultInstance());
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.osmia.shell.internal.machines;
+
+import io.osmia.client.NodeName;
+import io.osmia.client.connect.SocketPath;
+import io.osmia.model.FeatureLevel;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.Warning;
+import io.osmia.shell.internal.ssh.SshTarget;
+import io.osmia.shell.internal.text.TextTable;
+import io.osmia.shell.internal.text.Words;
+import io.osmia.shell.process.ExitCode;
+import io.osmia.wire.osmia.Concern;
+import io.osmia.wire.swarmkit.Node;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "upgrade", description = "Install a newer Osmia on one machine after the other, over SSH. Tasks keep running.", footer = {
+    "",
+    "The context, or --host, has to list each machine as ssh://USER@MACHINE. After a failure or Ctrl-C, repeat the command."})
+final class ClusterUpgrade extends SessionCommand {
+
+    private static final Duration LONGEST_RETURN = Duration.ofMinutes(3);
+    /** A node's first problems show within this time. */
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The Debian package, or the archive; both if the machines differ.")
+    private List<Path> files = new ArrayList<>();
+
+    @Mixin
+    private final Consent consent = new Consent();
+
+    ClusterUpgrade(NodeConnection session) {
+        super(session);
+    }
+
+    @Override
+    protected void run() {
+        List<Path> packages = Installation.checked(files);
+        try (Machines logins = new Machines(session)) {
+            Map<String, Machine> byNode = survey(logins);
+            ManagerCommands cluster =
+                    new ManagerCommands(byNode.values().stream().filter(one -> one.identity().orElseThrow().manager())
+                            .findFirst()
+                            .orElseThrow(() -> Failure.unreachable("no manager is among the machines that answer")));
+            List<Node> nodes = cluster.nodes();
+            RoundRisks.requireAllPresent(nodes);
+            Map<String, Installation> left = plan(nodes, byNode, packages);
+            RoundRisks.warnOfManagers(session, nodes, cluster.cluster());
+            if (consent.isPlanOnly()) {
+                exitWith(ExitCode.WOULD_CHANGE);
+                return;
+            }
+            consent.ask(session);
+            backUp(cluster);
+            upgrade(cluster, logins, left);
+        }
+    }
+
+    /** A context may still list a machine whose node was removed, so only a node without a login is an error. */
+    private Map<String, Machine> survey(Machines logins) {
+        if (session.sshHosts().isEmpty()) {
+            throw Failure.usage(
+                    "an upgrade needs a login on each machine; give --host ssh://root@n1,ssh://root@n2, or save them"
+                            + " with 'osmia context set'");
+        }
+        Map<String, Machine> byNode = new LinkedHashMap<>();
+        for (SshTarget target : session.sshHosts().stream().map(SshTarget::parse).toList()) {
+            try {
+                Machine machine = logins.survey(target);
+                machine.identity().ifPresent(own -> byNode.put(own.nodeId(), machine));
+            } catch (Failure e) {
+                Warning.print(session, e.getMessage());
+            }
+        }
+        if (byNode.values().stream().map(one -> one.identity().orElseThrow().clusterId()).distinct().count() > 1) {
+            throw Failure
+                    .refused("these machines belong to several clusters; list those of one with 'osmia context set'");
+        }
+        return byNode;
+    }
+
+    /** Prints the plan, and returns it by the ids of nodes. */
+    private Map<String, Installation> plan(List<Node> nodes, Map<String, Machine> byNode, List<Path> packages) {
+        Map<String, Installation> plan = new HashMap<>();
+        TextTable table = new TextTable("Node", "Login", "Version", "Installs");
+        for (Node node : nodes.stream().filter(FeatureLevel::isOsmia).sorted(RoundRisks.LEADER_LAST).toList()) {
+            Machine machine = byNode.get(node.getId());
+            if (machine == null) {
+                throw Failure.refused(
+                        "no login leads to node " + NodeName.of(node) + "; list all machines with 'osmia context set'");
+            }
+            Installation installation = Installation.forUpgrade(machine, packages);
+            plan.put(node.getId(), installation);
+            table.row(NodeName.of(node), machine.ssh().target().toString(), FeatureLevel.describe(node),
+                    installation.text());
+        }
+        table.print(session.out());
+        session.out().println("No task restarts, and no service will be down.");
+        return plan;
+    }
+
+    private void backUp(ManagerCommands cluster) {
+        Path file = SocketPath.state(session.surroundings().environment(), "osmia-backups")
+                .resolve(session.context().orElse("cluster") + "-" + session.now().truncatedTo(ChronoUnit.SECONDS)
+                        + ".backup");
+        cluster.backUp(file);
+        Words.print(session.out(), "",
+                "The backup " + file + " is the only way to downgrade. It has all secrets in clear: delete it"
+                        + " when the new version works.");
+    }
+
+    private void upgrade(ManagerCommands cluster, Machines logins, Map<String, Installation> left) {
+        List<String> known = cluster.criticalProblems().stream().map(Concern::getKey).toList();
+        while (!left.isEmpty()) {
+            // The leader may have changed.
+            String id = cluster.nodes().stream().sorted(RoundRisks.LEADER_LAST).map(Node::getId)
+                    .filter(left::containsKey).findFirst()
+                    .orElseThrow(() -> Failure.refused("a node was removed meanwhile; repeat the command"));
+            Installation next = Objects.requireNonNull(left.remove(id));
+            logins.report(next.machine(), "installing " + next.text());
+            boolean hasChanged = next.run();
+            next.machine().ssh().run("osmia", "node", "join", "--timeout", "10m");
+            awaitHealth(cluster, known, next.machine());
+            logins.report(next.machine(), hasChanged ? "upgraded" : "had this build");
+        }
+    }
+
+    private void awaitHealth(ManagerCommands cluster, List<String> known, Machine last) {
+        Instant end = session.now().plus(LONGEST_RETURN);
+        while (true) {
+            session.surroundings().pause().accept(PAUSE);
+            Optional<String> problem = newProblem(cluster, known);
+            if (problem.isEmpty()) {
+                return;
+            }
+            if (session.now().isAfter(end)) {
+                throw Failure.refused("the upgrade has stopped after " + last.name() + " (" + problem.get()
+                        + "); see 'osmia status', and repeat the command when that is mended");
+            }
+        }
+    }
+
+    private static Optional<String> newProblem(ManagerCommands cluster, List<String> known) {
+        try {
+            return RoundRisks.absence(cluster.nodes()).or(() -> cluster.criticalProblems().stream()
+                    .filter(problem -> !known.contains(problem.getKey())).findFirst()
+                    .map(problem -> problem.getCode() + " of " + problem.getName() + ": " + problem.getReason()));
+        } catch (Failure duringAnElection) {
+            return Optional.of(duringAnElection.getMessage());
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.osmia.shell.internal.machines;
+
+import io.osmia.client.NodeName;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.Reboots;
+import io.osmia.model.FeatureLevel;
+import io.osmia.settings.BackupSettings;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.StagingLabels;
+import io.osmia.settings.VolumePolicy;
+import io.osmia.shell.internal.cluster.Clusters;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.OptionalQueries;
+import io.osmia.shell.internal.text.Words;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.AlertStatus;
+import io.osmia.wire.osmia.Concern;
+import io.osmia.wire.osmia.GetPlanRequest;
+import io.osmia.wire.osmia.ListAlertsRequest;
+import io.osmia.wire.osmia.ListPluginSettingsRequest;
+import io.osmia.wire.osmia.ListProblemsRequest;
+import io.osmia.wire.osmia.PluginSettingsGrpc;
+import io.osmia.wire.osmia.ServicePlan;
+import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.UpdateConfig;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Compares a cluster with the sections of {@code production.md}. */
+final class ProductionChecks {
+
+    record Gap(String text, String command) {}
+
+    private final NodeConnection session;
+    private final Cluster cluster;
+    private final List<Node> nodes;
+    private final List<ServiceSpec> services;
+
+    ProductionChecks(NodeConnection session) {
+        this.session = session;
+        cluster = session.client().linearizable().clusters().get(Clusters.NAME);
+        nodes = session.client().nodes().list();
+        services = session.client().services().list().stream().map(Service::getSpec).toList();
+    }
+
+    Map<String, Supplier<Stream<Gap>>> bySubject() {
+        Map<String, Supplier<Stream<Gap>>> checks = new LinkedHashMap<>();
+        checks.put("managers", this::managers);
+        checks.put("nodes", this::nodes);
+        checks.put("room", this::room);
+        checks.put("updates", this::updates);
+        checks.put("https", this::https);
+        checks.put("alerts", this::alerts);
+        checks.put("patches", () -> gapIf(!label(ServiceSettings.AUTO_UPDATE.key()).matches("deploy|notify"),
+                "newer images are neither deployed nor reported",
+                "osmia cluster update --label-add osmia.auto-update=deploy"));
+        checks.put("backups", this::backups);
+        checks.put("volumes", this::volumes);
+        checks.put("memory", this::memory);
+        checks.put("reboots", this::reboots);
+        checks.put("problems", this::problems);
+        return checks;
+    }
+
+    private Stream<Gap> managers() {
+        long count = nodes.stream().filter(Node::hasManagerStatus).count();
+        return gapIf(count < 3,
+                "the cluster has " + count + " of the 3 managers that it needs to survive the loss of one",
+                nodes.size() > count ? "osmia node promote NODE" : "osmia node add USER@MACHINE");
+    }
+
+    private Stream<Gap> nodes() {
+        return Stream.of(nodesThat(node -> !Reboots.isPresent(node), "away", "osmia node inspect %s"),
+                nodesThat(node -> node.getSpec().getAvailability() != NodeSpec.Availability.ACTIVE, "drained or paused",
+                        "osmia node activate %s"),
+                gapIf(nodes.stream().filter(FeatureLevel::isOsmia).map(FeatureLevel::describe).distinct().count() > 1,
+                        "the nodes run different versions", "osmia cluster upgrade FILE"))
+                .flatMap(gaps -> gaps);
+    }
+
+    /** A task that waits for its data lacks no room. */
+    private Stream<Gap> room() {
+        List<String> pinned =
+                services.stream().filter(this::keepsData).map(spec -> spec.getAnnotations().getName()).toList();
+        return session.plans().getPlan(GetPlanRequest.newBuilder().setAnyOneDown(true).build()).getLossesList().stream()
+                .flatMap(loss -> gapOf(
+                        loss.getShortServicesList().stream().map(ServicePlan::getName)
+                                .filter(name -> !pinned.contains(name)),
+                        "short of tasks without " + loss.getNode(),
+                        "osmia cluster what-if --down " + Words.typed(loss.getNode())));
+    }
+
+    private Stream<Gap> updates() {
+        return servicesThat(spec -> hasRoute(spec) && !keepsData(spec) && !StagingLabels.isStaged(spec)
+                && (spec.getUpdate().getOrder() != UpdateConfig.UpdateOrder.START_FIRST
+                        || spec.getUpdate().getFailureAction() != UpdateConfig.FailureAction.ROLLBACK),
+                "a bad version can cause downtime",
+                "osmia service update --update-order start-first --update-failure-action rollback %s");
+    }
+
+    private Stream<Gap> https() {
+        boolean hasProxy =
+                services.stream().anyMatch(spec -> spec.getAnnotations().containsLabels("osmia.route.proxy"));
+        return servicesThat(spec -> hasRoute(spec) && !hasProxy, "routes without a proxy",
+                "osmia route enable --email ADDRESS");
+    }
+
+    private Stream<Gap> alerts() {
+        List<AlertStatus> alerts = session.alerts().listAlerts(ListAlertsRequest.getDefaultInstance()).getAlertsList();
+        Predicate<AlertStatus> pings = status -> Times.of(status.getAlert().getPing()).isPositive();
+        return Stream.concat(
+                gapIf(alerts.isEmpty(), "nobody is told of problems", "osmia alert add phone URL --preset ntfy"),
+                gapIf(alerts.stream().noneMatch(pings), "nobody notices when the whole cluster is down",
+                        "osmia alert add alive URL --preset ping"));
+    }
+
+    private Stream<Gap> backups() {
+        return Stream.concat(
+                gapIf(label(BackupSettings.SCHEDULE).equals("off"), "the managers write no backups",
+                        "osmia cluster update --backup-schedule @daily"),
+                gapIf(label(BackupSettings.RESTIC).isEmpty() && label(BackupSettings.FOLDER).isEmpty(),
+                        "no copy of the cluster's state leaves the managers",
+                        "osmia cluster update --backup-restic SECRET --backup-age KEY"));
+    }
+
+    private Stream<Gap> volumes() {
+        return Stream.concat(gapIf(VolumePolicy.of(cluster.getSpec()) == VolumePolicy.UNSTATED,
+                "by default, the task of a lost node starts elsewhere with empty volumes",
+                "osmia cluster update --label-add osmia.volumes=stay"),
+                servicesThat(spec -> keepsData(spec) && !ServiceSettings.BACKUP.isSet(spec), "volumes without backups",
+                        "osmia service update --label-add osmia.backup=@daily %s"));
+    }
+
+    private Stream<Gap> memory() {
+        return nodesThat(
+                node -> OptionalQueries.space(session, node.getId()).filter(space -> space.getMemoryEvictBytes() == 0)
+                        .isPresent(),
+                "a memory leak can stall these machines",
+                "on each: echo 'memory.evict.bytes = " + Addition.EVICT_BYTES + "' >>/etc/osmia/io.osmia.space.cfg");
+    }
+
+    private Stream<Gap> reboots() {
+        boolean hasWindow = PluginSettingsGrpc.newBlockingStub(session.client().channel())
+                .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                .listPluginSettings(ListPluginSettingsRequest.newBuilder().setName("reboots").build()).getSettingsList()
+                .stream()
+                .anyMatch(setting -> setting.getKey().equals("window") && !setting.getEffectiveValue().isEmpty());
+        return Stream.concat(
+                nodesThat(node -> session.client().reboots().boot(node).getRebootRequired(), "waiting for a reboot",
+                        "osmia node reboot %s"),
+                gapIf(!hasWindow, "machines do not reboot for a new kernel",
+                        "osmia plugin set reboots window='0 1 * * 0'"));
+    }
+
+    private Stream<Gap> problems() {
+        return gapOf(
+                session.problems().listProblems(ListProblemsRequest.getDefaultInstance()).getProblemsList().stream()
+                        .filter(problem -> !problem.hasAcknowledgement()).map(Concern::getCode).distinct(),
+                "open", "osmia status");
+    }
+
+    private boolean keepsData(ServiceSpec spec) {
+        return spec.hasReplicated() && NamedVolumes.anyWritten(spec.getTask(), false)
+                && VolumePolicy.of(spec, () -> List.of(cluster)) != VolumePolicy.DISPOSABLE;
+    }
+
+    private static boolean hasRoute(ServiceSpec spec) {
+        return ServiceSettings.ROUTE.isSet(spec);
+    }
+
+    private String label(String key) {
+        return cluster.getSpec().getAnnotations().getLabelsOrDefault(key, "");
+    }
+
+    private Stream<Gap> nodesThat(Predicate<Node> lacks, String text, String command) {
+        return gapOf(nodes.stream().filter(lacks).map(NodeName::of), text, command);
+    }
+
+    private Stream<Gap> servicesThat(Predicate<ServiceSpec> lacks, String text, String command) {
+        return gapOf(services.stream().filter(lacks).map(spec -> spec.getAnnotations().getName()), text, command);
+    }
+
+    /** @param command {@code %s} stands for the first name */
+    private static Stream<Gap> gapOf(Stream<String> names, String text, String command) {
+        List<String> sorted = names.sorted().toList();
+        return sorted.stream().limit(1).map(
+                first -> new Gap(text + ": " + String.join(", ", sorted), command.replace("%s", Words.typed(first))));
+    }
+
+    private static Stream<Gap> gapIf(boolean lacks, String text, String command) {
+        return lacks ? Stream.of(new Gap(text, command)) : Stream.empty();
+    }
+}

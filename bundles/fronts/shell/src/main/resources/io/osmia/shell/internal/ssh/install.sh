@@ -1,0 +1,88 @@
+#!/bin/sh
+# Installs packages of the system, and Osmia from standard input. Prints 'unchanged' if the machine had that build.
+#   usage: install deb|archive|none SHA256 [PACKAGE...]
+kind=$1 checksum=$2
+shift 2
+umask 022
+folder=$(mktemp -d /var/tmp/osmia.XXXXXX)
+trap 'rm -rf "$folder"' EXIT
+trap '' PIPE HUP
+file=$folder/osmia.$kind
+if [ "$kind" != none ]; then
+    cat >"$file"
+    echo "$checksum  $file" | sha256sum --check --status || {
+        echo 'the copy of the package is incomplete; repeat the command' >&2
+        exit 1
+    }
+fi
+# An interrupted run may still be at work.
+exec 9>/run/osmia-install.lock </dev/null
+flock 9
+
+# The output goes to a file, so that a lost connection does not end the package manager halfway.
+logged() {
+    "$@" >"$folder/log" 2>&1 9>&- || {
+        tail -n 6 "$folder/log" >&2
+        exit 1
+    }
+}
+
+apt_install() {
+    # needrestart could restart the engine, and with it the running containers.
+    DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get install --yes --no-remove \
+        -o DPkg::Lock::Timeout=600 -o DPkg::Options::=--force-confold "$@"
+}
+
+# A new machine has no lists of packages, or is just fetching them; apt does not wait for that lock.
+with_apt() {
+    apt_install "$@" && return
+    for _ in $(seq 60); do
+        apt-get update 2>&1 | grep 'Could not get lock' || break
+        sleep 5
+    done
+    apt_install "$@"
+}
+
+unpack() {
+    rm -rf /opt/osmia.new /opt/osmia.old
+    mkdir -p /opt/osmia.new
+    logged tar -C /opt/osmia.new --strip-components=1 --no-same-owner -xzf "$file"
+    logged /opt/osmia.new/bin/osmia --version
+    if [ -e /opt/osmia ]; then
+        cp -a /opt/osmia/conf/. /opt/osmia.new/conf
+        mv /opt/osmia /opt/osmia.old
+    fi
+    mv /opt/osmia.new /opt/osmia
+    ln -sf /opt/osmia/bin/osmia /usr/local/bin/osmia
+    # The user may have edited the units.
+    for unit in /opt/osmia/systemd/*.service /opt/osmia/systemd/*.d/*; do
+        name=${unit#/opt/osmia/systemd/}
+        if [ ! -e "/etc/systemd/system/$name" ] || cmp -s "/etc/systemd/system/$name" "/opt/osmia.old/systemd/$name"; then
+            install -D -m 644 "$unit" "/etc/systemd/system/$name"
+        fi
+    done
+    systemctl daemon-reload
+    systemctl try-restart osmia || true # the caller waits for the node, and names the cause
+    echo "$checksum" >/opt/osmia/SHA256
+    rm -rf /opt/osmia.old
+}
+
+# shellcheck disable=SC2016 # dpkg expands these
+if [ "$kind" = deb ]; then
+    build=$(dpkg-deb --show --showformat '${Package} ${Version} installed' "$file")
+    [ "${build%% *}" = osmia ] || {
+        echo "the file is the package ${build%% *}, and not osmia" >&2
+        exit 1
+    }
+    if [ "$build" = "$(dpkg-query --show --showformat '${Package} ${Version} ${db:Status-Status}' osmia 2>/dev/null)" ]; then
+        echo unchanged
+    else
+        set -- "$@" "$file"
+    fi
+fi
+if [ $# -gt 0 ]; then
+    if command -v apt-get >/dev/null; then logged with_apt "$@"; else logged dnf install --assumeyes "$@"; fi
+fi
+if [ "$kind" = archive ]; then
+    if [ "$checksum" = "$(cat /opt/osmia/SHA256 2>/dev/null)" ]; then echo unchanged; else unpack; fi
+fi

@@ -1,0 +1,3 @@
+#!/bin/sh
+# Runs the machine's own version of a command.   usage: osmia WORD...
+exec osmia "$@"
