@@ -33,7 +33,6 @@ final class BadReleases {
     }
 
     static void eatMemory(GuideCluster cluster, Machine machine) throws Exception {
-        cluster.follow("Memory leaks");
         MemoryGroups memory = cluster.site.memory;
         for (Machine each : cluster.machines) {
             each.shiftOomScores();

@@ -72,9 +72,14 @@ final class Clients {
     long failures() throws IOException {
         long failures = sinceMark(FAILED_ROWS).size();
         for (Machine machine : machines) {
-            failures += sinceMark(log(machine)).stream().filter(answer -> !answer.startsWith("200")).count();
+            failures += answers(machine).stream().filter(answer -> !answer.startsWith("200")).count();
         }
         return failures;
+    }
+
+    /** A line for each request to the machine since the last {@link #mark}. It begins with the status. */
+    List<String> answers(Machine machine) throws IOException {
+        return sinceMark(log(machine));
     }
 
     void assertNoWriteFailed() throws IOException {
@@ -83,7 +88,7 @@ final class Clients {
 
     void assertNoRequestFailed(List<Machine> machines) throws IOException {
         for (Machine machine : machines) {
-            List<String> answers = sinceMark(log(machine));
+            List<String> answers = answers(machine);
             assertThat(answers).as("failed requests to %s, of %d", machine, answers.size()).isNotEmpty()
                     .filteredOn(answer -> !answer.startsWith("200")).isEmpty();
         }

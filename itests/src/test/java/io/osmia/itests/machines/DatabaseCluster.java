@@ -18,6 +18,7 @@ final class DatabaseCluster {
 
     final Site site;
     final DatabaseClients clients;
+    final Laptop laptop;
     final List<Machine> machines = new ArrayList<>();
 
     /** The machine with the files of the stack. */
@@ -25,8 +26,11 @@ final class DatabaseCluster {
 
     private String stack = "db";
 
-    DatabaseCluster(Site site) {
+    DatabaseCluster(Site site) throws Exception {
         this.site = site;
+        site.sh("ip address add 10.0.5.254/24 dev private; cp '%s' media; mkdir media/base; mount --bind -o ro '%s' media/base"
+                .formatted(Version.THIS_BUILD.debianPackage(), Prepared.debian13Image()));
+        laptop = new Laptop(site);
         clients = new DatabaseClients(site);
         first = new Machine(site, 1, Engine.DOCKER);
         machines.addAll(List.of(first, new Machine(site, 2, Engine.DOCKER), new Machine(site, 3, Engine.PODMAN)));
@@ -34,31 +38,25 @@ final class DatabaseCluster {
 
     /** Follows the parts of the production guide that the database needs. */
     void install() throws Exception {
-        site.sh("ip address add 10.0.5.254/24 dev private; cp '%s' media; mkdir media/base; mount --bind -o ro '%s' media/base"
-                .formatted(Version.THIS_BUILD.debianPackage(), Prepared.debian13Image()));
         site.start("registry.log", REGISTRY);
         for (Machine machine : machines) {
             install(machine);
         }
         first.sh("tar -cC /media/base . | docker import - debian:13-slim");
-        first.awaitTraining();
-        first.sh(Guide.PRODUCTION.commands("Install", 1));
-        join(machines.get(1));
-        join(machines.get(2));
-        Guide.PRODUCTION.follow("Backups", machines);
+        laptop.createCluster(machines);
+        Guide.PRODUCTION.followOn(laptop.machine, "Backups");
     }
 
     void install(Machine machine) throws Exception {
         machine.boot();
         machine.sh(
-                "cp /media/site.crt /usr/local/share/ca-certificates; update-ca-certificates; ln -s /media/osmia.deb .");
+                "cp /media/site.crt /usr/local/share/ca-certificates; update-ca-certificates");
         machine.sh(Guide.firewallRules());
-        machine.sh(machine.engine.adapt(Guide.PRODUCTION.commands("Install", 0)));
+        laptop.getLogin(machine);
     }
 
     void join(Machine machine) throws Exception {
-        machine.awaitTraining();
-        machine.sh("echo " + first.sh("cat token") + " >token\n" + Guide.PRODUCTION.commands("Join", 0));
+        Site.progress(laptop.machine.sh("osmia node add root@" + machine));
     }
 
     void deploy() throws Exception {

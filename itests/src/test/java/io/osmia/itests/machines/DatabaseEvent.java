@@ -64,6 +64,14 @@ enum DatabaseEvent {
         }
     },
 
+    /** All machines ask for a reboot, and the window is open. */
+    REBOOTS {
+        @Override
+        void happen(DatabaseCluster cluster) throws Exception {
+            cluster.clients.assertPlanned(cluster.machines.size(), new UnattendedReboots(cluster)::play);
+        }
+    },
+
     BACKUP {
         @Override
         void happen(DatabaseCluster cluster) throws Exception {

@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.model.FeatureLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,7 +10,7 @@ import java.util.List;
 /** Things that happen to machines. After an event the test runs the repairs that it has registered, and waits for a whole cluster. */
 enum Event {
 
-    /** From the last release. It has machines of its own. The leader is last, as upgrades.md advises. */
+    /** From the last release. It has machines of its own.  */
     UPGRADE(Target.ALL) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
@@ -20,21 +21,25 @@ enum Event {
             String listProcesses = "pgrep -fx '(.*/)?sleep 987654'";
             List<String> processes = cluster.onAll(listProcesses);
             List<String> containers = cluster.onAll("docker ps -q");
-            leader.sh(cluster.commands("Upgrade", 0) + "rm before-upgrade.backup");
-            for (Machine follower : cluster.beside(leader)) {
-                upgrade(cluster, follower);
-            }
-            upgrade(cluster, leader);
+            cluster.laptop
+                    .sh("osmia context set prod ssh://root@n1 ssh://admin@n2 ssh://root@n3; osmia context use prod");
+            assertThat(cluster.laptop.sh("! osmia node ls 2>&1")).contains("osmia cluster upgrade");
+            String output = cluster.laptop.sh(cluster.commands("Upgrade", 0));
+            Site.progress(output);
+            assertThat(output.lines().filter(line -> line.endsWith(": upgraded"))).hasSize(3)
+                    .endsWith(leader + ": upgraded");
+            assertThat(cluster.laptop.sh("osmia cluster backup verify .local/state/osmia-backups/prod-*"))
+                    .endsWith("whole");
+            assertThat(cluster.laptop.sh("osmia node ls").lines().skip(2)).hasSize(3)
+                    .allMatch(node -> node.contains("level " + FeatureLevel.CURRENT));
+            assertThat(cluster.laptop.sh(cluster.commands("Upgrade", 0))).contains("had this build")
+                    .doesNotContain("upgraded");
+            cluster.awaitWhole();
+            cluster.clients.assertNoRequestFailed(cluster.machines);
             assertThat(cluster.onAll(listProcesses)).hasSize(3).isEqualTo(processes);
             assertThat(cluster.onAll("docker ps -q")).isEqualTo(containers);
         }
 
-        private static void upgrade(GuideCluster cluster, Machine machine) throws Exception {
-            machine.sh("ln -sf /media/osmia.deb .\n" + cluster.commands("Upgrade", 1));
-            machine.awaitTraining();
-            cluster.awaitWhole();
-            cluster.clients.assertNoRequestFailed(cluster.machines);
-        }
     },
 
     /** The machine stands in for the runner, which has only the committed files and its token. */
@@ -43,7 +48,7 @@ enum Event {
         void happen(GuideCluster cluster, Machine machine) throws Exception {
             String token = CiIssuer.issueToken(cluster.site);
             cluster.follow("A CI job");
-            String committed = cluster.machines.getFirst().sh("tar -cz ca.pem stack.yml | base64 -w 0");
+            String committed = cluster.laptop.sh("tar -cz ca.pem stack.yml | base64 -w 0");
             machine.sh("mkdir job; cd job; echo %s | base64 -d | tar -xz; echo %s >id-token\n"
                     .formatted(committed, token) + cluster.commands("A CI job", 1));
             Site.await("the new version", () -> assertThat(cluster.onAll(
@@ -88,13 +93,36 @@ enum Event {
     REBOOT(Target.ANY) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
-            machine.sh("rm -f /mnt/stopped\n" + cluster.commands("Reboots and system updates", 0));
+            machine.sh("rm -f /mnt/stopped; systemctl reboot");
             machine.awaitOff();
             machine.boot();
-            machine.sh("test -e /mnt/stopped\n" + cluster.commands("Reboots and system updates", 1));
+            cluster.awaitWhole();
+            machine.sh("test -e /mnt/stopped; osmia service rebalance --wait shop_web");
             cluster.awaitWhole();
             cluster.clients.assertNoRequestFailed(cluster.beside(machine));
             cluster.clients.assertSiteAnswersOnIpv6(machine);
+        }
+    },
+
+    /** The command outlasts the reboot of the manager that it calls. */
+    REBOOT_ROUND(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            assertThat(cluster.laptop.sh("osmia node reboot --all --plan || [ $? = 6 ]"))
+                    .containsPattern(cluster.withDatabase() + " +data_db");
+            Machine leader = cluster.leader();
+            cluster.laptop.sh("(osmia node reboot --all && echo succeeded) >round.log 2>&1 &");
+            assertThat(RebootWatch.bootEachOnce(cluster.machines)).endsWith(leader);
+            Site.await("the end of the command",
+                    () -> assertThat(cluster.laptop.sh("cat round.log")).endsWith("succeeded"));
+            Site.progress(cluster.laptop.sh("cat round.log"));
+            cluster.awaitWhole();
+            Site.await("the balance",
+                    () -> assertThat(cluster.onAll("docker ps -q -f name=shop_web | wc -l")).containsOnly("1"));
+            for (Machine each : cluster.machines) {
+                RebootWatch.assertOneOutage(each, cluster.clients.answers(each));
+            }
+            assertThat(cluster.hasAlerted("node-down|quorum|manager-|tasks-|route-|reboot")).as("an alert").isFalse();
         }
     },
 
@@ -180,7 +208,7 @@ enum Event {
                     printf '[Service]\\nExecStartPre=sleep 40\\n' | systemctl edit --runtime --stdin osmia
                     dpkg-reconfigure osmia
                     systemctl revert osmia
-                    """ + cluster.commands("Upgrade", 1));
+                    """);
             cluster.awaitWhole();
             assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
             cluster.clients.assertNoRequestFailed(cluster.machines);

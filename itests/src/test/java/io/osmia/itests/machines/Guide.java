@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 record Guide(Path file) {
 
     static final Guide PRODUCTION = named("production.md");
+    static final Guide CLUSTER = named("cluster.md");
 
     private static final Pattern BLOCK = Pattern.compile("(?m)^    # on (.*)\n((?:    .*\n)+)");
 
@@ -33,6 +34,16 @@ record Guide(Path file) {
                 if (block.group(1).contains(machine.name)) {
                     machine.sh(machine.engine.adapt(script(block)));
                 }
+            }
+        }
+    }
+
+    /** Runs the blocks of a section that are meant for the laptop. */
+    void followOn(Machine laptop, String section) throws IOException, InterruptedException {
+        Site.progress("the guide's section " + section);
+        for (MatchResult block : blocks(section)) {
+            if (block.group(1).equals("laptop")) {
+                laptop.sh(script(block));
             }
         }
     }

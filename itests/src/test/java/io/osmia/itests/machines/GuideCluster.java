@@ -31,6 +31,7 @@ final class GuideCluster {
 
     final Site site;
     final List<Machine> machines;
+    final Machine laptop;
     final Clients clients;
     final PublicCapture capture;
     private final Deque<Site.Action> repairs = new ArrayDeque<>();
@@ -50,30 +51,54 @@ final class GuideCluster {
         capture = new PublicCapture(site);
         machines = List.of(new Machine(site, 1, Engine.DOCKER), new Machine(site, 2, Engine.DOCKER),
                 new Machine(site, 3, Engine.PODMAN));
+        Laptop administrator = new Laptop(site);
+        laptop = administrator.machine;
         for (Machine machine : machines) {
             machine.boot();
+            administrator.getLogin(machine);
             machine.sh(IMAGES
                     + "cp /media/*.crt /usr/local/share/ca-certificates; update-ca-certificates; ln -s /media/first.deb osmia.deb");
             machine.sh(Guide.firewallRules());
         }
         Machine first = machines.getFirst();
-        follow("Install");
-        machines.forEach(Machine::awaitTraining);
-        for (Machine machine : beside(first)) {
-            machine.sh("echo " + first.sh("cat token") + " >token\n" + commands("Join", 0));
+        if (version == Version.THIS_BUILD) {
+            administrator.createCluster(machines);
+        } else {
+            joinByHand();
         }
-        Site.await("three managers", this::assertThreeManagers);
-        new Transcript(Guide.PRODUCTION.file(), first::atTerminal).play(site.dir);
-        for (String section : List.of("Try a failover", "Deploy", "HTTPS", "Alerts", "Security patches", "Backups")) {
-            follow(section);
-        }
-        assertThat(site.lines("alerts.log")).as("the test alert").isNotEmpty();
-        assertThat(
-                first.sh("set -a; . ./restic.env; restic --no-cache dump --tag osmia-cluster latest cluster.age >copy;"
-                        + " age -d -i key.txt -o plain copy; wc -c <plain"))
-                .as("bytes of the backup").asInt().isPositive();
+        // Release 1.2.0 takes no commands over SSH.
+        setUp(version == Version.THIS_BUILD ? laptop : first);
         first.sh("osmia stack deploy -c /media/data.yml --wait data");
         clients = new Clients(site, machines);
+    }
+
+    private void joinByHand() throws IOException, InterruptedException {
+        for (Machine machine : machines) {
+            machine.sh(machine.engine.adapt(Guide.CLUSTER.commands("Adding a machine", 0)));
+        }
+        Machine first = machines.getFirst();
+        machines.forEach(Machine::awaitTraining);
+        first.sh(Guide.CLUSTER.commands("Adding a machine", 1));
+        for (Machine machine : beside(first)) {
+            machine.sh("echo " + first.sh("cat token") + " >token\n" + Guide.CLUSTER.commands("Adding a machine", 2));
+        }
+        Site.await("three managers", this::assertThreeManagers);
+    }
+
+    private void setUp(Machine terminal) throws Exception {
+        new Transcript(Guide.PRODUCTION.file(), terminal::atTerminal).play(site.dir);
+        Guide.CLUSTER.follow("Try a failover", machines);
+        terminal.sh("cat >stack.yml <<'END'\n" + Guide.PRODUCTION.yaml("Deploy") + "END");
+        for (String section : List.of("Deploy", "HTTPS", "Alerts", "Security patches", "Backups")) {
+            Guide.PRODUCTION.followOn(terminal, section);
+        }
+        Site.await("the certificate", () -> machines.getFirst().sh("curl -fsS https://shop.example.org"));
+        assertThat(site.lines("alerts.log")).as("the test alert").isNotEmpty();
+        assertThat(
+                terminal.sh(
+                        "set -a; . ./restic.env; restic --no-cache dump --tag osmia-cluster latest cluster.age >copy;"
+                                + " age -d -i key.txt -o plain copy; wc -c <plain"))
+                .as("bytes of the backup").asInt().isPositive();
     }
 
     /** Adds the README's example, and clients of its site. */
@@ -90,7 +115,7 @@ final class GuideCluster {
     }
 
     void follow(String section) throws IOException, InterruptedException {
-        Guide.PRODUCTION.follow(section, machines);
+        Guide.PRODUCTION.followOn(laptop, section);
     }
 
     String commands(String section, int index) throws IOException {

@@ -24,9 +24,13 @@ final class Machine {
     private final Path cgroup;
 
     Machine(Site site, int number, Engine engine) {
+        this(site, "n" + number, number, engine);
+    }
+
+    Machine(Site site, String name, int number, Engine engine) {
         this.engine = engine;
         this.site = site;
-        this.name = "n" + number;
+        this.name = name;
         this.address = "10.0.5." + number;
         this.publicAddress = "203.0.113." + number;
         this.ipv6Address = "2001:db8::" + number;

@@ -75,7 +75,8 @@ final class HealthChecks {
             boolean passed = passes(taskId, schedule, run, output);
             round.output = output.toString(StandardCharsets.UTF_8);
             // A check that failed because the task has ended in the meantime does not count.
-            return passed || run.process().runsProgram() ? judge(taskId, schedule, round, known, passed, startedAt) : known;
+            return passed || run.process().runsProgram() ? judge(taskId, schedule, round, known, passed, startedAt)
+                    : known;
         } finally {
             round.due = Instant.now().plus(schedule.pause(startedAt, Instant.now()));
             round.running.unlock();
