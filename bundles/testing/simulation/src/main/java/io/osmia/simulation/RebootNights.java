@@ -6,6 +6,7 @@ import io.osmia.control.Refusal;
 import io.osmia.store.Table;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.MachineBoot;
+import io.osmia.wire.osmia.RebootRound;
 import io.osmia.wire.swarmkit.ManagerStatus;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;
@@ -24,12 +25,18 @@ final class RebootNights implements AutoCloseable {
 
     static final LocalTime OPENS = LocalTime.of(1, 0);
 
-    private static final Window WINDOW = new Window("0 1 * * *", "UTC", Duration.ofMinutes(40));
     private static final Duration PASS = Duration.ofSeconds(4);
+    private static final int PASSES_PER_POLL = 8;
 
     enum Case {
-        QUIET, ONE_IS_OFF, ONE_DOES_NOT_RETURN, DEPLOYMENT, GATE_STAYS_SHUT, MANAGERS_NEED_A_PERSON,
-        SET_ASIDE_BY_A_PERSON
+        QUIET(40), ONE_IS_OFF(5), ONE_DOES_NOT_RETURN(22), DEPLOYMENT(30), GATE_STAYS_SHUT(12),
+        MANAGERS_NEED_A_PERSON(25), SET_ASIDE_BY_A_PERSON(10);
+
+        private final Duration window;
+
+        Case(int minutes) {
+            window = Duration.ofMinutes(minutes);
+        }
     }
 
     private final SimulatedCluster cluster;
@@ -39,12 +46,12 @@ final class RebootNights implements AutoCloseable {
     private final OutageOracle outages;
     private final SimulatedApi api;
     private final SimulatedController controller;
-    private final RebootPasses passes;
 
     /** The machines that have rebooted in this night. */
     private final List<String> rebooted = new ArrayList<>();
     private List<String> managers = List.of();
-    private boolean machinesReturn;
+    private Case tonight = Case.QUIET;
+    private boolean isUnderWay;
     private Instant nextPass = Instant.EPOCH;
 
     RebootNights(SimulatedCluster cluster, ShopWorkloads workloads, ShopReleases releases, OutageOracle outages,
@@ -56,14 +63,14 @@ final class RebootNights implements AutoCloseable {
         this.outages = outages;
         api = new SimulatedApi(cluster, () -> RebootServices.of(cluster, problems, this));
         controller = new SimulatedController("reboots", api, problems);
-        passes = new RebootPasses(controller, WINDOW, cluster.clock()::now);
+
     }
 
     /** Call it when the window opens. */
-    void play(Case tonight, Runnable skipToNextNight) {
+    void play(Case chosen, Runnable skipToNextNight) {
+        tonight = chosen;
         cluster.history().add("reboots: %s", tonight);
         managers = ShopStack.MACHINES.subList(0, 3);
-        machinesReturn = tonight != Case.ONE_DOES_NOT_RETURN;
         switch (tonight) {
             case QUIET -> quiet();
             case ONE_IS_OFF -> oneIsOff();
@@ -92,7 +99,7 @@ final class RebootNights implements AutoCloseable {
 
     private void oneIsOff() {
         Machine off = cluster.machine(cluster.chance().of(ShopStack.MACHINES));
-        outages.allow(OutageOracle.Cause.MACHINE, WINDOW.length().plusMinutes(5));
+        outages.allow(OutageOracle.Cause.MACHINE, tonight.window.plusMinutes(5));
         off.killMachine();
         night();
         requireRebooted(List.of());
@@ -111,7 +118,6 @@ final class RebootNights implements AutoCloseable {
     /** The night's job and backups are due as well. */
     private void deployment() {
         releases.pushCommit();
-        releases.poll();
         night();
         Rules.require(!rebooted.isEmpty(), "a round goes on after a deployment", rebooted);
     }
@@ -149,29 +155,41 @@ final class RebootNights implements AutoCloseable {
     private void setAside() {
         String name = cluster.chance().of(ShopStack.MACHINES);
         Availability aside = cluster.chance().of(List.of(Availability.DRAIN, Availability.PAUSE));
-        outages.allow(OutageOracle.Cause.COMMAND, WINDOW.length().plusMinutes(5));
+        outages.allow(OutageOracle.Cause.COMMAND, tonight.window.plusMinutes(5));
         users.change(name, spec -> spec.setAvailability(aside));
         night();
+        outages.allow(OutageOracle.Cause.COMMAND, YearCalendar.FAILOVER);
         users.change(name, spec -> spec.setAvailability(Availability.ACTIVE));
     }
 
     /** Plays the window, the end of a turn that outlasts it, and the waiting time of alerts. */
     private void night() {
+        RebootPasses passes =
+                new RebootPasses(controller, new Window("0 1 * * *", "UTC", tonight.window), cluster.clock()::now);
         rebooted.clear();
         List<Availability> before = availabilities();
         Duration open = Duration.between(OPENS, LocalTime.ofInstant(cluster.clock().now(), ZoneOffset.UTC));
-        Instant end = cluster.now().plus(WINDOW.length().minus(open)).plusSeconds(90);
-        while (cluster.now().isBefore(end) || !availabilities().equals(before) || cluster.leader() == null) {
-            Rules.require(cluster.now().isBefore(end.plus(Duration.ofMinutes(15))),
-                    "a round restores each availability", availabilities());
+        Instant end = cluster.now().plus(tonight.window.minus(open));
+        for (int pass = 0; cluster.now().isBefore(end) || isUnderWay; pass++) {
+            if (pass % PASSES_PER_POLL == 0) {
+                releases.poll();
+            }
+            Rules.require(cluster.now().isBefore(end.plus(Duration.ofMinutes(30))), "a round ends", rebooted);
             if (!cluster.now().isBefore(nextPass)) {
-                controller.run(() -> nextPass = cluster.now().plus(passes.next()));
+                controller.run(() -> {
+                    nextPass = cluster.now().plus(passes.next());
+                    isUnderWay = api.client().reboots().round().getStep() != RebootRound.Step.ENDED;
+                });
             }
             cluster.machines().stream()
                     .filter(machine -> !machine.running() || availability(machine.id()) == Availability.DRAIN)
                     .forEach(this::allowAbsence);
             cluster.run(PASS);
         }
+        cluster.machines().stream().filter(machine -> !machine.running())
+                .forEach(_ -> outages.allow(OutageOracle.Cause.MACHINE, Duration.ofMinutes(3)));
+        cluster.run(Duration.ofSeconds(90));
+        Rules.require(availabilities().equals(before), "a round restores each availability", availabilities());
     }
 
     private void allowAbsence(Machine machine) {
@@ -204,7 +222,7 @@ final class RebootNights implements AutoCloseable {
                 "a reboot waits for deployments", machine);
         rebooted.add(machine.id());
         machine.killMachine();
-        if (machinesReturn) {
+        if (tonight != Case.ONE_DOES_NOT_RETURN) {
             cluster.after(cluster.chance().millis(10_000, 150_000), machine::start);
         }
     }
