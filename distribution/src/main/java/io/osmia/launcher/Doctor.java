@@ -61,13 +61,13 @@ final class Doctor {
     }
 
     /** Returns whether the machine has everything that is not optional. */
-    boolean run() throws IOException, InterruptedException {
+    boolean run(boolean wireGuard) throws IOException, InterruptedException {
         Optional<X509Certificate> certificate = certificate();
         boolean worker = certificate.filter(own -> own.getSubjectX500Principal().getName().contains("OU=swarm-worker"))
                 .isPresent();
         List<Integer> ports = worker ? List.of() : ports();
         String tunnel = setting("io.osmia.network", "wireguard.port", "0");
-        findings.addAll(Diagnosis.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0));
+        findings.addAll(Diagnosis.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0, wireGuard));
         boolean networks = findings.stream().noneMatch(finding -> finding.subject().equals("networks"));
         Optional<RunningNode> running = RunningNode.of(stateDir);
         if (running.isEmpty()) {

@@ -56,6 +56,8 @@ final class Join {
         if (certificates.holdsNode()) {
             if (joins) {
                 requireSameCluster(token(env));
+            } else if (command.init && FLAGS.get("OSMIA_FLAGS").contains("--join-addr")) {
+                throw new UsageException("this node has joined a cluster; nothing was changed. 'osmia node leave' takes it out");
             }
             unit.start();
             awaitReady();
@@ -124,7 +126,7 @@ final class Join {
             boolean hasFailed = unit.hasFailed();
             if (hasFailed || isLate()) {
                 throw new UsageException(
-                        (hasFailed ? "the node has ended: " : "the node is not ready in time: ") + unit.lastMessages()
+                        (hasFailed ? "the node has ended: " : lateness()) + unit.lastMessages()
                                 + " ('journalctl -u osmia' and 'osmia node doctor' tell more)");
             }
             Thread.sleep(POLL);
@@ -135,11 +137,20 @@ final class Join {
     private boolean isReady() throws InterruptedException {
         try {
             String state = DiagnosisSocket.ask(STATE_DIR, "phase");
-            boolean isWorker = certificates.read().getSubjectX500Principal().getName().contains("OU=swarm-worker");
-            return state.matches(isWorker ? "READY .*" : "READY (MANAGER|LEADER)");
+            return state.matches(isWorker() ? "READY .*" : "READY (MANAGER|LEADER)");
         } catch (IOException starting) {
             return false;
         }
+    }
+
+    private boolean isWorker() throws IOException {
+        return certificates.read().getSubjectX500Principal().getName().contains("OU=swarm-worker");
+    }
+
+    private String lateness() throws IOException {
+        return !command.address.isEmpty() && certificates.holdsNode() && !isWorker()
+                ? "the manager is not in the Raft group, and keeps trying; the others have to reach its TCP ports 4242 and 4243. Its log: "
+                : "the node is not ready in time: ";
     }
 
     private boolean isLate() {

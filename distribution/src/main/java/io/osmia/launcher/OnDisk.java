@@ -70,8 +70,8 @@ public final class OnDisk {
                 throw new UsageException(
                         "'" + change.level + "' is no level; there are " + String.join(", ", DiagnosisSocket.LEVELS));
             case OfflineCommand.LogLevel change -> out.println(DiagnosisSocket.ask(stateDir, change.level));
-            case OfflineCommand.Doctor _ -> {
-                return new Doctor(home, stateDir, out).run() ? 0 : REFUSED;
+            case OfflineCommand.Doctor doctor -> {
+                return new Doctor(home, stateDir, out).run(doctor.wireGuard) ? 0 : REFUSED;
             }
         }
         return 0;

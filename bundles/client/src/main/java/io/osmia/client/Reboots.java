@@ -8,18 +8,24 @@ import io.osmia.wire.osmia.GetBootRequest;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.MachineBoot;
 import io.osmia.wire.osmia.MachinesGrpc;
-import io.osmia.wire.osmia.PendingTasks;
+import io.osmia.wire.osmia.NodeTasks;
 import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.RebootRound;
 import io.osmia.wire.osmia.ServicePlan;
+import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.RaftMemberStatus;
 import io.osmia.wire.swarmkit.Resource;
+import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** The rounds of the add-on {@code reboots}, and what they would do to a cluster. Thread-safe. */
@@ -84,23 +90,39 @@ public final class Reboots {
         });
     }
 
-    /** {@return why a round does not drain a node with this plan: a task would leave its data, stay on the node, or not return} */
-    public static Optional<String> veto(Node node, ServicePlan service, boolean allowUnavailable) {
-        if (service.getWithoutDataCount() > 0) {
-            return Optional.of(service.getWithoutData(0) + "; give " + service.getName()
-                    + " the label osmia.volumes=stay or disposable");
+    /** {@return why a round does not drain a node with this plan: a task would leave its data, not return, or stay on the node} */
+    public Optional<String> veto(Node node, List<ServicePlan> plan, boolean allowUnavailable) {
+        for (ServicePlan service : plan) {
+            if (service.getWithoutDataCount() > 0) {
+                return Optional.of(service.getWithoutData(0) + "; give " + service.getName()
+                        + " the label osmia.volumes=stay or disposable");
+            }
+            if (service.getPendingCount() > 0 && node.getSpec().getAvailability() == Availability.PAUSE) {
+                return Optional
+                        .of("it is paused, so " + service.getName() + " would not start there again; activate it");
+            }
         }
-        long pending = service.getPendingList().stream().mapToLong(PendingTasks::getCount).sum();
-        if (pending > 0 && node.getSpec().getAvailability() == Availability.PAUSE) {
-            return Optional.of("it is paused, so " + service.getName() + " would not start there again; activate it");
+        return allowUnavailable ? Optional.empty()
+                : staying(node, plan).map(service -> service
+                        + " would have too few ready tasks without it; spread them, loosen its limit, or reboot with --allow-unavailable");
+    }
+
+    /** A service that has more running slots on the node than the plan stops there. */
+    private Optional<String> staying(Node node, List<ServicePlan> plan) {
+        Map<String, Set<Long>> slots = new TreeMap<>();
+        for (TaskWithCondition one : client
+                .tasksWithConditions(ListTasksRequest.Filters.newBuilder().addNodeIds(node.getId()).build())) {
+            Task task = one.task();
+            if (one.condition().isWorking() && !task.getServiceId().isEmpty() && !task.hasJobIteration()) {
+                slots.computeIfAbsent(task.getServiceAnnotations().getName(), _ -> new HashSet<>()).add(task.getSlot());
+            }
         }
-        boolean stays =
-                service.getWanted() > 0 && pending > 0 && service.getRunningAfter() + pending > service.getWanted();
-        return stays && !allowUnavailable
-                ? Optional.of(
-                        service.getName() + " keeps its minimum of running tasks, and no other node has room; lower its"
-                                + " --min-running, or reboot with --allow-unavailable")
-                : Optional.empty();
+        for (ServicePlan service : plan) {
+            long stopped = service.getNodesList().stream().filter(tasks -> tasks.getNode().equals(NodeName.of(node)))
+                    .mapToLong(NodeTasks::getStopped).sum();
+            slots.computeIfPresent(service.getName(), (_, running) -> running.size() > stopped ? running : null);
+        }
+        return slots.keySet().stream().findFirst();
     }
 
     private Optional<Resource> stored() {

@@ -1,6 +1,7 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.client.OsmiaClient;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -8,6 +9,7 @@ import io.osmia.itests.harness.Ports;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.problems.Operator;
 import io.osmia.text.HostPort;
+import io.osmia.wire.osmia.ServicePlan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -167,6 +169,18 @@ class LaptopIT {
     void aNodeThatWouldNotStartAgainIsNotRebooted() {
         assertThat(operator.tries("node reboot --all --plan").err()).contains("m1 cannot be rebooted",
                 "not a systemd service");
+    }
+
+    @Test
+    void noRoundBeginsADrainThatTheGateWouldNeverLetEnd() {
+        operator.runs("service create --name trio --replicas 3 --max-unavailable 1 --wait osmia/host sleep 600");
+        OsmiaClient client = OsmiaClient.over(operator.manager().channel());
+        var node = client.nodes().get("m1");
+        List<ServicePlan> plan = client.reboots().planDrain(node.getId());
+        assertThat(client.reboots().veto(node, plan, false)).get().asString().startsWith("trio would have too few");
+        assertThat(client.reboots().veto(node, plan, true)).isEmpty();
+        operator.runs("service update --label-rm osmia.max-unavailable trio");
+        assertThat(client.reboots().veto(node, client.reboots().planDrain(node.getId()), false)).isEmpty();
     }
 
     /** The answer is larger than all buffers on its way, and ends only after the client has closed its side. */

@@ -5,10 +5,17 @@ import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.cluster.PluginJars;
+import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Wanted;
+import io.osmia.text.HostPort;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskStatus;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,6 +69,7 @@ abstract class ProbeCases {
             assertThat(cluster.osmia("service", "ps", "pg")).containsPattern("n2 +yes +primary")
                     .containsPattern("n3 +no +readiness probe failed");
             assertThat(cluster.osmia("task", "inspect", task("pg", 2).getId())).containsPattern("Roles *: primary");
+            assertThat(forwardedGreeting("primary.pg")).isEqualTo("pg-n2");
 
             Files.delete(file("pg", 2, "primary"));
             byName.awaitReset();
@@ -73,6 +81,7 @@ abstract class ProbeCases {
             Files.createFile(file("pg", 3, "primary"));
             await("the name follows", () -> greeting(app, "primary.pg:5432").equals("pg-n3"));
             await("the port follows", () -> greeting(outside, "10.0.5.2:7432").equals("pg-n3"));
+            assertThat(forwardedGreeting("primary.pg")).isEqualTo("pg-n3");
             await("only the ready task is listed",
                     () -> Perl.resolve(app, "tasks.pg").equals(List.of(HostCluster.address(task("pg", 3)))));
             assertThat(List.of(withoutRole, byOtherPort)).allMatch(HeldConnection::isOpen);
@@ -225,5 +234,20 @@ abstract class ProbeCases {
                 .sh(cluster.hostOf(task),
                         "nsenter --net=/run/netns/osm-t-" + task.getId() + " ss -Htn state established sport 5432")
                 .lines().count();
+    }
+
+    private String forwardedGreeting(String target) throws IOException {
+        Process forward = new ProcessBuilder(Distribution.launcher(), "--socket", cluster.manager().socket().toString(),
+                "service", "forward",
+                target, "0:5432").redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        try {
+            HostPort local = HostPort.parse(forward.inputReader().readLine().split(" ", 2)[0]);
+            try (Socket client = new Socket(local.host(), local.port())) {
+                return new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))
+                        .readLine();
+            }
+        } finally {
+            forward.destroy();
+        }
     }
 }

@@ -104,9 +104,8 @@ final class RoundSteps {
                 .or(() -> cluster.volumeOperation(now))
                 .or(() -> cluster.job(node))
                 .or(() -> round.getAllowUnavailable() ? Optional.empty() : cluster.shutGate(node))
-                .or(() -> client.reboots().planDrain(node.getId()).stream()
-                        .flatMap(service -> Reboots.veto(node, service, round.getAllowUnavailable()).stream())
-                        .findFirst());
+                .or(() -> client.reboots().veto(node, client.reboots().planDrain(node.getId()),
+                        round.getAllowUnavailable()));
     }
 
     private void begin(Node node) {

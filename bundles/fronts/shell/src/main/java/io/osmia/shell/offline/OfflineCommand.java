@@ -49,7 +49,11 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
 
     @Command(name = "doctor", description = "Tell what this machine lacks or blocks for a node, and how to mend it.", footer = {
         "", "Exits with 1 when it finds a problem. Run it as the node's user, on the node's machine."})
-    public static final class Doctor extends OfflineCommand {}
+    public static final class Doctor extends OfflineCommand {
+
+        @Option(names = "--wireguard", description = "Check the port of WireGuard, also before the node uses it.")
+        public boolean wireGuard;
+    }
 
     @Command(name = "report", description = "Write versions, settings, problems, log and threads of this machine's node to a file.", footer = {
         "",

@@ -64,8 +64,9 @@ public final class Diagnosis {
     *
     * @param tcpPorts the ports that other nodes connect to
     * @param tunnelPort the setting {@code wireguard.port}; 0 for the default
+     * @param wireGuard whether to check for WireGuard also before the node has an encrypted network
     */
-    public static List<Finding> run(Path stateDir, List<Integer> tcpPorts, int tunnelPort)
+    public static List<Finding> run(Path stateDir, List<Integer> tcpPorts, int tunnelPort, boolean wireGuard)
             throws IOException, InterruptedException {
         Machine machine = new LocalMachine();
         Optional<Finding> unable = MachineRequirements.networks(machine, System.getProperty("user.name", ""));
@@ -73,7 +74,7 @@ public final class Diagnosis {
             return List.of(unable.get());
         }
         List<NetworkFact> facts = new SavedFacts(NetworkComponent.folder(stateDir)).load();
-        boolean encrypts = facts.stream().anyMatch(fact -> fact.getNetwork().getEncrypted());
+        boolean encrypts = wireGuard || facts.stream().anyMatch(fact -> fact.getNetwork().getEncrypted());
         int tunnel = Tunnel.portOrDefault(tunnelPort);
         List<Finding> findings = new ArrayList<>();
         MachineRequirements.encryption(machine).ifPresent(findings::add);

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.cluster;
 
+import io.osmia.model.ClusterName;
 import io.osmia.model.GoDuration;
 import io.osmia.settings.BackupSettings;
 import io.osmia.shell.internal.command.InspectCommand;
@@ -42,7 +43,8 @@ final class ClusterInspect extends InspectCommand<Cluster> {
         ClusterSpec spec = cluster.getSpec();
         Summary summary = new Summary();
         summary.line("ID", cluster.getId()).line("Name", spec.getAnnotations().getName());
-        summary.section("Orchestration settings", () -> summary.line(
+        summary.optional("Display name", ClusterName.of(cluster));
+summary.section("Orchestration settings", () -> summary.line(
                 "Task history entries",
                 Long.toString(spec.getOrchestration().getTaskHistoryRetentionLimit())));
         summary.section("Dispatcher settings", () -> summary.line(

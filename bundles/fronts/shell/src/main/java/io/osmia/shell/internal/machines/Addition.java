@@ -3,7 +3,6 @@ package io.osmia.shell.internal.machines;
 import io.osmia.model.ClusterName;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.cluster.Clusters;
-import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NamedContext;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
@@ -27,18 +26,17 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
 
     /** @param becomesCurrent whether later commands use the new cluster */
     void run(List<Installation> installations, boolean becomesCurrent) {
-        Machines.inParallel(plan.machines(), machine -> install(installations.get(plan.machines().indexOf(machine))));
-        try {
-            if (plan.initializes()) {
-                initialize(plan.machines().getFirst(), becomesCurrent);
-            }
-            if (plan.network().wireGuard()) {
-                label(Map.of(NetworkLabels.WIREGUARD, "true"));
-            }
-            joinAll(plan.machines().stream().skip(plan.initializes() ? 1 : 0).toList());
-        } finally {
-            Machines.inParallel(plan.machines(), this::diagnose);
+        Machines.inParallel(plan.machines(), machine -> {
+            install(installations.get(plan.machines().indexOf(machine)));
+            diagnose(machine);
+        });
+        if (plan.initializes()) {
+            initialize(plan.machines().getFirst(), becomesCurrent);
         }
+        if (plan.network().wireGuard()) {
+            label(Map.of(NetworkLabels.WIREGUARD, "true"));
+        }
+        joinAll(plan.machines().stream().skip(plan.initializes() ? 1 : 0).toList());
     }
 
     private void install(Installation installation) {
@@ -75,7 +73,8 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
     }
 
     private void join(Machine machine, String token, String evictBytes) {
-        machine.ssh().run(new ByteArrayInputStream(token.getBytes(StandardCharsets.UTF_8)),
+logins.report(machine, "joining");
+machine.ssh().run(new ByteArrayInputStream(token.getBytes(StandardCharsets.UTF_8)),
                 OutputStream.nullOutputStream(), "join",
                 evictBytes, "--token-file", "-", "--", plan.network().address());
         remember(machine.ssh().target());
@@ -90,14 +89,12 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
         }
     }
 
-    /** Names the missing firewall rules, which are also the usual cause of a failed join. */
+    /** Only warns, because the doctor does not know every firewall. Before the first start, it takes each machine for a manager. */
     private void diagnose(Machine machine) {
-        try {
-            machine.ssh().run("doctor").lines()
-                    .forEach(problem -> Warning.print(cluster, machine.name() + ": " + problem));
-        } catch (Failure e) {
-            Warning.print(cluster, e.getMessage());
-        }
+        machine.ssh().run("doctor", "--wireguard=" + plan.network().wireGuard()).lines()
+                .filter(problem -> plan.isManager(machine) || !problem.matches(".*port 424[23]\\b.*"))
+                .forEach(problem -> Warning.print(cluster, machine.name() + ": " + problem));
+        cluster.err().flush();
     }
 
     static Map<String, String> labels(NodeConnection cluster) {

@@ -126,7 +126,7 @@ final class NodeReboot extends SessionCommand {
         }
     }
 
-    /** Returns what would hold the round for ever. */
+    /** Returns why nodes cannot be drained. */
     private List<String> printPlan(List<Node> chosen) {
         TextTable table = new TextTable("Node", "Down until it is back", "Down while they move");
         List<String> vetoes = new ArrayList<>();
@@ -134,8 +134,8 @@ final class NodeReboot extends SessionCommand {
             List<ServicePlan> services = session.client().reboots().planDrain(node.getId());
             table.row(NodeName.of(node), names(services, NodeReboot::staysDown),
                     names(services, service -> !staysDown(service) && service.getFewestRunning() == 0));
-            services.forEach(service -> Reboots.veto(node, service, override.isAsked())
-                    .ifPresent(why -> vetoes.add(NodeName.of(node) + " cannot be drained: " + why)));
+            session.client().reboots().veto(node, services, override.isAsked())
+                    .ifPresent(why -> vetoes.add(NodeName.of(node) + " cannot be drained: " + why));
         }
         table.print(session.out());
         return vetoes;

@@ -78,10 +78,11 @@ public final class ServiceForward extends SessionCommand {
             return best(whole.get(), ListTaskConditionsResponse.Entry::getAllowsExec, "runs");
         }
         String[] parts = target.split("\\.", 2);
-        return service(parts[parts.length - 1])
-                .filter(service -> ProbeLabels.roles(service.getSpec().getTask()).containsKey(parts[0]))
-                .map(service -> best(service, task -> task.getRolesList().contains(parts[0]),
-                        "has the role " + parts[0]))
+        Optional<Service> withRole = service(parts[parts.length - 1])
+                .filter(service -> ProbeLabels.roles(service.getSpec().getTask()).containsKey(parts[0])
+                        || service(parts[0]).isEmpty());
+        return withRole.map(
+                service -> best(service, task -> task.getRolesList().contains(parts[0]), "has the role " + parts[0]))
                 .orElseGet(() -> TaskLookup.get(session, target));
     }
 
