@@ -115,7 +115,8 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
             for (DataUse other : sharesAlready(name, nodeId) ? List.<DataUse>of() : activeWriters(name, nodeId)) {
                 if (!sharing.allows(other.sharing(view), name)) {
                     return Optional.of(everywhere(("service %s, which is not in its Compose file, writes %s;"
-                            + " 'osmia service rm %1$s' lets it start; %s")
+                            + " for separate data, use another volume name or path;"
+                            + " to take the data over, run 'osmia service rm %1$s'; %s")
                             .formatted(other.service().getAnnotations().getName(),
                                     NamedVolumes.text(List.of(name)), VolumeWriters.REMEDY)));
                 }
