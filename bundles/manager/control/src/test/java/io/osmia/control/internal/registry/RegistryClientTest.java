@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rule 1.7.9, with Debian's registry, and with scripted servers for responses that this registry never gives. */
 @Timeout(120)
@@ -185,6 +187,18 @@ class RegistryClientTest {
 
         assertThat(client().newerTags(ImageReference.parse(registry + "/app:v1.2.3-slim").orElseThrow(), ANNA))
                 .extracting("patch", "minor", "major").containsExactly("v1.2.10-slim", "v1.3.0-slim", "v10.0.0-slim");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"17.2, true", "17.2-trixie, true", "1.3, true", "1.30, false", "1.30-alpine, false", "17, false",
+        "1.30.1, false", "latest, false"})
+    void aTagOfTwoNumbersHasNoPatchesUnlessAnotherTagAddsAThird(String tag, boolean withoutPatches) throws Exception {
+        String registry = serve(exchange -> send(exchange, 200,
+                "{tags: ['1.30', '1.30.1', '1.30.1-alpine', '17', '17.2', '17.2-alpine3.21', '17.6', 'latest']}"));
+
+        assertThat(client().newerTags(ImageReference.parse(registry + "/app:" + tag).orElseThrow(), ANNA)
+                .getWithoutPatches())
+                .isEqualTo(withoutPatches);
     }
 
     @Test
