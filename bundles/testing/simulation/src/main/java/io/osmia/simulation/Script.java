@@ -84,7 +84,7 @@ public final class Script {
      * deploy atomic; web image=x; ...  a deployment of the stack 'shop': see {@link Deployments#submit}; also: cancel, show deployments
      * cluster deployments              the loop for deployments runs without one, for the deadlines of updates
      * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
-     * task db.1 ready|unready          the result of its probe, if the service is 'probed'; also: task db.1 role|promoted|late primary
+     * task db.1 ready|unready|busy     the result of its probe, if the service is 'probed'; also: task db.1 role|promoted|late primary
      * allow db                         --allow-unavailable for the update of a service, or the drain of a node
      * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1, discard db.1
      * backup db.1 [unattended]         also of a stack; restart|stop|start db.1; these and a move take allow-unavailable
@@ -243,6 +243,7 @@ public final class Script {
         List<String> roles = more.subList(1, more.size());
         switch (more.getFirst()) {
             case "ready", "unready" -> task.setReady(more.contains("ready"));
+            case "busy" -> task.setBusy();
             case "role" -> task.setRoles(roles);
             case "promoted" -> task.setRoles(roles, new ProbeDetails(false, List.of(), roles));
             case "late" -> task.setRoles(List.of(), new ProbeDetails(false, roles, List.of()));

@@ -193,6 +193,14 @@ final class SimulatedTask {
     /** The workload begins or ceases to pass its readiness probe. */
     void setReady(boolean passes) {
         ready = passes && Program.of(task.getSpec().getContainer().getImage()) != Program.UNREADY;
+        details = new ProbeDetails(false, details.lateRoles(), details.promotions());
+        probe();
+    }
+
+    /** The readiness probe answers late. */
+    void setBusy() {
+        ready = false;
+        details = new ProbeDetails(true, details.lateRoles(), details.promotions());
         probe();
     }
 

@@ -2,6 +2,7 @@ package io.osmia.overview.internal;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.data.DataNodes;
+import io.osmia.data.RoleHolders;
 import io.osmia.data.StopGate;
 import io.osmia.data.TaskConditions;
 import io.osmia.loops.Ticker;
@@ -20,6 +21,7 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +35,7 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
     /** Problem: an update or a drain has waited too long for enough ready replicas. */
     static final String STOP_BLOCKED = "stop-blocked";
 
-    /** Problem: no task has had one of its service's roles for a minute. */
+    /** Problem: no ready task has confirmed one of its service's roles for a minute. */
     private static final String ROLE_VACANT = "role-vacant";
     /** A service without any ready task is down, so that is reported before the usual time. */
     private static final Duration OUTAGE = Duration.ofMinutes(1);
@@ -58,7 +60,7 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
         if (!isUrgent && !hasLasted(facts.patience(), task.getMeta())) {
             return Optional.empty();
         }
-        String cause = unready.size() + " of " + running + " running tasks get no traffic; "
+        String cause = unready.size() + " of " + running + " running tasks " + traffic(unready) + "; "
                 + Texts.name(task, facts.view()) + ": "
                 + (task.getStatus().getErr().isEmpty() ? "it has not passed its readiness probe"
                         : task.getStatus().getErr());
@@ -67,6 +69,16 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
         return ServiceProblems.withTask(
                 problem.next("Read the output of the task, and check the probe.", "osmia service logs " + name()),
                 task);
+    }
+
+    private String traffic(List<Task> unready) {
+        long busy = unready.stream().filter(this::isBusy).count();
+        return busy == 0 ? "get no traffic"
+                : "are unready, " + busy + " for late answers; late tasks get the traffic that no ready task can take";
+    }
+
+    private boolean isBusy(Task task) {
+        return ConditionRules.isBusy(task, TaskConditions.of(facts.view(), task));
     }
 
     Optional<Concern> vacantRole() {
@@ -83,9 +95,31 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
             return Optional.empty();
         }
         return ServiceProblems.withTask(Problem.warning(ROLE_VACANT, "service", service.getId(), name(),
-                "No ready task has the role " + String.join(" or ", vacant) + ", so connections to it are refused.")
+                vacancy(vacant))
                 .next("Read the output of the tasks, and check the role's probe.", "osmia service logs " + name()),
                 null);
+    }
+
+    /** A task that answers late keeps the connections of its roles (rule 5.15). */
+    private String vacancy(Set<String> vacant) {
+        View view = facts.view();
+        Set<String> refused = new TreeSet<>(vacant);
+        List<String> sentences = new ArrayList<>();
+        for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
+            boolean getsTraffic = isBusy(task) || (ConditionRules.reported(task).isUp() && !isLongLost(task));
+            List<String> kept = RoleHolders.rolesOf(view, task).stream().filter(vacant::contains).toList();
+            if (getsTraffic && !kept.isEmpty()) {
+                kept.forEach(refused::remove);
+                sentences.add(Texts.name(task, view)
+                        + " does not answer a probe in time, but keeps the connections of the role "
+                        + String.join(" and ", kept) + ".");
+            }
+        }
+        if (!refused.isEmpty()) {
+            sentences.addFirst("No ready task has the role " + String.join(" or ", refused)
+                    + ", so connections to it are refused.");
+        }
+        return String.join(" ", sentences);
     }
 
     /** An election needs some time after the loss of a node. */
