@@ -24,8 +24,9 @@ final class DockerExec extends ExecSession {
     private final String exec;
     private final ProgramConnection connection;
 
-    private DockerExec(Engine engine, String container, String exec, boolean tty, ProgramConnection connection) {
-        super(tty, connection.output(), connection.input(), connection.end());
+    private DockerExec(Engine engine, String container, String exec, ExecRequest request,
+            ProgramConnection connection) {
+        super(request, connection.output(), connection.input(), connection.end());
         this.engine = engine;
         this.container = container;
         this.exec = exec;
@@ -62,7 +63,7 @@ final class DockerExec extends ExecSession {
                 .asText();
         ObjectNode start = Engine.JSON.createObjectNode().put("Detach", false).put("Tty", request.tty());
         ProgramConnection connection = engine.program("/exec/" + exec + "/start", start, "start a program");
-        DockerExec session = new DockerExec(engine, container.id(), exec, request.tty(), connection);
+        DockerExec session = new DockerExec(engine, container.id(), exec, request, connection);
         session.awaitStart();
         if (request.tty() && request.columns() > 0 && request.rows() > 0) {
             session.fit(request.columns(), request.rows());

@@ -516,6 +516,26 @@ class DockerExecutorIT {
     }
 
     @Test
+    void onlyAProbeIsEndedWithItsChildren() throws Exception {
+        ExecutorTask task = Tasks.shell("sleep 100");
+        started(task);
+
+        interruptParentOf(task, "sleep 101", List.of());
+        interruptParentOf(task, "sleep 102", List.of("OSMIA_PROBE=1"));
+
+        Awaitility.await().untilAsserted(() -> beside(task, "sh", "-c", "! ps | grep 'sleep 10[2]'"));
+        beside(task, "sh", "-c", "ps | grep 'sleep 10[1]$'");
+    }
+
+    private void interruptParentOf(ExecutorTask task, String child, List<String> env) throws Exception {
+        ExecRequest request =
+                new ExecRequest(List.of("sh", "-c", child + " & echo; wait"), env, "", "", false, false, 0, 0);
+        try (var session = executor.exec(handle(task), request)) {
+            assertThat(session.stdout().read()).isEqualTo('\n');
+        }
+    }
+
+    @Test
     void filesOfTheHostAndVolumesAreMounted() throws Exception {
         Path shared = Files.createTempDirectory("om");
         Files.writeString(shared.resolve("f"), "content");

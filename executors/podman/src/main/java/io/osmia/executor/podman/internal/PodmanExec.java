@@ -28,9 +28,10 @@ final class PodmanExec extends ExecSession {
     private final PodmanApi.Stream stream;
     private final Socket socket;
 
-    private PodmanExec(PodmanApi api, String container, String id, boolean tty, PodmanApi.Stream stream, Socket socket,
+    private PodmanExec(PodmanApi api, String container, String id, TaskExec.ExecRequest wanted, PodmanApi.Stream stream,
+            Socket socket,
             OutputStream input) {
-        super(tty, Okio.buffer(socket.getSource()).inputStream(), input, input);
+        super(wanted, Okio.buffer(socket.getSource()).inputStream(), input, input);
         this.api = api;
         this.container = container;
         this.id = id;
@@ -78,7 +79,7 @@ final class PodmanExec extends ExecSession {
                 throw api.failed(e, Duration.ZERO);
             }
         }
-        PodmanExec session = new PodmanExec(api, container, id, wanted.tty(), stream, socket,
+        PodmanExec session = new PodmanExec(api, container, id, wanted, stream, socket,
                 Okio.buffer(socket.getSink()).outputStream());
         try {
             session.awaitBegin(wanted);

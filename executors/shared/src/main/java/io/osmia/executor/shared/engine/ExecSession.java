@@ -27,7 +27,11 @@ public abstract class ExecSession implements TaskExec.Session {
 
     private static final Logger LOG = LoggerFactory.getLogger(ExecSession.class);
 
+    /** The node gives this environment variable to the command of a probe (rule 6.16.6). */
+    private static final String PROBE = "OSMIA_PROBE=1";
+
     private final boolean tty;
+    private final boolean isProbe;
     private final OutputStream in;
     private final ExecOutput out = new ExecOutput();
     private final ExecOutput err = new ExecOutput();
@@ -38,8 +42,9 @@ public abstract class ExecSession implements TaskExec.Session {
      * @param input what the engine receives
      * @param endInput closes only this direction
      */
-    protected ExecSession(boolean tty, InputStream output, OutputStream input, Closeable endInput) {
-        this.tty = tty;
+    protected ExecSession(TaskExec.ExecRequest request, InputStream output, OutputStream input, Closeable endInput) {
+        this.tty = request.tty();
+        this.isProbe = request.env().contains(PROBE);
         this.in = new ExecInput(input, endInput);
         Thread.ofVirtual().name("container-exec").start(() -> separate(output));
     }
@@ -135,9 +140,9 @@ public abstract class ExecSession implements TaskExec.Session {
         err.close();
     }
 
-    /** The children of a program at a terminal get its hangup, which a user may have told them to ignore. Nothing else would end those of other programs. */
+    /** The children of a hanging probe would pile up. Those of a user's program stay, since they may be meant to outlast it. */
     private void kill(ProcessHandle program) {
-        List<ProcessHandle> children = tty ? List.of() : program.descendants().toList();
+        List<ProcessHandle> children = isProbe ? program.descendants().toList() : List.of();
         program.destroyForcibly();
         children.forEach(ProcessHandle::destroyForcibly);
     }

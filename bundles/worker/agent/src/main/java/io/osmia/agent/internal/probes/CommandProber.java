@@ -31,6 +31,9 @@ public final class CommandProber implements AutoCloseable {
     private static final Duration BEGIN = Duration.ofSeconds(30);
     private static final Duration LONGEST_HANG = Duration.ofMinutes(5);
 
+    /** This environment variable tells an executor to end the command's children with it (rule 6.16.6). */
+    private static final String PROBE = "OSMIA_PROBE=1";
+
     private final ExecutorRegistry executors;
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("agent-command-probe").factory());
@@ -51,7 +54,7 @@ public final class CommandProber implements AutoCloseable {
     /** Each call of the result is one run of the probe. */
     public Supplier<CompletableFuture<ProbeOutcome>> probe(Supplier<TaskHandle> handle, List<String> command,
             Duration timeout) {
-        Runs runs = new Runs(new TaskExec.ExecRequest(command, List.of(), "", "", false, false, 0, 0), timeout);
+        Runs runs = new Runs(new TaskExec.ExecRequest(command, List.of(PROBE), "", "", false, false, 0, 0), timeout);
         return () -> runs.start(handle.get());
     }
 
