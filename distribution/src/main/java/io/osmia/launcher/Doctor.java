@@ -67,7 +67,8 @@ final class Doctor {
                 .isPresent();
         List<Integer> ports = worker ? List.of() : ports();
         String tunnel = setting("io.osmia.network", "wireguard.port", "0");
-        findings.addAll(Diagnosis.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0, wireGuard));
+        findings.addAll(
+                Diagnosis.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0, wireGuard));
         boolean networks = findings.stream().noneMatch(finding -> finding.subject().equals("networks"));
         Optional<RunningNode> running = RunningNode.of(stateDir);
         if (running.isEmpty()) {

@@ -57,7 +57,8 @@ final class Join {
             if (joins) {
                 requireSameCluster(token(env));
             } else if (command.init && FLAGS.get("OSMIA_FLAGS").contains("--join-addr")) {
-                throw new UsageException("this node has joined a cluster; nothing was changed. 'osmia node leave' takes it out");
+                throw new UsageException(
+                        "this node has joined a cluster; nothing was changed. 'osmia node leave' takes it out");
             }
             unit.start();
             awaitReady();

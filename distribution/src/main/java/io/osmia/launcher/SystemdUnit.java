@@ -46,7 +46,8 @@ final class SystemdUnit {
     private String journal(String priority) throws IOException {
         return run("journalctl", "--quiet", "--identifier=osmia", "--since=@" + since.getEpochSecond(),
                 "--priority=" + priority,
-                "--lines=2", "--output=cat").lines().map(line -> line.replaceFirst("(.{300}).+", "$1...")).distinct().collect(Collectors.joining("; "));
+                "--lines=2", "--output=cat").lines().map(line -> line.replaceFirst("(.{300}).+", "$1...")).distinct()
+                .collect(Collectors.joining("; "));
     }
 
     private static String run(String... command) throws IOException {

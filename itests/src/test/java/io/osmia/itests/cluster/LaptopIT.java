@@ -103,11 +103,11 @@ class LaptopIT {
 
     @Test
     void theAuditRecordsOfCommandsAndOfTheShellNameTheLogin() throws Exception {
-        runs("--host", url, "network", "create", "--name", "by-command");
-        runs("shell", "network create --name by-shell");
+        runs("--host", url, "network", "create", "by-command");
+        runs("shell", "network create by-shell");
         for (String network : List.of("by-command", "by-shell")) {
             assertThat(operator.runs("audit --format json --object " + network))
-                    .contains("\"name\": \"" + System.getProperty("user.name") + '"', "\"way\": \"ssh\"");
+                    .contains("\"name\": \"" + System.getProperty("user.name") + '"', "\"way\": \"socket\"");
         }
     }
 
@@ -119,6 +119,19 @@ class LaptopIT {
         Distribution.Result nobody = tries("--host", "ssh://dead", "node", "ls");
         assertThat(nobody.code()).isEqualTo(3);
         assertThat(nobody.err()).startsWith("osmia: dead: ");
+    }
+
+    @Test
+    void aContextRefusesAMachineThatHasMovedToAnotherCluster(@TempDir Path elsewhere) throws Exception {
+        Path state = Files.createSymbolicLink(dir.resolve("moving"), operator.manager().stateDir());
+        runs("context", "set", "former", "ssh://server" + state.resolve("osmia.sock"));
+        runs("--context", "former", "node", "ls");
+        try (Cluster other = Cluster.inJvm(elsewhere)) {
+            Files.delete(state);
+            Files.createSymbolicLink(state, other.found("stranger").stateDir());
+            assertThat(tries("--context", "former", "node", "ls").err())
+                    .contains("belongs to another cluster than former");
+        }
     }
 
     @Test
@@ -159,7 +172,7 @@ class LaptopIT {
                 .contains("1 of the 3 managers", "--preset ping", "--backup-restic", "osmia.volumes=stay",
                         "stall these machines: m1", "plugin set reboots")
                 .doesNotContain("not checked");
-        assertThat(operator.tries("plugin set reboots window=sundays").err()).contains("sundays");
+        assertThat(operator.tries("plugin set reboots window=sundays").err()).contains("a schedule has five fields");
         operator.runs("plugin set reboots", "window=0 1 * * 0");
         operator.runs("cluster update --label-add osmia.volumes=stay");
         assertThat(operator.tries("cluster doctor").out()).containsPattern("(?s)volumes +ok.*reboots +ok");

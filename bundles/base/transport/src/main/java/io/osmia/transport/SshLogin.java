@@ -35,6 +35,6 @@ public record SshLogin(String name, String address) {
     }
 
     public ApiUser user() {
-        return new ApiUser.Administrator(name, "ssh", address);
+        return new ApiUser.Administrator(name, ApiUser.LOCAL.way(), address);
     }
 }

@@ -17,7 +17,7 @@ public record ConsoleUser(String name, ClientRole role, String way, String addre
     static ConsoleUser ofSocket() {
         SshLogin login = SshLogin.CURRENT.get();
         return login == null ? LOCAL
-                : new ConsoleUser(login.name(), ClientRole.OPERATOR, login.user().way(), login.address(), List.of());
+                : new ConsoleUser(login.name(), ClientRole.OPERATOR, LOCAL.way(), login.address(), List.of());
     }
 
     /** An operator counts as the administrator, because Gogo's language reaches every object of the node anyway. */

@@ -44,7 +44,7 @@ final class ClusterInspect extends InspectCommand<Cluster> {
         Summary summary = new Summary();
         summary.line("ID", cluster.getId()).line("Name", spec.getAnnotations().getName());
         summary.optional("Display name", ClusterName.of(cluster));
-summary.section("Orchestration settings", () -> summary.line(
+        summary.section("Orchestration settings", () -> summary.line(
                 "Task history entries",
                 Long.toString(spec.getOrchestration().getTaskHistoryRetentionLimit())));
         summary.section("Dispatcher settings", () -> summary.line(

@@ -59,13 +59,17 @@ public record ContextFiles(Map<String, String> environment) {
             JsonObject json = JsonParser.parseString(read(file(name))).getAsJsonObject();
             if (json.get("hosts") instanceof JsonArray hosts && !hosts.isEmpty()) {
                 return new NamedContext(name, hosts.asList().stream().map(JsonElement::getAsString).toList(),
-                        json.has("certificates") ? json.get("certificates").getAsString() : "",
+                        text(json, "certificates"), text(json, "cluster"),
                         json.has("initializing"));
             }
             throw damaged(name);
         } catch (IllegalStateException | UnsupportedOperationException | JsonParseException e) {
             throw damaged(name);
         }
+    }
+
+    private static String text(JsonObject json, String key) {
+        return json.has(key) ? json.get(key).getAsString() : "";
     }
 
     private Failure damaged(String name) {
@@ -82,29 +86,12 @@ public record ContextFiles(Map<String, String> environment) {
     public void put(NamedContext context) {
         JsonObject json = new JsonObject();
         json.add("hosts", new Gson().toJsonTree(context.hosts()));
-        if (!context.certificates().isEmpty()) {
-            json.addProperty("certificates", context.certificates());
-        }
+        json.addProperty("certificates", context.certificates());
+        json.addProperty("cluster", context.clusterId());
         if (context.initializing()) {
             json.addProperty("initializing", true);
         }
         write(file(context.name()), json.toString());
-    }
-
-    /** Lets the next command begin with the host that has answered. */
-    public void prefer(String host) {
-        for (String name : names()) {
-            try {
-                NamedContext context = get(name);
-                if (context.hosts().indexOf(host) > 0 && !context.initializing()) {
-                    put(new NamedContext(name,
-                            Stream.concat(Stream.of(host), context.hosts().stream()).distinct().toList(),
-                            context.certificates(), false));
-                }
-            } catch (Failure damagedOrReadOnly) {
-                // The former order only costs time.
-            }
-        }
     }
 
     public void remove(String name) {

@@ -75,7 +75,7 @@ public final class ContextCommands {
                     .map(host -> certificates.isEmpty() ? SshTarget.parse(host).url()
                             : Failure.parsing(() -> HostPort.parse(host)).toString())
                     .toList();
-            session.contexts().put(new NamedContext(name, checked, certificates, false));
+            session.contexts().put(new NamedContext(name, checked, certificates, "", false));
             session.out().println(name);
         }
     }

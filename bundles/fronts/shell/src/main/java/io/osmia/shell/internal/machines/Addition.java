@@ -17,7 +17,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Carries an {@link AdditionPlan} out. Each step can be repeated. */
 record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
@@ -50,14 +49,14 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
     private void initialize(Machine first, boolean becomesCurrent) {
         String name = cluster.context().orElseThrow();
         List<String> hosts = List.of(first.ssh().target().url());
-        cluster.contexts().put(new NamedContext(name, hosts, "", true));
+        cluster.contexts().put(new NamedContext(name, hosts, "", "", true));
         if (becomesCurrent) {
             cluster.contexts().use(name);
         }
         logins.report(first, "initializing the cluster");
         first.ssh().run("join", Long.toString(EVICT_BYTES), "--init");
         label(Map.of(ClusterName.LABEL, name, ServiceSettings.VOLUMES.key(), "stay"));
-        cluster.contexts().put(new NamedContext(name, hosts, "", false));
+        cluster.contexts().put(new NamedContext(name, hosts, "", cluster.contexts().get(name).clusterId(), false));
         logins.report(first, "ready as a manager");
     }
 
@@ -73,8 +72,8 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
     }
 
     private void join(Machine machine, String token, String evictBytes) {
-logins.report(machine, "joining");
-machine.ssh().run(new ByteArrayInputStream(token.getBytes(StandardCharsets.UTF_8)),
+        logins.report(machine, "joining");
+        machine.ssh().run(new ByteArrayInputStream(token.getBytes(StandardCharsets.UTF_8)),
                 OutputStream.nullOutputStream(), "join",
                 evictBytes, "--token-file", "-", "--", plan.network().address());
         remember(machine.ssh().target());
@@ -82,10 +81,9 @@ machine.ssh().run(new ByteArrayInputStream(token.getBytes(StandardCharsets.UTF_8
     }
 
     private synchronized void remember(SshTarget login) {
-        List<String> hosts = cluster.sshHosts();
-        if (cluster.context().isPresent() && !hosts.isEmpty()) {
-            cluster.contexts().put(new NamedContext(cluster.context().get(),
-                    Stream.concat(hosts.stream(), Stream.of(login.url())).distinct().toList(), "", false));
+        if (!cluster.sshHosts().isEmpty()) {
+            cluster.context().map(cluster.contexts()::get)
+                    .ifPresent(context -> cluster.contexts().put(context.withHost(login.url())));
         }
     }
 

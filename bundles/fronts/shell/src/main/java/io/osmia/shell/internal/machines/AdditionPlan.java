@@ -5,6 +5,7 @@ import io.osmia.model.Subnet;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NamedContext;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.ssh.NodeCertificate;
 import io.osmia.shell.internal.ssh.SshConnector;
 import io.osmia.shell.internal.ssh.SshTarget;
 import io.osmia.shell.internal.text.TextTable;
@@ -105,7 +106,7 @@ record AdditionPlan(List<Machine> machines, boolean initializes, List<Node> memb
 
     boolean isManager(Machine machine) {
         long present = members.stream().filter(node -> node.getSpec().getDesiredRole() == NodeRole.MANAGER).count();
-        return machine.identity().map(Machine.Identity::manager)
+        return machine.identity().map(NodeCertificate::manager)
                 .orElse(present + newcomers().indexOf(machine) < MANAGERS);
     }
 

@@ -81,7 +81,11 @@ final class ClusterUpgrade extends SessionCommand {
         for (SshTarget target : session.sshHosts().stream().map(SshTarget::parse).toList()) {
             try {
                 Machine machine = logins.survey(target);
-                machine.identity().ifPresent(own -> byNode.put(own.nodeId(), machine));
+                machine.identity().ifPresent(own -> {
+                    session.context().map(session.contexts()::get)
+                            .ifPresent(context -> context.requireCluster(target, own.clusterId()));
+                    byNode.put(own.nodeId(), machine);
+                });
             } catch (Failure e) {
                 Warning.print(session, e.getMessage());
             }

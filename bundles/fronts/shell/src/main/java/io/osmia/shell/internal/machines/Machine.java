@@ -1,16 +1,11 @@
 package io.osmia.shell.internal.machines;
 
-import io.osmia.roles.ApiUser;
-import io.osmia.roles.Credentials;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.ssh.NodeCertificate;
 import io.osmia.shell.internal.ssh.Ssh;
-import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,9 +17,6 @@ record Machine(Ssh ssh, List<String> facts) {
 
     private static final int FIRST_DEBIAN_WITH_JAVA = 13;
     private static final int FIRST_UBUNTU_WITH_JAVA = 22;
-
-    /** The subject of a node's certificate. */
-    record Identity(String nodeId, String clusterId, boolean manager) {}
 
     String name() {
         return fact("hostname");
@@ -63,16 +55,12 @@ record Machine(Ssh ssh, List<String> facts) {
     }
 
     /** Empty if the machine has no node. */
-    Optional<Identity> identity() {
+    Optional<NodeCertificate> identity() {
         if (values("certificate").isEmpty() && !has("raft")) {
             return Optional.empty();
         }
         try {
-            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(Base64.getDecoder().decode(fact("certificate"))));
-            Map<String, String> subject = new ApiUser.Certified(List.of(certificate), "", "").subject();
-            return Optional.of(new Identity(subject.getOrDefault("CN", ""), subject.getOrDefault("O", ""),
-                    Credentials.MANAGER_NAME.equals(subject.get("OU"))));
+            return Optional.of(NodeCertificate.of(Base64.getDecoder().decode(fact("certificate"))));
         } catch (CertificateException e) {
             throw refusal(
                     "has the state of a node in /var/lib/osmia, and no readable certificate; repair it, or move it away");

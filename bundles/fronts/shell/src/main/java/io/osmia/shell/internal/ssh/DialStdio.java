@@ -11,7 +11,9 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.util.Map;
 
 /** The far end of {@code ssh://}: connects standard input and output with the control socket. Loads neither gRPC nor the commands. */
@@ -28,7 +30,7 @@ public final class DialStdio {
         Path path = SocketPath.chosen(socket.isEmpty() ? null : Path.of(socket), environment);
         try (SocketChannel node = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
             OutputStream out = new FileOutputStream(FileDescriptor.out);
-            out.write((CONNECTED + "\n").getBytes(StandardCharsets.UTF_8));
+            out.write((CONNECTED + " " + clusterId(path) + "\n").getBytes(StandardCharsets.UTF_8));
             Thread.ofPlatform().daemon().name("osmia-input").start(() -> passInput(node));
             copy(Channels.newInputStream(node), out);
             return ExitCode.DONE;
@@ -36,6 +38,16 @@ public final class DialStdio {
             System.err.println(
                     "no manager answers at " + path + " (" + e.getMessage() + "): its node is stopped, or is a worker");
             return ExitCode.UNREACHABLE;
+        }
+    }
+
+    /** Empty if the socket is not in its node's state directory. */
+    private static String clusterId(Path socket) {
+        try {
+            return NodeCertificate.of(Files.readAllBytes(socket.resolveSibling("certificates/swarm-node.crt")))
+                    .clusterId();
+        } catch (IOException | CertificateException e) {
+            return "";
         }
     }
 

@@ -25,17 +25,22 @@ public final class SshConnector implements Connector, AutoCloseable {
     public Channel connect(ManagerAddress place) {
         if (place instanceof ManagerAddress.Remote remote && NamedContext.isSsh(remote.address())) {
             return tunnels
-                    .computeIfAbsent(remote.address(), _ -> new SshTunnel(NamedContext.hostsOf(remote), environment))
+                    .computeIfAbsent(key(remote), _ -> new SshTunnel(remote, environment))
                     .open(direct);
         }
         return direct.connect(place);
+    }
+
+    /** The order of a context's hosts can change during a command. */
+    private static String key(ManagerAddress.Remote address) {
+        return NamedContext.nameIn(address).orElse(address.address());
     }
 
     /** The machine that answers the calls of a connected session; empty without SSH. */
     public static Optional<SshTarget> machineOf(NodeConnection session) {
         return session.surroundings().connector() instanceof SshConnector own
                 && session.address() instanceof ManagerAddress.Remote remote
-                        ? Optional.ofNullable(own.tunnels.get(remote.address())).map(SshTunnel::machine)
+                        ? Optional.ofNullable(own.tunnels.get(key(remote))).map(SshTunnel::machine)
                         : Optional.empty();
     }
 

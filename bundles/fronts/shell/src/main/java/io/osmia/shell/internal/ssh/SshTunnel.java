@@ -31,6 +31,7 @@ final class SshTunnel implements AutoCloseable {
 
     private record Link(SshTarget machine, SshLogin login, RemoteProcess process) {}
 
+    private final ManagerAddress.Remote address;
     private final List<SshTarget> machines;
     private final Map<String, String> environment;
     private final PrivateSocket socket;
@@ -40,13 +41,15 @@ final class SshTunnel implements AutoCloseable {
     private @Nullable Channel channel; // guarded by this
 
     /** Logs in at once: a person may take longer over ssh's questions than gRPC waits for a connection. */
-    SshTunnel(List<String> urls, Map<String, String> environment) {
+    SshTunnel(ManagerAddress.Remote address, Map<String, String> environment) {
+        List<String> urls = NamedContext.hostsOf(address);
         if (!urls.stream().allMatch(NamedContext::isSsh)) {
             throw Failure.usage("write ssh:// before each of the hosts " + String.join(",", urls));
         }
         this.machines = urls.stream().map(SshTarget::parse).toList();
         this.environment = environment;
-        this.link = dial(machines, environment);
+        this.address = address;
+        this.link = dial(machines, address, environment);
         this.socket = PrivateSocket.create();
         try {
             server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)
@@ -56,22 +59,35 @@ final class SshTunnel implements AutoCloseable {
         }
     }
 
-    private static Link dial(List<SshTarget> machines, Map<String, String> environment) {
+    private static Link dial(List<SshTarget> machines, ManagerAddress.Remote address, Map<String, String> environment) {
         StringJoiner reasons = new StringJoiner("; ");
         for (SshTarget machine : machines) {
             RemoteProcess process = new Ssh(machine, environment).start("dial", List.of(machine.socket()));
             try {
                 SshLogin login = new SshLogin(process.awaitLine("osmia-user"), process.awaitLine("osmia-client"));
-                process.awaitLine(DialStdio.CONNECTED);
-                if (reasons.length() > 0) {
-                    new ContextFiles(environment).prefer(machine.url());
-                }
+                String clusterId = process.awaitLine(DialStdio.CONNECTED);
+                NamedContext.nameIn(address)
+                        .ifPresent(name -> admit(new ContextFiles(environment), name, machine, clusterId));
                 return new Link(machine, login, process);
             } catch (Failure e) {
+                process.close();
                 reasons.add(e.getMessage());
             }
         }
         throw Failure.unreachable(reasons.toString());
+    }
+
+    private static void admit(ContextFiles contexts, String name, SshTarget machine, String clusterId) {
+        NamedContext context = contexts.get(name);
+        context.requireCluster(machine, clusterId);
+        NamedContext answered = context.answeredBy(machine.url(), clusterId);
+        try {
+            if (!answered.equals(context)) {
+                contexts.put(answered);
+            }
+        } catch (Failure readOnly) {
+            // A CI job may have its contexts on a read-only mount.
+        }
     }
 
     synchronized Channel open(Connector direct) {
@@ -94,7 +110,7 @@ final class SshTunnel implements AutoCloseable {
             try (SocketChannel client = server.accept()) {
                 if (!isFirst) {
                     link = dial(machines.stream().sorted(Comparator.comparing(link.machine()::equals)).toList(),
-                            environment);
+                            address, environment);
                 }
                 link.process().finish(Channels.newInputStream(client), Channels.newOutputStream(client));
             } catch (IOException | Failure lost) {
