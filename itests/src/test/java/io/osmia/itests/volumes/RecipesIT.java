@@ -101,7 +101,8 @@ class RecipesIT {
         create(name, volume, "--env POSTGRES_USER=shop --env POSTGRES_PASSWORD=word --env PG_MAJOR=" + version
                 + " --config source=" + name + ",target=/docker-entrypoint-initdb.d/init.sql postgres");
         awaitSuccess(name, psql + "'insert into items values (2)'");
-        saveAndRestore(name, recipe.save().replace(PostgresImage.DATA, volume), "rm " + volume + "/dump.sql");
+        setBackupCommand(name, recipe.save().replace(PostgresImage.DATA, volume));
+        saveAndRestore(name, "rm " + volume + "/dump.sql");
 
         hosts.osmia("service update --wait " + recipe.newFolder().replace(PostgresImage.DATA, volume) + " " + name);
         awaitSuccess(name, "pg_isready -h 127.0.0.1");
@@ -117,7 +118,8 @@ class RecipesIT {
         create("maria", "/var/lib/mysql", "--env MARIADB_ROOT_PASSWORD=word --health-cmd healthcheck.sh"
                 + " --health-interval 1s --health-start-period 2m mariadb");
         exec("maria", "mariadb -pword -e 'create database shop; create table shop.items as select 42'");
-        saveAndRestore("maria", recipe.save(), "rm /var/lib/mysql/dump.sql");
+        setBackupCommand("maria", recipe.save());
+        saveAndRestore("maria", "rm /var/lib/mysql/dump.sql");
 
         // Only the start period of the recipe may keep the next task alive.
         hosts.osmia("service update --replicas 0 --health-start-period 1s maria");
@@ -135,14 +137,13 @@ class RecipesIT {
 
     @Test
     void theBackupOfRedisFailsWithoutThePassword() throws Exception {
-        String save = Recipe.of("Redis").save();
         create("redis", "/data", "--args=--requirepass --args word --image redis");
-        cluster.osmia("service", "update", "--backup-command", save, "redis");
+        setBackupCommand("redis", Recipe.of("Redis").save());
         assertThat(hosts.refusal("volume backup redis.1")).contains("ended with code 1");
 
         hosts.osmia("service update --wait --env-add REDISCLI_AUTH=word redis");
         awaitSuccess("redis", "redis-cli -e set row saved");
-        saveAndRestore("redis", save, "redis-cli -e flushall");
+        saveAndRestore("redis", "redis-cli -e flushall");
         awaitSuccess("redis", "redis-cli -e ping");
         assertThat(exec("redis", "redis-cli get row")).isEqualTo("saved");
     }
@@ -162,8 +163,11 @@ class RecipesIT {
                 .formatted(name, volume, rest));
     }
 
-    private void saveAndRestore(String service, String backupCommand, String damage) throws Exception {
-        cluster.osmia("service", "update", "--backup-command", backupCommand, service);
+    private void setBackupCommand(String service, String command) throws Exception {
+        cluster.osmia("service", "update", "--backup-command", command, service);
+    }
+
+    private void saveAndRestore(String service, String damage) throws Exception {
         hosts.osmia("volume backup " + service + ".1");
         exec(service, damage);
         hosts.osmia("volume restore --overwrite " + service + ".1");
@@ -171,8 +175,9 @@ class RecipesIT {
 
     /** Waits for four more health checks of the service's container. Outside a start period, three failures would end it. */
     private void assertOutlastsFailedChecks(String service) throws Exception {
-        String inspect =
-                "docker -H unix://" + hosts.engine(1).socket() + " inspect " + exec(service, "hostname") + " -f ";
+        String docker = "docker -H unix://" + hosts.engine(1).socket();
+        String container = cluster.hosts().sh(1, docker + " ps -q -f label=com.docker.swarm.service.name=" + service);
+        String inspect = docker + " inspect " + container.strip() + " -f ";
         Set<String> checks = new HashSet<>();
         Awaitility.await("failed checks of " + service).atMost(Node.SOON).pollInterval(Duration.ofSeconds(1))
                 .until(() -> {
