@@ -77,9 +77,19 @@ final class VersionOracle {
             }
         }
         if (cluster.now().isAfter(settledAt())) {
-            awaitedAlerts.forEach((alert, since) -> Rules.require(outages.wasTold(alert, since),
-                    "a bad version is reported within 15 minutes", alert));
-            awaitedAlerts.clear();
+            requireAlerts();
+        }
+    }
+
+    /** An image is tried only after the backups of all members, which wait for a machine that is off. */
+    private void requireAlerts() {
+        boolean imagesWait = !cluster.machines().stream().allMatch(Machine::running);
+        for (Map.Entry<String, Instant> alert : new TreeMap<>(awaitedAlerts).entrySet()) {
+            if (!imagesWait || !alert.getKey().startsWith("image-")) {
+                Rules.require(outages.wasTold(alert.getKey(), alert.getValue()),
+                        "a bad version is reported within 15 minutes", alert.getKey());
+                awaitedAlerts.remove(alert.getKey());
+            }
         }
     }
 
