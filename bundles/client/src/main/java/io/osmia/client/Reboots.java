@@ -3,6 +3,7 @@ package io.osmia.client;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Status;
+import io.osmia.model.FeatureLevel;
 import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.GetBootRequest;
 import io.osmia.wire.osmia.GetPlanRequest;
@@ -32,6 +33,7 @@ import java.util.function.UnaryOperator;
 public final class Reboots {
 
     private static final String KIND = "reboots.round";
+    private static final int LEVEL = 8;
 
     private final OsmiaClient client;
     private final ResourceCatalog records;
@@ -74,6 +76,12 @@ public final class Reboots {
         return node.getStatus().getState() == NodeStatus.State.READY
                 && (!node.hasManagerStatus()
                         || node.getManagerStatus().getReachability() == RaftMemberStatus.Reachability.REACHABLE);
+    }
+
+    /** {@return a refusal if a manager could not continue a round as the next leader} */
+    public static Optional<String> olderManager(List<Node> nodes) {
+        return nodes.stream().filter(node -> node.hasManagerStatus() && FeatureLevel.isBelow(node, LEVEL)).findFirst()
+                .map(node -> "a round of reboots needs feature level " + LEVEL + "; upgrade " + NodeName.of(node));
     }
 
     /** {@return what the drain of a node would do to each service that it affects} */

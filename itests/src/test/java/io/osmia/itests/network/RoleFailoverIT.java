@@ -3,7 +3,6 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HeldConnection.greeting;
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;

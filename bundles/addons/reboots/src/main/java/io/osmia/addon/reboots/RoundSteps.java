@@ -98,8 +98,9 @@ final class RoundSteps {
 
     private Optional<String> veto(Node node) {
         return cluster.absence()
+                .or(() -> Reboots.olderManager(cluster.nodes()))
                 .or(() -> problems.newCritical(round.getTurn()))
-                .or(() -> round.getUnattended() ? cluster.needsPerson(node) : Optional.empty())
+                .or(() -> round.getUnattended() ? cluster.needsPerson(node).or(problems::brokenNode) : Optional.empty())
                 .or(cluster::deployment)
                 .or(() -> cluster.volumeOperation(now))
                 .or(() -> cluster.job(node))

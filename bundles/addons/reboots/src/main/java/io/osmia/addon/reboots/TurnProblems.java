@@ -59,6 +59,15 @@ final class TurnProblems {
                 .map(TurnProblems::text);
     }
 
+    /** It may come from the kernel of an earlier window, which the other machines must not get. */
+    Optional<String> brokenNode() {
+        return present.stream()
+                .filter(problem -> problem.getKind().equals("node")
+                        && problem.getSeverity() == Concern.Severity.CRITICAL
+                        && !problem.hasAcknowledgement())
+                .findFirst().map(TurnProblems::text);
+    }
+
     /** An effect of the absence that has not ended, such as the crash loop of a database's clients. */
     Optional<String> aftereffect(RebootTurn turn, Node node) {
         return planned(turn, node).findFirst().map(TurnProblems::text);

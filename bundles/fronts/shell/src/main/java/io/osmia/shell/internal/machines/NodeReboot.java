@@ -2,7 +2,6 @@ package io.osmia.shell.internal.machines;
 
 import io.osmia.client.NodeName;
 import io.osmia.client.Reboots;
-import io.osmia.model.FeatureLevel;
 import io.osmia.shell.internal.cluster.Clusters;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.GateOverride;
@@ -32,7 +31,6 @@ import picocli.CommandLine.Parameters;
     "The leader does the work, so the round goes on after Ctrl-C. Without arguments, this follows the present round."})
 final class NodeReboot extends SessionCommand {
 
-    private static final int LEVEL = 8;
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration LONGEST_START = Duration.ofMinutes(1);
     /** The manager that this command calls may be the one that reboots. */
@@ -112,12 +110,9 @@ final class NodeReboot extends SessionCommand {
 
     private void requireAble(List<Node> nodes, List<Node> chosen) {
         RoundRisks.requireAllPresent(nodes);
-        for (Node node : nodes) {
-            if (node.hasManagerStatus() && FeatureLevel.isBelow(node, LEVEL)) {
-                throw Failure
-                        .refused("a round of reboots needs feature level " + LEVEL + "; upgrade " + NodeName.of(node));
-            }
-        }
+        Reboots.olderManager(nodes).ifPresent(text -> {
+            throw Failure.refused(text);
+        });
         for (Node node : chosen) {
             String refusal = session.client().reboots().boot(node).getRefusal();
             if (!refusal.isEmpty()) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.osmia.api.program.Program;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.shell.process.ExitCode;
 import io.osmia.text.HostPort;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -84,6 +85,10 @@ public final class Ssh implements AutoCloseable {
     public void forward(SocketChannel client, HostPort port) {
         try (RemoteProcess process = new RemoteProcess(target, program(List.of("-W", port.toString())))) {
             process.finish(Channels.newInputStream(client), Channels.newOutputStream(client));
+        } catch (Failure e) {
+            if (e.exitCode() == ExitCode.UNREACHABLE) { // otherwise the client has left in the middle of an answer
+                throw e;
+            }
         }
     }
 

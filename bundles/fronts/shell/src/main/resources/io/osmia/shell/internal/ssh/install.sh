@@ -44,11 +44,16 @@ with_apt() {
 }
 
 unpack() {
-    rm -rf /opt/osmia.new /opt/osmia.old
+    rm -rf /opt/osmia.new
     mkdir -p /opt/osmia.new
     logged tar -C /opt/osmia.new --strip-components=1 --no-same-owner -xzf "$file"
     logged /opt/osmia.new/bin/osmia --version
     if [ -e /opt/osmia ]; then
+        cut -d - -f 1 /opt/osmia/VERSION /opt/osmia.new/VERSION | sort --check=quiet --version-sort || {
+            echo 'the archive is older than /opt/osmia, and a node cannot be downgraded in place' >&2
+            exit 1
+        }
+        rm -rf /opt/osmia.old
         cp -a /opt/osmia/conf/. /opt/osmia.new/conf
         mv /opt/osmia /opt/osmia.old
     fi
@@ -64,7 +69,6 @@ unpack() {
     systemctl daemon-reload
     systemctl try-restart osmia || true # the caller waits for the node, and names the cause
     echo "$checksum" >/opt/osmia/SHA256
-    rm -rf /opt/osmia.old
 }
 
 # shellcheck disable=SC2016 # dpkg expands these
