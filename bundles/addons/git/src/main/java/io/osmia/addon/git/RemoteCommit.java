@@ -2,7 +2,6 @@ package io.osmia.addon.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import io.osmia.client.plugin.FileTree;
-import io.osmia.wire.osmia.VolumeOperation.Kind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
