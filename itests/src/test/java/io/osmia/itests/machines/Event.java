@@ -118,7 +118,8 @@ enum Event {
             Site.progress(cluster.laptop.sh("cat round.log"));
             cluster.awaitWhole();
             Site.await("the balance",
-                    () -> assertThat(cluster.onAll("docker ps -q -f name=shop_web | wc -l")).containsOnly("1"));
+                    () -> assertThat(cluster.onAll("docker ps -q -f name=shop_web -f health=healthy | wc -l"))
+                            .containsOnly("1"));
             for (Machine each : cluster.machines) {
                 RebootWatch.assertOneOutage(each, cluster.clients.answers(each));
             }
