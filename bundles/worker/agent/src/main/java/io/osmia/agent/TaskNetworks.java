@@ -25,18 +25,18 @@ public interface TaskNetworks {
     TaskNetwork of(String taskId);
 
     /**
-     * The part of {@link #prepare} that waits for nothing.
+     * Writes the task's {@code resolv.conf}. It does not wait for the networks.
      *
      * @throws ExecutorException temporary; permanent when the task's DNS settings are invalid
      */
     void writeResolvConf(Task task) throws ExecutorException;
 
     /**
-     * Writes the task's {@code resolv.conf}, and waits until this node has the networks of the task.
+     * Waits until this node has the networks of the task.
      *
-     * @throws ExecutorException temporary; permanent when the task's DNS settings are invalid
+     * @throws ExecutorException temporary
      */
-    void prepare(Task task) throws ExecutorException, InterruptedException;
+    void awaitNetworks(Task task) throws ExecutorException, InterruptedException;
 
     /**
      * Connects a prepared task to its networks; does nothing when it is connected already.

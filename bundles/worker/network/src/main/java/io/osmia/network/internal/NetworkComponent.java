@@ -229,9 +229,9 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
     }
 
     @Override
-    public void prepare(Task task) throws ExecutorException, InterruptedException {
+    public void awaitNetworks(Task task) throws ExecutorException, InterruptedException {
         requireNetworks(task);
-        connector.prepare(task);
+        connector.awaitNetworks(task);
     }
 
     @Override

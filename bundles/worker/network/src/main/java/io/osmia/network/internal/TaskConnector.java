@@ -104,8 +104,7 @@ final class TaskConnector implements AutoCloseable {
         }
     }
 
-    void prepare(Task task) throws ExecutorException, InterruptedException {
-        writeResolvConf(task);
+    void awaitNetworks(Task task) throws ExecutorException, InterruptedException {
         List<String> nameServers = TaskNetworking.dns(task).getNameserversList();
         await(task, () -> {
             if (AddressWait.is(task)) {

@@ -123,9 +123,10 @@ public final class NodeNetworks {
         } else if (controller instanceof OwnNamespace) {
             get(task).writeResolvConf(task);
             controller.prepare();
-            get(task).prepare(task);
+            get(task).awaitNetworks(task);
         } else {
-            get(task).prepare(task);
+            get(task).writeResolvConf(task);
+            get(task).awaitNetworks(task);
             get(task).connect(task, OptionalLong.empty(), List.of());
             controller.prepare();
         }
@@ -145,7 +146,8 @@ public final class NodeNetworks {
             controller.start();
         } else if (controller instanceof NamespaceAtStart late && late.connectsAtStart()) {
             TaskNetworks networks = get(task);
-            networks.prepare(task); // waits for the leader's facts now, since the engine locks the container during its start
+            networks.writeResolvConf(task); // the machine's file can have changed while the task waited for its start
+            networks.awaitNetworks(task); // the wait comes first, since the engine locks the container during its start
             late.start(pid -> networks.connect(task, OptionalLong.of(pid), hostPorts));
         } else {
             connect(task, controller, hostPorts);

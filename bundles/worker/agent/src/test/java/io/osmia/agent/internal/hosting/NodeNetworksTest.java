@@ -58,8 +58,8 @@ class NodeNetworksTest {
         }
 
         @Override
-        public void prepare(Task task) {
-            calls.add("prepare " + task.getId());
+        public void awaitNetworks(Task task) {
+            calls.add("await " + task.getId());
         }
 
         @Override
@@ -115,7 +115,7 @@ class NodeNetworksTest {
     void aTaskIsConnectedBeforeItIsPrepared() throws Exception {
         networks.come(recording);
         networks.prepare(CONNECTED, controller(TaskController.class));
-        assertThat(calls).containsExactly("prepare t", "connect t", "workload");
+        assertThat(calls).containsExactly("write t", "await t", "connect t", "workload");
         networks.end(CONNECTED);
         assertThat(calls).last().isEqualTo("disconnect t");
     }
@@ -124,7 +124,7 @@ class NodeNetworksTest {
     void anEngineCreatesItsContainerAtOnceAndIsConnectedBeforeTheStart() throws Exception {
         networks.come(recording);
         live(CONNECTED, controller(TaskController.class, OwnNamespace.class));
-        assertThat(calls).containsExactly("write t", "workload", "prepare t", "connect t to 42", "disconnect t");
+        assertThat(calls).containsExactly("write t", "workload", "await t", "connect t to 42", "disconnect t");
     }
 
     @Test
@@ -167,7 +167,7 @@ class NodeNetworksTest {
         assertThat(networks.told(true)).isTrue();
         calls.clear();
         networks.prepare(CONNECTED, controller(TaskController.class));
-        assertThat(calls).containsExactly("prepare t", "connect t", "workload");
+        assertThat(calls).containsExactly("write t", "await t", "connect t", "workload");
     }
 
     @Test

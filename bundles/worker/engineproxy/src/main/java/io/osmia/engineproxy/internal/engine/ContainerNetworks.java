@@ -46,7 +46,8 @@ public final class ContainerNetworks {
         TaskNetworks service = runtime.networks(task);
         PauseContainers pauses = new PauseContainers(node);
         pauses.remove(task.getId()); // may be left from an interrupted attempt
-        service.prepare(task);
+        service.writeResolvConf(task);
+        service.awaitNetworks(task);
         pauses.create(task, body, service.of(task.getId()).resolvConf());
         if (!awaitsPorts(task)) {
             service.connect(task, OptionalLong.of(pauses.hold(task.getId())), List.of());
@@ -98,7 +99,8 @@ public final class ContainerNetworks {
             return;
         }
         if (task.getNetworksCount() > 0) {
-            service.prepare(task);
+            service.writeResolvConf(task);
+            service.awaitNetworks(task);
         }
         service.connect(task, OptionalLong.of(pid), List.of());
     }
