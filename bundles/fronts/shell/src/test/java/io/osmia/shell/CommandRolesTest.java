@@ -45,14 +45,6 @@ class CommandRolesTest {
     }
 
     @Test
-    void aPluginKeepsItsCommandsInAGroupThatIsBuiltInSinceALaterRelease() {
-        Entry added = Entry.group("context", "", List.of(Entry.command("show", session -> session)));
-        assertThat(CommandTree.entries(STANDING.with(List.of(added))))
-                .filteredOn(entry -> entry.name().equals("context")).flatMap(Entry::children).map(Entry::name)
-                .contains("show", "use");
-    }
-
-    @Test
     void viewersGiveTheseCommandsAndNoOthers() {
         assertThat(of("viewer")).containsExactly(
                 "cluster doctor", "cluster inspect", "cluster leader", "cluster ls", "cluster status",

@@ -1,6 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.osmia.CommandSyntax;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,6 +54,20 @@ class ContextTest {
         assertThat(cli.run("node", "ls").err()).contains("prod.json", "osmia context rm prod");
         assertThat(cli.run("context", "rm", "prod").code()).isZero();
         assertThat(cli.run("context", "ls").out()).contains("default *").doesNotContain("prod");
+    }
+
+    @Test
+    void aPluginKeepsTheNameContextForAUserWithoutContexts() {
+        cli.environment.put("SWARM_SOCKET", cli.socket().toString());
+        cli.manager.commands.add(CommandSyntax.newBuilder().setName("context")
+                .addSubcommands(CommandSyntax.newBuilder().setName("ls").setDescription("List the tenants.")).build());
+        assertThat(cli.run("context", "--help").out()).contains("List the contexts");
+        assertThat(cli.reads).as("the calls of the cluster").isEmpty();
+
+        cli.run("context", "rm", "prod");
+        assertThat(cli.run("context", "ls", "--help").out()).contains("List the tenants.");
+        cli.manager.commands.clear();
+        assertThat(cli.run("context", "ls").out()).contains("default *");
     }
 
     @Test

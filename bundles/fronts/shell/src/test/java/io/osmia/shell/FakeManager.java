@@ -7,10 +7,14 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.wire.osmia.BackupChunk;
 import io.osmia.wire.osmia.BackupRequest;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
+import io.osmia.wire.osmia.CommandSyntax;
+import io.osmia.wire.osmia.CommandsGrpc;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.osmia.GetManagerStatusResponse;
 import io.osmia.wire.osmia.IssueClientCertificateRequest;
 import io.osmia.wire.osmia.IssueClientCertificateResponse;
+import io.osmia.wire.osmia.ListCommandsRequest;
+import io.osmia.wire.osmia.ListCommandsResponse;
 import io.osmia.wire.osmia.ListEvidenceRequest;
 import io.osmia.wire.osmia.ListEvidenceResponse;
 import io.osmia.wire.osmia.ListObjectionsRequest;
@@ -67,11 +71,20 @@ final class FakeManager {
     /** The problems of volumes, by volume id. */
     final Map<String, String> troubles = new ConcurrentHashMap<>();
     final FakeRegistries registries = new FakeRegistries();
+    /** The commands of plugins. */
+    final List<CommandSyntax> commands = new CopyOnWriteArrayList<>();
     volatile ByteString unlockKey = ByteString.EMPTY;
 
     List<BindableService> services() {
         return List.of(new State(), new Members(), new Evidence(), new Ca(), new Placements(), new Clients(),
-                new Allocator(), new Volumes(), registries);
+                new Allocator(), new Volumes(), new Commands(), registries);
+    }
+
+    private final class Commands extends CommandsGrpc.CommandsImplBase {
+        @Override
+        public void listCommands(ListCommandsRequest request, StreamObserver<ListCommandsResponse> observer) {
+            answer(observer, ListCommandsResponse.newBuilder().addAllCommands(commands).build());
+        }
     }
 
     private final class Volumes extends VolumesGrpc.VolumesImplBase {

@@ -58,8 +58,11 @@ public final class CommandTree {
     /** In a shell of the node, they would let a viewer read the node's files. */
     private static final List<String> FILES_OF_A_PROJECT = List.of("--file", "--env-file");
 
-    /** The built-in groups to which a plugin can add commands. Released plugins were free to use these names. */
-    static final List<Entry> OPEN_GROUPS = List.of(DockerCommands.IMAGES, ContextCommands.GROUP);
+    /** The built-in group to which a plugin can add commands. */
+    static final Entry OPEN_GROUP = DockerCommands.IMAGES;
+
+    /** The only built-in name that a plugin can take over: plugins for release 1.2.0 were free to use it. */
+    static final Entry REPLACEABLE_GROUP = ContextCommands.GROUP;
 
     private final CommandLine root;
     private final Map<CommandSpec, ClientRole> roles = new IdentityHashMap<>();
@@ -118,10 +121,12 @@ public final class CommandTree {
         List<Entry> entries = new ArrayList<>();
         topics().values().forEach(entries::addAll);
         for (Entry more : context.more()) {
-            if (entries.stream().noneMatch(entry -> entry.isIn(Set.of(more.name())))) { // a plugin replaces no command
+            if (entries.stream().noneMatch(entry -> entry.isIn(Set.of(more.name())))) {
                 entries.add(more);
-            } else if (OPEN_GROUPS.stream().anyMatch(group -> group.name().equals(more.name()))) {
+            } else if (more.name().equals(OPEN_GROUP.name())) {
                 entries.replaceAll(entry -> entry.name().equals(more.name()) ? joined(entry, more) : entry);
+            } else if (more.name().equals(REPLACEABLE_GROUP.name())) {
+                entries.replaceAll(entry -> entry.name().equals(more.name()) ? more : entry);
             }
         }
         return entries;
