@@ -15,8 +15,10 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import static io.osmia.simulation.Rules.require;
@@ -39,6 +41,9 @@ final class DeploymentRules {
     /** The versions that have started, and those that were replaced when no task showed that they had not. */
     private final Set<Version> targets = new HashSet<>();
 
+    /** The last state of each removed service, by its name. */
+    private final Map<String, Service> removed = new HashMap<>();
+
     void look(Commit commit) {
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Task task && change.former() instanceof Task former) {
@@ -46,7 +51,19 @@ final class DeploymentRules {
             } else if (change.object() instanceof Service service && change.former() instanceof Service former
                     && !JobIteration.isJob(service.getSpec())) {
                 look(commit.before(), former, service);
+            } else if (change.object() instanceof Service service) {
+                followName(change.kind(), service);
             }
+        }
+    }
+
+    /** A rollback restores a removed service, also if a later deployment has created another one with its name (rule 3.18.6). */
+    private void followName(Change.Kind kind, Service service) {
+        String name = service.getSpec().getAnnotations().getName();
+        if (kind == Change.Kind.REMOVE) {
+            removed.put(name, service);
+        } else if (kind == Change.Kind.CREATE && removed.get(name) instanceof Service former) {
+            targets.add(new Version(service.getId(), new Version(former).image()));
         }
     }
 

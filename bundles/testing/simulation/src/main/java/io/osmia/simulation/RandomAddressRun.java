@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import io.osmia.model.FeatureLevel;
 import io.osmia.store.Feature;
 import java.util.List;
+import java.time.Duration;
 
 /**
  * All features and faults of {@link RandomMixedRun}, on slots that keep their addresses (rule 5.16), with more partitions and moves, and
@@ -18,6 +19,8 @@ final class RandomAddressRun extends RandomMixedRun {
     void createService() {
         if (chance.in(3)) {
             setLevel(Feature.SLOT_ADDRESS.level() - 1);
+            // The machine has registered with the current level. Until it reports again, it would be a downgraded node.
+            cluster.run(Duration.ofSeconds(3));
         }
         users.network("back", false);
         users.create(WEB, "replicas=3", "network=back", "local-volume=data-{{.Task.Slot}}",
