@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's loop for deployments. It alone writes their records, so all its methods are for one thread. A deployment is advanced
- * at short intervals while its timers run or are not stored yet; otherwise it sleeps until the next commit.
+ * at short intervals while its timers run or are not stored yet; otherwise it sleeps until the next commit, or for a minute while it rests.
  */
 public final class DeploymentDriver implements Reactor {
 
@@ -42,6 +42,8 @@ public final class DeploymentDriver implements Reactor {
     /** The interval while the verdict rests, or when no service, task or node has changed for {@link #QUIET}. */
     private static final Duration QUIET_INTERVAL = Duration.ofSeconds(2);
     private static final Duration QUIET = Duration.ofSeconds(6);
+    /** The excuse of a service that never gets ready ends without a commit. */
+    private static final Duration RECHECK_REST = Duration.ofMinutes(1);
     /** A step reads all specs and tasks of the deployment, so the interval grows by these times for each. */
     private static final Duration PER_SERVICE = Duration.ofMillis(5);
     private static final Duration PER_TASK = Duration.ofNanos(200_000);
@@ -165,9 +167,8 @@ public final class DeploymentDriver implements Reactor {
     private void wake(String key, Instant now) {
         if (runs.get(key) instanceof DeploymentRun run && lastStep.putIfAbsent(key, now) == null) {
             List<ServiceProgress> services = run.present().getServicesList();
-            boolean rests = !run.present().getRest().getReason().isEmpty();
             due.set(key,
-                    now.plus(rests || now.isAfter(quietFrom) ? QUIET_INTERVAL : INTERVAL)
+                    now.plus(run.rests() || now.isAfter(quietFrom) ? QUIET_INTERVAL : INTERVAL)
                             .plus(PER_SERVICE.multipliedBy(services.size()))
                             .plus(PER_TASK.multipliedBy(services.stream().mapToLong(ServiceProgress::getDone).sum())));
         }
@@ -190,11 +191,16 @@ public final class DeploymentDriver implements Reactor {
     }
 
     private void step(String key, Instant now) {
-        if (lastStep.remove(key) instanceof Instant last && runs.get(key) instanceof DeploymentRun run) {
+        Instant last = lastStep.remove(key);
+        if (last == null) {
+            wake(key, now);
+        } else if (runs.get(key) instanceof DeploymentRun run) {
             StoredDeployment before = run.present();
             run.advance(Math.min(Duration.between(last, now).toMillis(), LONGEST_GAP.toMillis()));
             if (!run.present().equals(before) || run.isUnsaved()) {
                 wake(key, now);
+            } else if (run.rests()) {
+                due.set(key, now.plus(RECHECK_REST));
             }
         }
     }

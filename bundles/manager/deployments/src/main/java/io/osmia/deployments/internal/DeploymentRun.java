@@ -60,6 +60,10 @@ final class DeploymentRun {
         return !present().equals(saved);
     }
 
+    boolean rests() {
+        return !stored.getDeployment().hasEnded() && !stored.getRest().getReason().isEmpty();
+    }
+
     void taskEnded(Task task) {
         ended.add(task);
     }

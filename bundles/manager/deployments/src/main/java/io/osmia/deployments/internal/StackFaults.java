@@ -6,10 +6,12 @@ import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.UpdateTimes;
 import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.StoredDeploymentOrBuilder;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
@@ -31,6 +33,9 @@ final class StackFaults {
 
     /** A former version that crashes without its database is up for some seconds too. */
     private static final Duration STEADY = Duration.ofMinutes(1);
+
+    /** How much longer than after an update a task may need after an outage: a database replays its log then. */
+    private static final Duration RECOVERY = Duration.ofHours(1);
 
     private final DeploymentParts parts;
     private final View view;
@@ -111,9 +116,28 @@ final class StackFaults {
         if (new LostNodes(parts.tasks(view, service)).awaited().isPresent()) {
             return true;
         }
-        return !suspects.contains(name(service)) && tasks(service).stream().anyMatch(TaskFacts::isAlive)
-                && tasks(service).stream().filter(task -> StopCause.of(task).isPresent()).max(TaskStates.BY_CREATION)
-                        .flatMap(last -> foreignCause(service, last)).isPresent();
+        if (suspects.contains(name(service))) {
+            return false;
+        }
+        Optional<StopCause> cause = tasks(service).stream().filter(task -> StopCause.of(task).isPresent())
+                .max(TaskStates.BY_CREATION).flatMap(last -> foreignCause(service, last));
+        return cause.isPresent() && tasks(service).stream()
+                .filter(task -> TaskFacts.isAlive(task) && !TaskConditions.of(view, task).isUp())
+                .anyMatch(task -> !isOverdue(service, task, cause.get()));
+    }
+
+    /** Whether the task has had its time to get ready. A broken service must not hold up the verdicts of its stack for ever. */
+    private boolean isOverdue(Service service, Task task, StopCause cause) {
+        boolean isUpdate = cause == StopCause.UPDATE || cause == StopCause.UNATTENDED_UPDATE
+                || cause == StopCause.ROLLBACK;
+        boolean isComingUp = switch (TaskConditions.of(view, task)) {
+            case STARTING, UNREADY -> true;
+            case WAITING -> isUpdate; // a drain, a backup or a move may take any time
+            case READY, STANDBY, UNCONFIRMED, KEPT, KEPT_IDLE, LOST, EVICTED, WITHDRAWN, STOPPING, ENDED -> false;
+        };
+        UpdateTimes times = new UpdateTimes(service.getSpec(), true);
+        Duration limit = times.deadline().orElse(RECOVERY).plus(isUpdate ? times.pauses() : RECOVERY);
+        return isComingUp && Times.of(task.getMeta().getUpdatedAt()).plus(limit).isBefore(parts.access().clock().now());
     }
 
     /** Before the first write: the services that are away, if the former version neither depends on them nor fails without them. */
