@@ -56,13 +56,21 @@ final class Rollback {
                     earlier.getServicesList().stream().map(ServiceProgress::getName).anyMatch(changed::contains)
                             || pendingAmong(view, earlier, request.getWritesList()).isPresent();
             if (!state.hasEnded() && !earlier.getBackUp() && isSuperseded) {
-                DeploymentRecords.of(earlier).writes(view, DeploymentRecords.Queue.UNDO).values()
-                        .forEach(inherited -> undo
-                                .merge(ServiceWrites.name(inherited), inherited,
-                                        (own, _) -> write(own.getBefore(), inherited.getAfter())));
+                for (ServiceWrite inherited : inheritedFrom(view, earlier)) {
+                    undo.merge(ServiceWrites.name(inherited), inherited,
+                            (own, _) -> write(own.getBefore(), inherited.getAfter()));
+                }
             }
         }
         return undo.values().stream().filter(Rollback::changesSomething).toList();
+    }
+
+    /** A first version that is ready stays the way back: its own rollback would only remove running services. */
+    private static Collection<ServiceWrite> inheritedFrom(View view, StoredDeployment earlier) {
+        Collection<ServiceWrite> undo =
+                DeploymentRecords.of(earlier).writes(view, DeploymentRecords.Queue.UNDO).values();
+        boolean isFirstVersion = undo.stream().noneMatch(ServiceWrite::hasAfter);
+        return isFirstVersion && earlier.getDeployment().getState() == Deployment.State.OBSERVING ? List.of() : undo;
     }
 
     /** The first service of the writes that the deployment is about to take back. */
