@@ -37,14 +37,14 @@ const COLUMNS = [
   {
     name: 'Image',
     from: 'wide',
-    width: '22%',
+    width: '16%',
     cell: (task) =>
       html`${task.outdated && html`<span class="badge">former spec</span> `}<${Text} value=${imageName(task.image)} />`,
   },
   {
     name: 'Message',
     from: 'medium',
-    width: '22%',
+    width: '20%',
     cell: message,
   },
 ];
@@ -84,7 +84,7 @@ export function TaskTable({ owner, title, command }) {
   const columns = [
     { name: 'Task', cell: name },
     ...COLUMNS.filter((column) => !(owner.nodeId && column.name === 'Node')),
-    { name: 'Links', actions: true, width: '8rem', from: 'medium', cell: tools },
+    { name: 'Links', actions: true, width: '8rem', from: 'wide', cell: tools },
   ];
   return html`
     <${Section} title=${html`${title} <span class="muted">${data && count(data.total)}</span>`}
