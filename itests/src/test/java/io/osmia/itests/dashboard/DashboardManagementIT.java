@@ -102,7 +102,7 @@ class DashboardManagementIT {
                   web:
                     image: osmia/host
                     command: [sh, -c, "until test -e %s; do sleep 0.1; done; exit 7"]
-                    environment: {MODE: $UNSET}
+                    environment: {MODE: "${UNSET}"}
                     deploy: {labels: {osmia.update.observe: 1h}}
                 """.formatted(crash)).click("Take all back if a service fails").click("Show the plan")
                 .confirm("Deploy");
