@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,20 +50,19 @@ final class LoadedNode implements AutoCloseable {
     private static final Pattern TAKEN_OVER = Pattern.compile("task (\\w+): taken over in state");
     private static final Pattern HANDED_OVER = Pattern.compile("workloads handed over to it in (\\d+) ms");
 
+    private record End(String kind, int code) {}
+
     private final Node node;
     private final Map<String, PrivateEngine> engines = new TreeMap<>();
 
     /** The workloads that must not change, by task id. */
     private final Map<String, Containers.Running> kept = new TreeMap<>();
 
-    /** The expected error of tasks that end by themselves, by service. */
-    private final Map<String, String> ends = new TreeMap<>();
+    /** The tasks that end by themselves, by service. */
+    private final Map<String, End> ends = new TreeMap<>();
 
     /** The first report about each task that has ended. */
     private final Map<String, Task> ended = new HashMap<>();
-
-    /** Executors whose engine was killed. An engine that is killed while a container ends may lose the exit code. */
-    private final Set<String> forgetful = new HashSet<>();
 
     private int version;
 
@@ -145,7 +143,7 @@ final class LoadedNode implements AutoCloseable {
         ServiceSpec.Builder spec = spec(kind, name, 1, "sh", "-c", "sleep " + seconds + "; exit " + code);
         spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.RestartCondition.NONE);
         create(spec);
-        ends.put(name, "task: non-zero exit (" + code + ")");
+        ends.put(name, new End(kind, code));
     }
 
     private ServiceSpec.Builder spec(String kind, String name, int replicas, String... command) {
@@ -183,11 +181,6 @@ final class LoadedNode implements AutoCloseable {
         return live;
     }
 
-    void killEngine(String kind) throws Exception {
-        forgetful.add(kind);
-        engine(kind).kill();
-    }
-
     /** Checks that no process of a permanent task has ended. */
     void assertAlive() {
         kept.forEach((task, running) -> {
@@ -199,21 +192,32 @@ final class LoadedNode implements AutoCloseable {
     }
 
     /** Checks that the first report about each ended task is correct and final. */
-    void assertEndsReportedOnce() {
+    void assertEndsReportedOnce() throws IOException {
         for (Task task : node.tasks()) {
             String name = task.getServiceAnnotations().getName();
             if (task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE) {
                 assertThat(ended).as("ends of tasks").doesNotContainKey(task.getId());
                 continue;
             }
-            String end = ends.getOrDefault(name, "nothing, for it stays");
-            boolean mayBeLost = ends.containsKey(name) && forgetful.stream().anyMatch(name::contains);
-            assertThat(task.getStatus().getErr()).as("end of task %s of %s", task.getId(), name)
-                    .isIn(end, mayBeLost ? "exit status unknown" : end);
             Task before = ended.putIfAbsent(task.getId(), task);
-            if (before != null) {
+            if (before == null) {
+                assertEnd(task, name);
+            } else {
                 assertThat(task.getStatus()).as("end of %s", name).isEqualTo(before.getStatus());
             }
+        }
+    }
+
+    /** An engine that goes down while a container ends can lose the exit code (rule 6.15.7). */
+    private void assertEnd(Task task, String service) throws IOException {
+        String error = task.getStatus().getErr();
+        assertThat(ends).as("task %s has ended: %s", task.getId(), error).containsKey(service);
+        End end = ends.get(service);
+        if (error.equals("exit status unknown") && engines.containsKey(end.kind())) {
+            assertThat(Containers.exitCode(engine(end.kind()), task)).as("the engine's exit code of %s", service)
+                    .isNotEqualTo(end.code());
+        } else {
+            assertThat(error).as("end of %s", service).isEqualTo("task: non-zero exit (" + end.code() + ")");
         }
     }
 

@@ -110,7 +110,7 @@ class SoakIT {
     private void restartEngine(LoadedNode node, String kind, Random random) throws Exception {
         boolean kill = random.nextBoolean();
         if (kill) {
-            node.killEngine(kind);
+            node.engine(kind).kill();
         } else {
             node.engine(kind).stop();
         }

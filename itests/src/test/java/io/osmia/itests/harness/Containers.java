@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.harness.HostProcesses.Identity;
+import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,10 +34,19 @@ public final class Containers {
         return live;
     }
 
+    /** The exit code that the engine has stored for the ended container of a replica. */
+    public static int exitCode(PrivateEngine engine, Task task) throws IOException {
+        String name = task.getServiceAnnotations().getName() + "." + task.getSlot() + "." + task.getId();
+        return state(engine, name).get("ExitCode").getAsInt();
+    }
+
+    private static JsonObject state(PrivateEngine engine, String container) throws IOException {
+        return JsonParser.parseString(engine.get("/containers/" + container + "/json")).getAsJsonObject()
+                .getAsJsonObject("State");
+    }
+
     private static Identity process(PrivateEngine engine, String id) throws IOException {
-        JsonObject container =
-                JsonParser.parseString(engine.get("/containers/" + id + "/json")).getAsJsonObject();
-        long pid = container.getAsJsonObject("State").get("Pid").getAsLong();
+        long pid = state(engine, id).get("Pid").getAsLong();
         return new Identity(pid, HostProcesses.startOf(pid));
     }
 }
