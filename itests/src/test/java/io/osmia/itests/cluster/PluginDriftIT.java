@@ -86,6 +86,23 @@ class PluginDriftIT {
     }
 
     @Test
+    void aRefusedUpdateThatContinuesReachesNoManagerUntilItIsHarmless() throws IOException {
+        Node leader = tiers.cluster.node("m1");
+        tiers.leadBy(leader);
+        tiers.osmia("plugin update --node m3 " + tiers.jar("class")); // so m3 finds no further harm in the update
+        tiers.label("tier");
+        String jar = tiers.jar("class").toString();
+
+        assertThat(leader.cli("plugin", "update", "--all", "--on-failure", "continue", jar).code()).isEqualTo(1);
+        Awaitility.await().atMost(Node.SOON).untilAsserted(
+                () -> assertThat(leader.cli("plugin", "ls").out()).containsPattern("wanted .*would be stopped"));
+        assertThat(TierCluster.version(leader)).endsWith("tier");
+
+        tiers.label("tier", "class");
+        Awaitility.await().atMost(Node.SOON).until(() -> tiers.versions().size() == 1);
+    }
+
+    @Test
     void aRollbackOfAllNodesLeavesOutAVersionThatOneHasTried() throws IOException {
         Set<String> before = tiers.versions();
         tiers.osmia("plugin update --node m1 " + tiers.jar("class"));

@@ -192,7 +192,7 @@ public final class ClusterFollower {
                 case Install() -> {
                     if (!jar.toString().isEmpty()) {
                         changes.install(jar, plugins.active(wanted.getSymbolicName()).isPresent(),
-                                TrialReport.untried());
+                                wanted.getNeedsTrial() ? TrialReport.of(false, true) : TrialReport.untried());
                     }
                 }
                 case Reach() -> reached(wanted);

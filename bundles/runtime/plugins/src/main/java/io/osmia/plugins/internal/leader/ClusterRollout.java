@@ -103,6 +103,12 @@ final class ClusterRollout {
         return stopped.isEmpty() && !isDryRun() ? Optional.of(Set.copyOf(jars)) : Optional.empty();
     }
 
+    /** Whether the ended rollout is an update without force that a node has not taken. */
+    synchronized boolean isRefusedUpdate() {
+        return wanted.getInstall().getUpdate() && !wanted.getInstall().getForce()
+                && done.size() < wanted.getNodeIdsCount();
+    }
+
     /** Lets a rollback of the whole cluster end with one version. Call it before {@link #run}. */
     void alignRollback(List<ConnectedNode> connected, DesiredPlugin desired, JarFinder finder)
             throws InterruptedException {

@@ -16,19 +16,25 @@ import java.util.function.Supplier;
  */
 record DesiredPluginWriter(long term, DesiredPlugins stored, Supplier<String> ids) {
 
-    /** Records that the jar was installed on all nodes. Returns the error when storing fails. */
-    Optional<String> installed(PluginJar jar) {
+    /**
+     * Records that the jar is for all nodes. Returns the error when storing fails.
+     *
+     * @param needsTrial whether the remaining nodes have to refuse it if it harms a task
+     */
+    Optional<String> installed(PluginJar jar, boolean needsTrial) {
         DesiredPlugin.Builder wanted = DesiredPlugin.newBuilder()
                 .setSymbolicName(jar.symbolicName())
                 .setName(jar.name())
                 .setKind(jar.kind())
                 .setVersion(jar.version().toString())
                 .setDigest(jar.digest())
+                .setNeedsTrial(needsTrial)
                 .setWish(Wish.INSTALLED);
         Optional<DesiredPlugin> before =
                 find(jar.symbolicName()).filter(entry -> entry.getWish() == Wish.INSTALLED);
         if (before.filter(entry -> entry.getDigest().equals(jar.digest())).isPresent()) {
-            return Optional.empty();
+            return before.filter(entry -> entry.getNeedsTrial() != needsTrial)
+                    .flatMap(entry -> put(entry.toBuilder().setNeedsTrial(needsTrial)));
         }
         before.ifPresent(entry -> wanted.setFormer(entry.toBuilder().clearFormer()));
         return put(wanted);

@@ -265,7 +265,8 @@ final class Rollouts implements AutoCloseable {
             }
             try {
                 PluginJar installed = JarReader.read(jar, false);
-                return jars.has(installed.digest()) ? wishes.installed(installed) : Optional.empty();
+                return jars.has(installed.digest()) ? wishes.installed(installed, ended.isRefusedUpdate())
+                        : Optional.empty();
             } catch (NotAPlugin e) {
                 return Optional.empty(); // every node has refused the jar
             }

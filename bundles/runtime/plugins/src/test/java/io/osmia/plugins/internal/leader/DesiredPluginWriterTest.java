@@ -29,7 +29,7 @@ class DesiredPluginWriterTest {
     private final DesiredPluginWriter wishes = desired.wishes();
 
     private void installed(String version) throws Exception {
-        assertThat(wishes.installed(jar(version))).isEmpty();
+        assertThat(wishes.installed(jar(version), false)).isEmpty();
     }
 
     /** The jar of a version. It is built only once, because its bytes contain the time of the build. */
