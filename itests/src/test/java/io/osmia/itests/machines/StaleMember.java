@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +30,13 @@ final class StaleMember {
         configure("-s member_slots_ttl=5s -p wal_keep_size=16MB -p min_wal_size=32MB -p max_wal_size=32MB -p " + LIMIT
                 + "=-1");
         String stale = returnTooLate();
+        assertAll(() -> assertTheLimitEndsTheGrowth(stale, shipped), () -> giveANewCopy(stale));
+    }
+
+    private void assertTheLimitEndsTheGrowth(String stale, String shipped) throws Exception {
         writeSegments(MOST_SEGMENTS + 2);
-        assertThat(segmentsBeside(stale)).as("without the limit").allMatch(count -> count > MOST_SEGMENTS);
+        // The primary invalidates its slot also without a limit, if the member's request for the old log meets a checkpoint.
+        assertThat(segmentsBeside(stale)).as("without the limit").anyMatch(count -> count > MOST_SEGMENTS);
 
         cluster.first.sh(upgradeStep.replace(shipped, "64MB"));
         Site.await("the limit", () -> assertThat(query("show " + LIMIT)).isEqualTo("64MB"));
@@ -38,7 +44,10 @@ final class StaleMember {
         Site.await("short logs", Duration.ofMinutes(1),
                 () -> assertThat(segmentsBeside(stale)).allMatch(count -> count <= MOST_SEGMENTS));
         assertThat(cluster.first.sh("osmia service ps db_pg")).contains("readiness probe failed");
+    }
 
+    /** The later events need all members. */
+    private void giveANewCopy(String stale) throws Exception {
         configure("-s member_slots_ttl= -p wal_keep_size=1GB -p min_wal_size= -p max_wal_size=");
         cluster.first.sh(upgradeStep);
         assertThat(cluster.first.sh(DatabaseCluster.GUIDE.commands("When a machine fails", 0).replace("2", stale)))
