@@ -22,6 +22,7 @@ import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -140,7 +141,7 @@ class TransfersIT {
         transfer(3, 1, push(2, "second"), () -> cut(2, SHORT, 1));
         assertSameImage("second", 2, 3);
 
-        String update = "plugin update --all --on-failure continue " + jar();
+        String update = "plugin update --all --on-failure continue " + jar(Distribution.HOME);
         cluster.on(3).kill();
         long before = received(2);
         Future<Distribution.Result> rollout = begin(1, update);
@@ -162,7 +163,7 @@ class TransfersIT {
     void transfersOutlastOutagesOfManagers() throws Throwable {
         hosts.start(JoinTokens::getManager);
         assertThat(cluster.leader()).isSameAs(cluster.on(1));
-        transfer(1, 2, "plugin update --node n1 " + jar(), () -> cut(2, SHORT, 1));
+        transfer(1, 2, "plugin update --node n1 " + jar(Distribution.HOME), () -> cut(2, SHORT, 1));
 
         createData(2);
         transfer(3, 2, "volume move db.1 n3", () -> cut(1, SHORT, 2));
@@ -179,8 +180,11 @@ class TransfersIT {
 
     @Test
     void aNodeOfTheLastReleaseTakesPart() throws Throwable {
+        cluster.of(Release.last().launcher());
         hosts.start();
-        cluster.whileStopped(3, () -> cluster.on(3).of(Release.last().launcher()));
+        for (int host : List.of(1, 2)) {
+            cluster.whileStopped(host, () -> cluster.on(host).of(Path.of(Distribution.launcher())));
+        }
         createData(2);
         long before = received(3);
         Future<Distribution.Result> move = begin(1, "volume move db.1 n3");
@@ -189,7 +193,7 @@ class TransfersIT {
         assertMoved(2, 3);
 
         assertThat(hosts.osmia(push(1, "first"))).contains("n3: copied");
-        assertThat(hosts.osmia("plugin update --node n3 " + jar())).contains("9.0.0");
+        assertThat(hosts.osmia("plugin update --node n3 " + jar(Release.last().home()))).contains("9.0.0");
     }
 
     /** Runs the command at a manager, with a fault on its way. */
@@ -277,9 +281,11 @@ class TransfersIT {
                 .contains(GoJson.text(JsonParser.parseString(hosts.engine(source).get(path)), "Id"));
     }
 
-    private Path jar() throws Exception {
-        return Files.write(dir.resolve("large.jar"), PluginJars.with(PluginJars.shipped("osmia-strategy-random.jar"),
-                Map.of("Bundle-Version", "9.0.0"), Map.of("large", noise())));
+    /** An older node refuses the jar of a newer installation, which imports a newer API. */
+    private Path jar(Path installation) throws Exception {
+        Path shipped = installation.resolve("plugins/osmia-strategy-random.jar");
+        return Files.write(dir.resolve("large.jar"),
+                PluginJars.with(shipped, Map.of("Bundle-Version", "9.0.0"), Map.of("large", noise())));
     }
 
     private static byte[] noise() {
