@@ -65,6 +65,7 @@ class PluginDriftIT {
         assertThat(tiers.osmia("cluster what-if --down m3")).contains("The managers differ");
 
         tiers.leadBy(tiers.cluster.node("m2"));
+        tiers.awaitTrueStatus();
         followAdvice("plugins-differ");
         assertThat(tiers.versions()).singleElement().asString().endsWith("class");
     }
