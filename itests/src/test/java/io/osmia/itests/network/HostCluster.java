@@ -289,6 +289,11 @@ public final class HostCluster implements AutoCloseable {
         }
     }
 
+    /** Restarts the node of a machine with the present build. */
+    public void upgrade(int host) throws Throwable {
+        whileStopped(host, () -> on(host).of(Path.of(Distribution.launcher())));
+    }
+
     /** The number of sessions that the node has had with managers. */
     public static long sessions(Node node) throws IOException {
         return node.logText().lines().filter(line -> line.matches(".*(?<!no )session with .* at .*")).count();

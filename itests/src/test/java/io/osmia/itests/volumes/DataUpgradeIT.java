@@ -64,7 +64,7 @@ class DataUpgradeIT {
             List<String> tasks = taskIds(cluster);
 
             for (int host : List.of(2, 1)) {
-                cluster.whileStopped(host, () -> cluster.on(host).of(Path.of(Distribution.launcher())));
+                cluster.upgrade(host);
                 hosts.awaitOutput("volume local", "player_app.1");
                 for (String project : List.of("player", "loader")) {
                     assertThat(deploySharing(hosts, Distribution.launcher(), project)).contains("up to date");
@@ -104,7 +104,7 @@ class DataUpgradeIT {
             List<String> tasks = taskIds(cluster);
 
             for (int host : List.of(2, 1)) {
-                cluster.whileStopped(host, () -> cluster.on(host).of(Path.of(Distribution.launcher())));
+                cluster.upgrade(host);
                 hosts.awaitOutput("volume local", "moved.1 moved n2 n1");
                 hosts.awaitOutput("status", LOSS);
                 assertThat(taskIds(cluster)).isEqualTo(tasks);

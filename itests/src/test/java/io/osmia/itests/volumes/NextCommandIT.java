@@ -115,7 +115,7 @@ class NextCommandIT {
 
         Map<String, Set<String>> tasks = tasks();
         home = Distribution.HOME;
-        hosts.cluster().whileStopped(1, () -> hosts.cluster().on(1).of(Path.of(Distribution.launcher())));
+        hosts.cluster().upgrade(1);
         hosts.task("loader_loader");
         assertThat(tasks()).isEqualTo(tasks);
 

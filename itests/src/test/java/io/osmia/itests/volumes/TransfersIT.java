@@ -183,7 +183,7 @@ class TransfersIT {
         cluster.of(Release.last().launcher());
         hosts.start();
         for (int host : List.of(1, 2)) {
-            cluster.whileStopped(host, () -> cluster.on(host).of(Path.of(Distribution.launcher())));
+            cluster.upgrade(host);
         }
         createData(2);
         long before = received(3);
