@@ -2,6 +2,7 @@ package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.Programs;
+import io.osmia.engines.SecretsFolder;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Wanted;
 import java.io.IOException;
@@ -53,7 +54,7 @@ public final class Hosts implements AutoCloseable {
             Wanted.command(program.split(" ")[0], program.split(" ")[1]);
         }
         this.count = count;
-        shareFolderOfSecrets();
+        SecretsFolder.share();
         String wire = prefix + "0";
         ip("netns", "add", wire);
         ip("-n", wire, "link", "add", "br0", "type", "bridge");
@@ -71,16 +72,6 @@ public final class Hosts implements AutoCloseable {
             }
             keep(name);
         }
-    }
-
-    /** Where /run is on a disk, a node mounts this tmpfs itself, and engines outside of its test machine would not see that mount. */
-    private static void shareFolderOfSecrets() throws IOException, InterruptedException {
-        assertThat(Distribution.run(Map.of(), List.of("sh", "-ec", """
-                mkdir -p -m 700 $0
-                exec 9<$0
-                flock 9
-                [ $(stat -f -c %T $0) = tmpfs ] || mount -t tmpfs -o mode=0700,nosuid,nodev,noexec osmia $0
-                """, "/run/osmia/files")).err()).isEmpty();
     }
 
     /** Gives a machine a firewall that denies by default, no IPv6, and dnsmasq on port 53 of all its addresses. */

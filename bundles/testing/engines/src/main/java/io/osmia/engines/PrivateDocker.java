@@ -138,6 +138,7 @@ public final class PrivateDocker extends PrivateEngine {
         Files.setPosixFilePermissions(dir(), PosixFilePermissions.fromString("rwx--x--x"));
         Path uids = Files.writeString(dir().resolve("subuid"), "daemon:200000:65536\n");
         Path gids = Files.writeString(dir().resolve("subgid"), "daemon:300000:65536\n");
+        SecretsFolder.share();
         return List.of(
                 "unshare", "--mount", "sh", "-c",
                 "mount --bind " + uids + " /etc/subuid && mount --bind " + gids + " /etc/subgid && exec \"$@\"", "sh");

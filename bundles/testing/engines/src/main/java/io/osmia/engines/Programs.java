@@ -1,5 +1,6 @@
 package io.osmia.engines;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,13 +19,16 @@ public final class Programs {
     private Programs() {}
 
     /** The command of a process that holds an engine's namespaces. It prints {@code up} when it is in them. */
-    static List<String> holder(List<String> machine) {
+    static List<String> holder(List<String> machine) throws IOException {
         String hold = "echo up; exec sleep 100000";
         if (!machine.isEmpty()) {
             return Stream.concat(on(machine).stream(), Stream.of("sh", "-c", hold)).toList();
         }
-        return ROOT.isEmpty() ? List.of("unshare", "--net", "sh", "-c", "ip link set lo up; " + hold)
-                : List.of("unshare", "--net", "--mount", "sh", "-c", "ip link set lo up; " + BINDS + hold);
+        if (ROOT.isEmpty()) {
+            return List.of("unshare", "--net", "sh", "-c", "ip link set lo up; " + hold);
+        }
+        SecretsFolder.share();
+        return List.of("unshare", "--net", "--mount", "sh", "-c", "ip link set lo up; " + BINDS + hold);
     }
 
     /** The command prefix that runs an engine on the test host with this prefix. */
