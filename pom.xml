@@ -221,7 +221,7 @@
     <test.agents/>
     <jacoco.version>0.8.14</jacoco.version>
     <!-- The same for the processes of nodes, in which that compiler takes half of the processor time of a start. -->
-    <test.node>-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining -Xms160m -XX:MetaspaceSize=128m</test.node>
+    <test.node>-XX:+UnlockDiagnosticVMOptions -XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining -Xms160m -XX:MetaspaceSize=128m</test.node>
     <test.parameters>
       junit.jupiter.execution.timeout.default=10m
       junit.jupiter.execution.timeout.threaddump.enabled=true

@@ -223,9 +223,8 @@
             <osmia.repository>${settings.localRepository}</osmia.repository>
           </systemPropertyVariables>
           <environmentVariables>
-            <!-- Test nodes ask no name server, so that an image such as nginx never leads them to a real registry.
-                 The launcher of the oldest release does not unlock the diagnostic options of test.node. -->
-            <OSMIA_NODE_OPTS>-XX:+UnlockDiagnosticVMOptions ${test.node} -Djdk.net.hosts.file=/etc/hosts ${test.unload} ${test.agents}</OSMIA_NODE_OPTS>
+            <!-- Test nodes ask no name server, so that an image such as nginx never leads them to a real registry. -->
+            <OSMIA_NODE_OPTS>${test.node} -Djdk.net.hosts.file=/etc/hosts ${test.unload} ${test.agents}</OSMIA_NODE_OPTS>
           </environmentVariables>
         </configuration>
       </plugin>
