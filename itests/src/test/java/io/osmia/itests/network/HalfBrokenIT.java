@@ -16,6 +16,7 @@ import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -96,6 +97,29 @@ class HalfBrokenIT {
                 "nft 'add table inet wall; add chain inet wall c { type filter hook input priority 0; }; add rule inet wall c "
                         + match + " drop'");
         return () -> hosts.sh(3, "nft delete table inet wall");
+    }
+
+    @Test
+    void aPortThatAnotherProgramHasTakenIsNamed() throws Throwable {
+        String taken = "another program has UDP port 4789";
+        List<Process> holder = new ArrayList<>();
+        try {
+            cluster.whileStopped(3, () -> {
+                hosts.sh(3, "for switch in $(ls /run/netns | grep osm-n-); do ip -n $switch link set vx0 down; done");
+                holder.add(Perl.start(hosts.node(3), "$| = 1; select undef, undef, undef, 0.05 until $socket ="
+                        + " IO::Socket::INET->new(LocalPort => 4789, Proto => 'udp'); print qq(bound\\n); sleep"));
+                assertThat(holder.getFirst().inputReader().readLine()).isEqualTo("bound");
+            });
+            cluster.service("late", Perl.GREETER, "--network", "back", "--constraint", "node.hostname==n3");
+            await("status names the port", () -> cluster.manager().cli("status").out().contains(taken));
+            assertThat(cluster.doctor(3).out()).contains(taken);
+        } finally {
+            holder.forEach(Process::destroyForcibly);
+        }
+        cluster.awaitRunning("late", 1);
+        assertThat(cluster.doctor(3).out()).doesNotContain(taken);
+        cluster.osmia("service", "rm", "late");
+        await("the problem ends", () -> !has(BLOCKED));
     }
 
     @ParameterizedTest

@@ -96,10 +96,10 @@ public final class Diagnosis {
         Set<ListeningPort> listeners = ListeningPort.onMachine(_ -> true);
         findings.addAll(Collisions.of(facts, listeners));
         // The kernel shares the port between the networks of a swarm and those of the node.
-        if (!Collisions.hasSwarm(listeners) && KernelNames.namespaces(KernelNames.NETWORK).isEmpty()
+        if (!Collisions.hasSwarm(listeners)
+                && (KernelNames.namespaces(KernelNames.NETWORK).isEmpty() || OverlaySwitches.waitsForPort(machine))
                 && !ListeningPort.isFree("udp", OverlaySwitches.PORT)) {
-            findings.add(new Finding("ports", "another program has UDP port " + OverlaySwitches.PORT,
-                    "end it; 'ss -ulpn' and 'ip -d link show type vxlan' tell which"));
+            findings.add(new Finding("ports", OverlaySwitches.PORT_TAKEN, OverlaySwitches.FREE_THE_PORT));
         }
         if (!machine.in(Gateway.NAMESPACE).shows("ip", "link", "show").contains(KernelNames.TUNNEL)
                 && !ListeningPort.isFree("udp", tunnel)) {

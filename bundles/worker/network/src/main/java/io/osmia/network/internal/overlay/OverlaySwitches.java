@@ -29,6 +29,8 @@ import java.util.stream.Collectors;
 public final class OverlaySwitches {
 
     public static final int PORT = 4789;
+    public static final String PORT_TAKEN = "another program has UDP port " + PORT;
+    public static final String FREE_THE_PORT = "end it; 'ss -ulpn' and 'ip -d link show type vxlan' tell which";
 
     /** VXLAN port of encrypted networks. It is open only in the gateway, and reachable only through the tunnel. */
     private static final int ENCRYPTED_PORT = 4790;
@@ -139,7 +141,28 @@ public final class OverlaySwitches {
                 """.formatted(vni, mtu, local, info.getEncrypted() ? ENCRYPTED_PORT : PORT, KernelNames.network(vni)));
         inside.batch("ip", "link set vx0 master br0\n");
         inside.batch("bridge", "link set dev vx0 learning off flood off mcast_flood off neigh_suppress on\n");
-        inside.batch("ip", "link set vx0 up\n");
+        try {
+            inside.batch("ip", "link set vx0 up\n");
+        } catch (IOException e) {
+            throw String.valueOf(e.getMessage()).contains("Address already in use")
+                    ? new IOException(PORT_TAKEN + "; " + FREE_THE_PORT, e)
+                    : e;
+        }
+    }
+
+    /** Whether a switch has a VXLAN on {@link #PORT}, and none of them is up. */
+    public static boolean waitsForPort(Machine machine) throws IOException, InterruptedException {
+        boolean waits = false;
+        for (String vni : KernelNames.namespaces(KernelNames.NETWORK)) {
+            String vxlan = machine.in(KernelNames.NETWORK + vni).shows("ip", "-d", "link", "show", "dev", "vx0");
+            if (vxlan.contains(" dstport " + PORT + " ")) {
+                if (vxlan.contains(",UP")) {
+                    return false;
+                }
+                waits = true;
+            }
+        }
+        return waits;
     }
 
     /**
