@@ -251,7 +251,7 @@ final class ServiceProblems {
     private Optional<Concern> failedJob() {
         Optional<Task> failed = failedInThisRun();
         if (!Schedule.isPeriodic(service.getSpec())) {
-            return failed.flatMap(task -> withLogs(notCompleted(task), task));
+            return failed.flatMap(task -> withNextStep(notCompleted(task), task));
         }
         return lastRun().filter(run -> run.getResult() != JobRun.Result.SUCCEEDED)
                 .map(run -> run.getResult() == JobRun.Result.TIMED_OUT ? "it was stopped at its time limit."
@@ -301,7 +301,7 @@ final class ServiceProblems {
         return Stream.concat(Stream.ofNullable(loops.latest()),
                 tasks.knownFailures().filter(
                         task -> task.getSpecVersion().equals(service.getSpecVersion()) || TaskFacts.isWanted(task)))
-                .max(BY_END).flatMap(task -> withLogs(TASKS_FAILING.of(service, steady == 0,
+                .max(BY_END).flatMap(task -> withNextStep(TASKS_FAILING.of(service, steady == 0,
                         (looping > 0 ? "Crash loop: " : "") + steady + " of " + desired + " tasks run; "
                                 + failure(task)),
                         task));
@@ -309,7 +309,7 @@ final class ServiceProblems {
 
     private Optional<Concern> slowLoop() {
         return Optional.ofNullable(loops.latest()).filter(_ -> loops.slow() > 0 && census.wanted() > 0)
-                .flatMap(task -> withLogs(TASKS_FAILING.of(service, false, "Tasks keep ending; " + failure(task)),
+                .flatMap(task -> withNextStep(TASKS_FAILING.of(service, false, "Tasks keep ending; " + failure(task)),
                         task));
     }
 
@@ -447,8 +447,11 @@ final class ServiceProblems {
         return "osmia service " + verb + " " + name;
     }
 
-    private Optional<Concern> withLogs(Problem problem, Task failed) {
-        return withFailure(problem.next("Read the output of the failed task.", command("logs")), failed);
+    private Optional<Concern> withNextStep(Problem problem, Task failed) {
+        return withFailure(failed.getStatus().getState() == TaskState.REJECTED
+                ? problem.next("The task has not run. Correct the service or the node, as its error says.",
+                        command("ps"))
+                : problem.next("Read the output of the failed task.", command("logs")), failed);
     }
 
     private Optional<Concern> withFailure(Problem problem, @Nullable Task failed) {

@@ -204,6 +204,15 @@ class OverviewTest {
     }
 
     @Test
+    void aRejectedTaskHasNoOutputToRead() throws InterruptedException {
+        service("web", 1, "one", UpdateStatus.UpdateState.UNKNOWN);
+        task("t", "web", 1, "a", TaskState.REJECTED, "bind source path does not exist", false);
+
+        assertThat(round().cluster().getConcernsList()).extracting(problem -> problem.getCommand())
+                .containsExactly("osmia service ps web");
+    }
+
+    @Test
     void problemsComeWithTheirNextStepTheMostSevereFirst() throws InterruptedException {
         members = List.of(member("a", true, true), member("b", false, true), member("c", false, false));
         node("c", NodeStatus.State.READY);

@@ -27,13 +27,17 @@ final class EarlierAttempts {
 
     private EarlierAttempts() {}
 
-    /** The ids of the ended tasks that have a successor, the oldest of each slot in the first round. */
+    /**
+     * The ids of the ended tasks that have a successor, the oldest of each slot in the first round. Rejected tasks have no output,
+     * and a request that names one fails if its node is away.
+     */
     static List<List<String>> rounds(List<Task> tasks, Slots slots) {
         SortedMap<Integer, List<String>> byAge = new TreeMap<>();
         for (List<Task> slot : tasks.stream().collect(Collectors.groupingBy(task -> Slot.of(task, slots))).values()) {
             List<Task> ended =
                     slot.stream().sorted(Comparator.comparing(task -> Times.of(task.getMeta().getCreatedAt())))
-                            .limit(slot.size() - 1).filter(EarlierAttempts::hasEnded).toList();
+                            .limit(slot.size() - 1).filter(EarlierAttempts::hasEnded)
+                            .filter(task -> task.getStatus().getState() != TaskState.REJECTED).toList();
             for (int age = 0; age < ended.size(); age++) {
                 byAge.computeIfAbsent(age, _ -> new ArrayList<>()).add(ended.get(age).getId());
             }

@@ -104,8 +104,8 @@ final class LogPublisher implements AutoCloseable {
         }
     }
 
-    /** A task that has output. */
-    private record Source(Task task, TaskHandle handle) {}
+    /** A task that may have output. A rejected one has not run, so its output is not missing if it cannot be read. */
+    private record Source(Task task, TaskHandle handle, boolean rejected) {}
 
     /** The started tasks that the subscription selects, ordered by id. */
     private List<Source> sources() {
@@ -114,7 +114,8 @@ final class LogPublisher implements AutoCloseable {
         for (Task task : worker.tasks()) {
             TaskStatus status = statuses.getOrDefault(task.getId(), TaskStatus.getDefaultInstance());
             if (wants(task) && status.getStateValue() >= TaskState.STARTING_VALUE) {
-                worker.handle(task.getId()).ifPresent(handle -> sources.add(new Source(task, handle)));
+                worker.handle(task.getId()).ifPresent(
+                        handle -> sources.add(new Source(task, handle, status.getState() == TaskState.REJECTED)));
             }
         }
         return sources;
@@ -168,6 +169,9 @@ final class LogPublisher implements AutoCloseable {
                 reading.read(request(tail));
                 return;
             } catch (ExecutorException e) {
+                if (source.rejected()) {
+                    return;
+                }
                 if (!options.getFollow() || !e.temporary()) {
                     String reason = "task " + task.getId() + ": its output cannot be read: " + e.getMessage();
                     publishCall.add(MissingOutput.message(context, reason).toBuilder()
