@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.engines.PrivatePodman;
 import io.osmia.itests.cluster.PluginJars;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -21,6 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Networks of tasks that are containers, of Docker and of Podman. */
 abstract class ContainerCases {
@@ -29,8 +32,10 @@ abstract class ContainerCases {
     private final Hosts hosts;
     private final PrivateDocker docker;
     private final PrivateDocker workerDocker;
+    private final PrivatePodman podman;
 
-    ContainerCases(HostCluster cluster, PrivateDocker docker, PrivateDocker workerDocker) {
+    ContainerCases(HostCluster cluster, PrivateDocker docker, PrivateDocker workerDocker, PrivatePodman podman) {
+        this.podman = podman;
         this.workerDocker = workerDocker;
         this.docker = docker;
         this.cluster = cluster;
@@ -105,15 +110,56 @@ abstract class ContainerCases {
         Task first = cluster.running("delayed").getFirst();
         docker.post("/containers/" + first.getStatus().getContainer().getContainerId() + "/kill", "");
 
-        Supplier<Optional<Task>> waiting = () -> cluster.manager().tasks().stream().filter(task -> task.getServiceId()
-                .equals(first.getServiceId()) && task.getStatus().getState() == TaskState.READY).findFirst();
-        await("its successor is ready", () -> waiting.get().isPresent());
-        Task next = waiting.get().orElseThrow();
+        Task next = awaitSuccessor(first);
         await("it has its address", () -> hosts.sh(1, "ip -n osm-t-" + next.getId() + " addr || true")
                 .contains(HostCluster.address(next) + "/"));
 
         cluster.osmia("service", "rm", "delayed");
         await("its containers are gone", () -> !docker.get("/containers/json?all=1").contains(next.getId()));
+    }
+
+    /** The first task ignores its stop signal, so its successor waits until the test kills it. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aContainerThatIsPrunedBeforeItsStartIsCreatedAgain(int host) throws Exception {
+        String name = "pruned" + host;
+        cluster.osmia("network", "create", name);
+        cluster.osmia("service", "create", "--name", name, "--network", name, "--constraint", "node.hostname==n" + host,
+                "--stop-signal", "SIGCONT", "--stop-grace-period", "1h", docker.image(), "sleep", "3600");
+        cluster.awaitRunning(name, 1);
+        Task first = cluster.running(name).getFirst();
+        cluster.osmia("service", "update", name, "--stop-signal", "SIGKILL", "--env-add", "VERSION=2");
+        Task next = awaitSuccessor(first);
+
+        (host == 1 ? docker : podman).delete("/containers/" + name + ".1." + next.getId());
+        ProcessHandle.of(first.getStatus().getContainer().getPid()).orElseThrow().destroyForcibly();
+
+        await("another task runs", () -> !Set.of(first.getId()).containsAll(Load.ids(cluster, name)));
+        assertThat(Load.ids(cluster, name)).containsExactly(next.getId());
+        assertThat(in(cluster.running(name).getFirst(), "ip", "addr")).contains(HostCluster.address(next) + "/");
+        cluster.osmia("service", "rm", name);
+    }
+
+    private Task awaitSuccessor(Task first) {
+        Supplier<Optional<Task>> waiting = () -> cluster.manager().tasks().stream().filter(task -> task.getServiceId()
+                .equals(first.getServiceId()) && task.getStatus().getState() == TaskState.READY).findFirst();
+        await("its successor is ready", () -> waiting.get().isPresent());
+        return waiting.get().orElseThrow();
+    }
+
+    @Test
+    void aRejectedTaskHasNoMissingOutput() throws Exception {
+        container("unbound", 80, "--constraint", "node.hostname==n1", "--restart-max-attempts", "1", "--mount",
+                "type=bind,source=/no/such/folder,target=/data");
+        await("both attempts are rejected",
+                () -> cluster.manager().cli("service", "ps", "--all", "unbound").out().lines()
+                        .filter(line -> line.contains("REJECTED")).count() == 2);
+        assertThat(cluster.manager().cli("service", "logs", "unbound").code()).isZero();
+
+        cluster.osmia("service", "update", "unbound", "--mount-rm", "/data");
+        cluster.awaitRunning("unbound", 1);
+        assertThat(cluster.manager().cli("service", "logs", "unbound").code()).isZero();
+        cluster.osmia("service", "rm", "unbound");
     }
 
     @Test

@@ -38,6 +38,7 @@ class NetworkIT {
     private static HostCluster cluster;
     private static PrivateDocker docker;
     private static PrivateDocker workerDocker;
+    private static PrivatePodman podman;
 
     @BeforeAll
     static void threeMachines() throws Exception {
@@ -55,7 +56,7 @@ class NetworkIT {
         }
         docker = docker(1);
         workerDocker = docker(2);
-        PrivatePodman podman = cluster.own(PrivatePodman.startOn(hosts.node(3)));
+        podman = cluster.own(PrivatePodman.startOn(hosts.node(3)));
         cluster.with(3, "io.osmia.executor.podman.cfg", "socket = " + podman.socket() + "\n")
                 .start(JoinTokens::getWorker);
         // A node that a test stops or freezes must not become DOWN, however slow the machine is.
@@ -113,7 +114,7 @@ class NetworkIT {
     @Nested
     class Containers extends ContainerCases {
         Containers() {
-            super(cluster, docker, workerDocker);
+            super(cluster, docker, workerDocker, podman);
         }
     }
 

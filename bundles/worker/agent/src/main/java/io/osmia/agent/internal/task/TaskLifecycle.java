@@ -7,13 +7,16 @@ import io.osmia.agent.internal.hosting.OtherWriterException;
 import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.agent.internal.task.RunnerRequests.Force;
 import io.osmia.agent.internal.task.RunnerRequests.Request;
+import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.OwnNamespace;
+import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.model.AddressWait;
+import io.osmia.pluginhost.PluginCode;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.OneOffJobs;
 import io.osmia.wire.swarmkit.Task;
@@ -50,6 +53,11 @@ final class TaskLifecycle {
     private String problem = "";
 
     private boolean connectedAhead;
+    /** Whether the task is STARTING, and its executor has certainly not been asked to start it. */
+    private volatile boolean unstarted;
+    /** Whether the task has waited for something. Only then is its start worth another query of the executor. */
+    private volatile boolean waited;
+
     private volatile boolean endedWithEngine;
     private volatile boolean evicted;
     private volatile boolean attached;
@@ -235,6 +243,7 @@ final class TaskLifecycle {
             requests.settled();
         }
         if (step == Step.REST && known.status().getState() == TaskState.READY) {
+            waited = true;
             connectAhead(request, controller);
         }
         if (step == Step.REST || (step == Step.AWAIT && !lease.isAwaitDue(() -> requests.nudge(Force.NONE)))) {
@@ -253,6 +262,7 @@ final class TaskLifecycle {
                 : new StepOutcome.Done();
         if (outcome instanceof StepOutcome.Done || outcome instanceof StepOutcome.Exited) {
             switch (step) {
+                case BEGIN_START -> unstarted = true;
                 case PREPARE -> known.at(CrashPoint.WORKLOAD_PREPARED);
                 case START -> known.at(CrashPoint.WORKLOAD_STARTED);
                 case AWAIT -> known.at(CrashPoint.END_SEEN);
@@ -330,7 +340,7 @@ final class TaskLifecycle {
         switch (step) {
             case PREPARE -> prepare(controller);
             case START -> {
-                if (binder.prepareAgain()) {
+                if (binder.prepareAgain() || wasRemovedDuringWait()) {
                     prepare(controller);
                     binder.prepared();
                 }
@@ -339,6 +349,7 @@ final class TaskLifecycle {
                 }
                 context.host().volumes().prepare(known.task());
                 context.host().sockets().prepare(known.task());
+                unstarted = false;
                 networks().start(known.task(), controller, TaskMapping.hostPorts(known.task()));
             }
             case AWAIT -> {
@@ -354,6 +365,13 @@ final class TaskLifecycle {
             default -> throw new IllegalStateException(step + " is not a verb");
         }
         return new StepOutcome.Done();
+    }
+
+    /** A prune of the engine removes containers that have not started (rule 6.14.2). */
+    private boolean wasRemovedDuringWait() throws ExecutorException {
+        Executor executor = executor().executor();
+        return unstarted && waited && PluginCode
+                .call(() -> executor.recover(known.handle().orElseThrow()) instanceof Recovery.Gone, _ -> false);
     }
 
     private void checkData() throws ExecutorException, InterruptedException {
@@ -398,6 +416,7 @@ final class TaskLifecycle {
 
     /** Waits for the retry interval, unless the task is to do something else already. */
     void pause(Request request) throws InterruptedException {
+        waited = true;
         requests.awaitChange(request.version(), context.retry());
     }
 }

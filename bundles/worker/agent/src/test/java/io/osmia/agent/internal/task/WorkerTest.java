@@ -238,6 +238,23 @@ class WorkerTest extends WithWorker {
     }
 
     @Test
+    void aWorkloadThatIsRemovedWhileItsTaskWaitsIsPreparedAgain() throws Exception {
+        worker.update(Tasks.update(Tasks.task("t", TaskState.READY)));
+        reports.await("t", TaskState.READY);
+        machine.remove("t");
+        run("t");
+        assertThat(machine.verbs().stream().filter("prepare t"::equals)).hasSize(2);
+    }
+
+    @Test
+    void aWorkloadThatMayHaveRunIsNotPreparedAgain() throws Exception {
+        executor.recovery = new Recovery.Gone();
+        executor.fail("start", new ExecutorException("no answer", true));
+        run("t");
+        assertThat(machine.verbs().stream().filter("prepare t"::equals)).hasSize(1);
+    }
+
+    @Test
     void theHandleIsOnDiskBeforeAnythingStarts() throws Exception {
         executor.fail("start", new ExecutorException("not yet", true));
         worker.update(Tasks.update(Tasks.task("t", TaskState.RUNNING)));
