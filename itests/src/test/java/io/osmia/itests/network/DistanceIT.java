@@ -103,18 +103,7 @@ class DistanceIT {
     void forgottenConnectionsCostNoTaskAlsoBehindNatAndThroughWireGuard() throws Exception {
         Wanted.command("wg", "wireguard-tools");
         start(150, 2);
-        NatRouter.add(hosts, 4, 1500, "--random-fully");
-        NatRouter.sh(hosts, 4, """
-                iptables -A FORWARD -m conntrack --ctstate INVALID -j DROP
-                cd /proc/sys/net/netfilter
-                echo 0 >nf_conntrack_tcp_loose
-                echo 30 >nf_conntrack_tcp_timeout_established
-                echo 30 >nf_conntrack_udp_timeout_stream
-                """);
-        for (int host = 2; host <= 4; host++) {
-            join(host < 4 ? cluster.tokens().getManager() : cluster.tokens().getWorker());
-            cluster.awaitJoined(host);
-        }
+        joinManagersAndAWorkerBehindNat();
         cluster.osmia("cluster", "update", "--wireguard");
         Task home = cluster.task("home", 4, SERVER, "--publish", "8080:80");
         awaitAnswersThroughEachManager();
@@ -144,6 +133,24 @@ class DistanceIT {
         }
         firewall.awaitExpiry();
         assertThat(cluster.manager().tasks()).extracting(Task::getId).containsExactly(home.getId());
+    }
+
+    @Test
+    void aLostSynDoesNotMakeAWorkerTryAForgottenSpareConnection() throws Exception {
+        start(150, 0);
+        joinManagersAndAWorkerBehindNat();
+        Awaitility.await("two spare connections").atMost(Duration.ofMinutes(3)).during(Duration.ofSeconds(2))
+                .until(() -> hosts.sh(4, "ss -Htn state established dport 4242 | awk '{ print $4 }' | sort -u").lines()
+                        .count() == 3);
+
+        long sessions = HostCluster.sessions(cluster.on(4));
+        hosts.sh(4, "nft 'table ip loss { chain c { type filter hook output priority 0;"
+                + " tcp dport 4242 tcp flags syn numgen inc mod 1000 0 counter drop; }; }'");
+        NatRouter.sh(hosts, 4, "conntrack -F");
+        await("a new session", () -> HostCluster.sessions(cluster.on(4)) > sessions);
+
+        assertThat(hosts.sh(4, "nft list table ip loss")).contains("packets 1 ");
+        assertThat(cluster.on(4).logText()).doesNotContain("session initiation timed out");
     }
 
     @Test
@@ -209,6 +216,21 @@ class DistanceIT {
     private double receivedMib() {
         Matcher progress = PROGRESS.matcher(cluster.manager().cli("status").out());
         return progress.find() ? Double.parseDouble(progress.group(1)) : 0;
+    }
+
+    private void joinManagersAndAWorkerBehindNat() throws Exception {
+        NatRouter.add(hosts, 4, 1500, "--random-fully");
+        NatRouter.sh(hosts, 4, """
+                iptables -A FORWARD -m conntrack --ctstate INVALID -j DROP
+                cd /proc/sys/net/netfilter
+                echo 0 >nf_conntrack_tcp_loose
+                echo 30 >nf_conntrack_tcp_timeout_established
+                echo 30 >nf_conntrack_udp_timeout_stream
+                """);
+        for (int host = 2; host <= 4; host++) {
+            join(host < 4 ? cluster.tokens().getManager() : cluster.tokens().getWorker());
+            cluster.awaitJoined(host);
+        }
     }
 
     private void join(String token) throws IOException {

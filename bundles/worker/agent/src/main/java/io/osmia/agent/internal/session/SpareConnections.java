@@ -39,6 +39,8 @@ public final class SpareConnections implements AutoCloseable {
 
     private static final Duration PROBE = Duration.ofSeconds(20);
     private static final Duration QUICK_ANSWER = Duration.ofMillis(750);
+    /** TCP repeats the first packet of a connection only after 1 s. */
+    private static final Duration NEW_CONNECTION = Duration.ofMillis(1500);
 
     public record Spare(Remote remote, ManagedChannel channel) {
         public boolean isConnected() {
@@ -149,7 +151,7 @@ public final class SpareConnections implements AutoCloseable {
 
     /**
      * After a timeout: closes the next connection if it is silent while its manager answers on a new one. A firewall that restarts forgets
-     * all connections, and an attempt on a second dead one would use up this node's grace. Waits for up to 3 s.
+     * all connections, and an attempt on a second dead one would use up this node's grace. Waits for up to 4.5 s.
      */
     void closeNextIfDead() throws InterruptedException {
         Optional<Spare> next;
@@ -170,7 +172,7 @@ public final class SpareConnections implements AutoCloseable {
             return false;
         }
         HostPort manager = HostPort.parse(spare.remote().address());
-        return PortProbe.isAnswered(new InetSocketAddress(manager.host(), manager.port()), QUICK_ANSWER)
+        return PortProbe.isAnswered(new InetSocketAddress(manager.host(), manager.port()), NEW_CONNECTION)
                 && !answer.await(QUICK_ANSWER.toMillis(), TimeUnit.MILLISECONDS);
     }
 
