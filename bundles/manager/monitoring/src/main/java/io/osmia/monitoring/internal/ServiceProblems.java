@@ -20,6 +20,7 @@ import io.osmia.api.notification.Problem;
 import io.osmia.availability.StopGate;
 import io.osmia.availability.TaskConditions;
 import io.osmia.model.GoDuration;
+import io.osmia.model.Rejections;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
@@ -448,7 +449,7 @@ final class ServiceProblems {
     }
 
     private Optional<Concern> withNextStep(Problem problem, Task failed) {
-        return withFailure(failed.getStatus().getState() == TaskState.REJECTED
+        return withFailure(Rejections.byNode(failed)
                 ? problem.next("The task has not run. Correct the service or the node, as its error says.",
                         command("ps"))
                 : problem.next("Read the output of the failed task.", command("logs")), failed);

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.task;
 
+import io.osmia.model.Rejections;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Task;
@@ -28,8 +29,8 @@ final class EarlierAttempts {
     private EarlierAttempts() {}
 
     /**
-     * The ids of the ended tasks that have a successor, the oldest of each slot in the first round. Rejected tasks have no output,
-     * and a request that names one fails if its node is away.
+     * The ids of the ended tasks that have a successor, the oldest of each slot in the first round. A task that its node has
+     * rejected has no output, and a request that names it fails if that node is away.
      */
     static List<List<String>> rounds(List<Task> tasks, Slots slots) {
         SortedMap<Integer, List<String>> byAge = new TreeMap<>();
@@ -37,7 +38,7 @@ final class EarlierAttempts {
             List<Task> ended =
                     slot.stream().sorted(Comparator.comparing(task -> Times.of(task.getMeta().getCreatedAt())))
                             .limit(slot.size() - 1).filter(EarlierAttempts::hasEnded)
-                            .filter(task -> task.getStatus().getState() != TaskState.REJECTED).toList();
+                            .filter(task -> !Rejections.byNode(task)).toList();
             for (int age = 0; age < ended.size(); age++) {
                 byAge.computeIfAbsent(age, _ -> new ArrayList<>()).add(ended.get(age).getId());
             }
