@@ -238,12 +238,14 @@ final class TaskLifecycle {
     private void advance(Request request, TaskState desired, TaskController controller)
             throws IOException, AbandonedException, InterruptedException {
         Step step = TaskMachine.next(known.status().getState(), desired);
+        if (desired == TaskState.READY) {
+            waited = true;
+        }
         if (step == Step.REST || step == Step.AWAIT) {
             lease.installed().ifPresent(InstalledExecutor::tried);
             requests.settled();
         }
         if (step == Step.REST && known.status().getState() == TaskState.READY) {
-            waited = true;
             connectAhead(request, controller);
         }
         if (step == Step.REST || (step == Step.AWAIT && !lease.isAwaitDue(() -> requests.nudge(Force.NONE)))) {
