@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.model.Rebalance;
+import io.osmia.model.Restarts;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.TaskStates;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,10 +104,15 @@ final class RollingUpdate {
      * leader, or a paused one. Such slots may have any number, since idle slots are updated first.
      */
     void adopt(View view, Collection<Slot> slots) {
+        adopt(view, slots, (key, task) -> replaces(view, key, task));
+    }
+
+    /** @param isNew whether the update has given the slot this task, or one before it */
+    private void adopt(View view, Collection<Slot> slots, BiPredicate<SlotKey, Task> isNew) {
         for (Slot slot : slots) {
             Task clean = parts.check().clean(view, service, slot).orElse(null);
             if (clean != null && !waiting.contains(slot.key()) && !ConditionRules.reported(clean).isUp()
-                    && replaces(view, slot.key(), clean)) {
+                    && isNew.test(slot.key(), clean)) {
                 busy.put(slot.key(), new SlotProgress(clean.getId(), null));
                 failures.watch(clean.getId());
             }
@@ -119,10 +126,15 @@ final class RollingUpdate {
     }
 
     /**
-     * Continues the update of a former leader. The last slots before the first outdated one, up to the parallelism,
-     * count as in progress, so that their delay and monitoring continue. Earlier slots count as updated.
+     * Continues the update of a former leader, or one that a deployment has resumed. The last slots before the first outdated
+     * one, up to the parallelism, count as in progress, so that their delay and monitoring continue. Earlier slots count as updated.
      */
     void resume(View view, Collection<Slot> slots, Instant now) {
+        if (!rules.rollback()) {
+            // The restarts of a new version push the outdated task out of the slot's history. A rollback cannot use their
+            // number, since the slots that were never updated have its version too.
+            adopt(view, slots, (_, task) -> Restarts.of(task) > 0);
+        }
         List<Slot> done = slots.stream()
                 .filter(slot -> waiting.areAllAfter(slot.key()))
                 .filter(slot -> !busy.containsKey(slot.key()))
