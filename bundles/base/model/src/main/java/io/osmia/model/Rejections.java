@@ -27,7 +27,7 @@ public final class Rejections {
     public static Task reject(Task task, String message, String reason, Timestamp now) {
         Task.Builder rejected = task.toBuilder();
         TaskStatus.Builder status = rejected.getStatusBuilder();
-        boolean accepted = status.getStateValue() > TaskState.ASSIGNED_VALUE;
+        boolean assigned = status.getStateValue() >= TaskState.ASSIGNED_VALUE;
         status.setState(TaskState.REJECTED)
                 .setMessage(message)
                 .setUnknownFields(UndeclaredField.REJECTED_BY_MANAGER.mark(status.getUnknownFields(), message, true))
@@ -35,10 +35,22 @@ public final class Rejections {
                 .setTimestamp(now)
                 .clearAppliedBy()
                 .clearAppliedAt();
-        if (!accepted) {
-            status.setAppliedAt(now); // the node never accepted the task, so no report will come
+        if (!assigned) {
+            status.setAppliedAt(now); // the task was never sent to its node, so no report will come
         }
         return rejected.build();
+    }
+
+    /**
+     * The task as its node gets it. An agent reports nothing about a task that arrives with a final state, so a rejected
+     * one is sent as an assigned one that is to stop, until the node has answered.
+     */
+    public static Task forNode(Task task) {
+        if (!mayStillRun(task)) {
+            return task;
+        }
+        return task.toBuilder().setDesiredState(TaskFacts.isWanted(task) ? TaskState.SHUTDOWN : task.getDesiredState())
+                .setStatus(TaskStatus.newBuilder().setState(TaskState.ASSIGNED)).build();
     }
 
     /** Whether a manager has rejected the task, and not its node. */

@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal;
 
 import io.osmia.dispatcher.internal.Dependencies.Key;
+import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.secrets.SecretValues;
 import io.osmia.store.By;
@@ -234,7 +235,7 @@ final class AssignmentSet implements DriverSecrets.Receiver {
         put(
                 new Key(ResourceType.TASK, task.getId()),
                 AssignmentAction.UPDATE,
-                Assignment.newBuilder().setTask(PullCredentials.addedTo(task, view)));
+                Assignment.newBuilder().setTask(PullCredentials.addedTo(Rejections.forNode(task), view)));
     }
 
     /** Whether the tasks differ only in fields that agents report themselves (rule 6.9.4). */

@@ -1,5 +1,6 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -37,7 +38,8 @@ final class TaskListStream extends NodeStream {
             if (task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && TaskFacts.isForAgent(task)) {
                 boolean held = StartHolds.isHeld(task, view);
                 anyHeld |= held;
-                message.addTasks(PullCredentials.addedTo(held ? StartHolds.held(task) : task, view));
+                message.addTasks(
+                        PullCredentials.addedTo(held ? StartHolds.held(task) : Rejections.forNode(task), view));
             }
         }
         return message.build();

@@ -1,12 +1,14 @@
 package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.model.Rejections;
 import io.osmia.secrets.SecretValues;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.machine.LocalStore;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Assignment;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
@@ -109,6 +111,21 @@ class AssignmentSetTest {
                         "+task RUNNING",
                         "+task SHUTDOWN",
                         "+task STARTING");
+    }
+
+    @Test // rule 3.9
+    void aTaskThatAManagerHasRejectedIsSentAsOneToStop() {
+        Objects.create(store, Objects.secret("s"),
+                Objects.using(Objects.task("t", "me", TaskState.ASSIGNED), List.of("s"), List.of()));
+        Objects.changeTask(
+                store, "t", task -> Rejections.reject(task, Rejections.BY_CONSTRAINTS, "why", Times.of(Instant.EPOCH)));
+
+        AssignmentsMessage message = complete();
+
+        assertThat(said(message)).containsExactly("+task t");
+        Task sent = message.getChanges(0).getAssignment().getTask();
+        assertThat(sent.getStatus().getState()).isEqualTo(TaskState.ASSIGNED);
+        assertThat(sent.getDesiredState()).isEqualTo(TaskState.SHUTDOWN);
     }
 
     @Test // rule 6.9.1
