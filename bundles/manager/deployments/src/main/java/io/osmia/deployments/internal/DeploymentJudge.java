@@ -29,6 +29,13 @@ record DeploymentJudge(DeploymentParts parts, StoredDeployment.Builder stored, V
         return switch (timer.advance(passed)) {
             case JUDGING -> judgeAndConfirm(timer, passed, ended);
             case RESTING -> rest(passed, ended);
+            case RETURNED -> {
+                if (!isObserving()) {
+                    // A migration may take minutes, which would add to those of the rest and to the deadline.
+                    new SecondAttempt(parts, stored.build()).repeatJobs();
+                }
+                yield rest(passed, ended);
+            }
             case RECOVERED -> beginAgain();
         };
     }
@@ -73,7 +80,8 @@ record DeploymentJudge(DeploymentParts parts, StoredDeployment.Builder stored, V
             return Finding.BUSY;
         }
         SecondAttempt attempt = new SecondAttempt(parts, stored.build());
-        attempt.resume();
+        attempt.resumeUpdates();
+        attempt.repeatJobs();
         List<ServiceWrite> writes = isRollingBack() ? List.of() : attempt.writes();
         parts.writeAll(DeploymentRecords.of(stored.build()).filling(view, DeploymentRecords.Queue.FORWARD, writes));
         stored.getDeploymentBuilder().setChangesLeft(writes.size());

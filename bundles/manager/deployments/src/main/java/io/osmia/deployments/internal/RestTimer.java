@@ -15,6 +15,8 @@ import java.util.Optional;
 record RestTimer(DeploymentRest.Builder rest, StackFaults faults) {
     enum Phase {
         JUDGING, RESTING,
+        /** The last unavailable service has returned in this step, and the rest goes on. */
+        RETURNED,
         /** The rest has ended in this step. */
         RECOVERED
     }
@@ -36,6 +38,8 @@ record RestTimer(DeploymentRest.Builder rest, StackFaults faults) {
         event.ifPresent(newest -> rest.setSeen(newest.version()));
         Optional<String> away =
                 faults.away().stream().filter(name -> !rest.getMissingBeforeList().contains(name)).findFirst();
+        boolean returned = rest.getAway() && away.isEmpty();
+        rest.setAway(away.isPresent());
         if (rested && away.isEmpty()) {
             rest.setRecovered(rest.getRecovered() + passed).setTotal(rest.getTotal() + passed);
         }
@@ -48,7 +52,10 @@ record RestTimer(DeploymentRest.Builder rest, StackFaults faults) {
             rest.clearReason().clearRecovered();
             return Phase.RECOVERED;
         }
-        return rest.getReason().isEmpty() ? Phase.JUDGING : Phase.RESTING;
+        if (rest.getReason().isEmpty()) {
+            return Phase.JUDGING;
+        }
+        return returned ? Phase.RETURNED : Phase.RESTING;
     }
 
     /** The clients of a machine fail before its node is DOWN. So the suspected failure counts only when each node must have been heard since. */

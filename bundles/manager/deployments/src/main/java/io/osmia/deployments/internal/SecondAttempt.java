@@ -17,25 +17,37 @@ import io.osmia.wire.swarmkit.UpdateStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Begins again what has failed in an atomic deployment during a rest (rule 3.18.10). A bad version then fails once more. */
 record SecondAttempt(DeploymentParts parts, StoredDeployment stored) {
-    /** Resumes the paused updates, and runs the failed jobs again, unless they forbid restarts. */
-    void resume() {
+    void resumeUpdates() {
+        changeSuspects(SecondAttempt::resumed);
+    }
+
+    /** Runs the failed jobs again, unless they forbid restarts. */
+    void repeatJobs() {
+        changeSuspects(this::repeated);
+    }
+
+    private void changeSuspects(BiFunction<Tx, Service, Optional<Service>> change) {
         for (String name : Suspects.of(stored)) {
-            parts.write(tx -> Specs.service(tx, name).flatMap(service -> resumed(tx, service))
+            parts.write(tx -> Specs.service(tx, name).flatMap(service -> change.apply(tx, service))
                     .ifPresent(again -> tx.update(Table.SERVICES, again)));
         }
     }
 
-    private Optional<Service> resumed(Tx tx, Service service) {
-        if (Revision.isPaused(service)) {
-            boolean isRollback = service.getUpdateStatus().getState() == UpdateStatus.UpdateState.ROLLBACK_PAUSED;
-            return Optional.of(service.toBuilder().setUpdateStatus(UpdateStatus.newBuilder().setStartedAt(tx.now())
-                    .setState(
-                            isRollback ? UpdateStatus.UpdateState.ROLLBACK_STARTED : UpdateStatus.UpdateState.UPDATING)
-                    .setMessage("resumed after an outage")).build());
+    private static Optional<Service> resumed(Tx tx, Service service) {
+        if (!Revision.isPaused(service)) {
+            return Optional.empty();
         }
+        boolean isRollback = service.getUpdateStatus().getState() == UpdateStatus.UpdateState.ROLLBACK_PAUSED;
+        return Optional.of(service.toBuilder().setUpdateStatus(UpdateStatus.newBuilder().setStartedAt(tx.now())
+                .setState(isRollback ? UpdateStatus.UpdateState.ROLLBACK_STARTED : UpdateStatus.UpdateState.UPDATING)
+                .setMessage("resumed after an outage")).build());
+    }
+
+    private Optional<Service> repeated(Tx tx, Service service) {
         boolean mayRunAgain = ConvergenceRules.isJob(service)
                 && service.getSpec().getTask().getRestart().getCondition() != RestartPolicy.RestartCondition.NONE
                 && service.getSpec().getReplicatedJob().getTotalCompletions() == 1;
