@@ -156,8 +156,9 @@ public final class TeamQuotas {
         ServiceSpec previous = service.getPreviousSpec();
         boolean twoSets = Staging.hasTwoSets(staging);
         if (twoSets) {
-            // The old set keeps its own replicas.
-            tasks = Math.max(tasks, LongMath.saturatedAdd(replicas(view, previous), stagedTasks(view, spec)));
+            // The old set keeps its own replicas. A promoted set is complete, also if the label has changed since.
+            long newSet = Staging.isUnpromoted(staging) ? stagedTasks(view, spec) : replicas(view, spec);
+            tasks = Math.max(tasks, LongMath.saturatedAdd(replicas(view, previous), newSet));
         }
         if (twoSets || isUnfinished(service, outdated)) {
             // New tasks get the previous spec while an update is paused. A rollback also restores its replicas.
