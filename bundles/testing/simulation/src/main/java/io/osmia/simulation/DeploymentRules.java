@@ -41,8 +41,8 @@ final class DeploymentRules {
     /** The versions that have started, and those that were replaced when no task showed that they had not. */
     private final Set<Version> targets = new HashSet<>();
 
-    /** The last state of each removed service, by its name. */
-    private final Map<String, Service> removed = new HashMap<>();
+    /** The last images of the removed services, by their name. */
+    private final Map<String, Set<String>> removed = new HashMap<>();
 
     void look(Commit commit) {
         for (Change<?> change : commit.changes()) {
@@ -57,13 +57,13 @@ final class DeploymentRules {
         }
     }
 
-    /** A rollback restores a removed service, also if a later deployment has created another one with its name (rule 3.18.6). */
+    /** A rollback restores a removed service, also if later deployments have created others with its name (rule 3.18.6). */
     private void followName(Change.Kind kind, Service service) {
         String name = service.getSpec().getAnnotations().getName();
         if (kind == Change.Kind.REMOVE) {
-            removed.put(name, service);
-        } else if (kind == Change.Kind.CREATE && removed.get(name) instanceof Service former) {
-            targets.add(new Version(service.getId(), new Version(former).image()));
+            removed.computeIfAbsent(name, _ -> new HashSet<>()).add(new Version(service).image());
+        } else if (kind == Change.Kind.CREATE) {
+            removed.getOrDefault(name, Set.of()).forEach(image -> targets.add(new Version(service.getId(), image)));
         }
     }
 

@@ -8,4 +8,9 @@ class RandomDeploymentRunTest {
     void eachDeploymentGetsTheVerdictThatItsSpecsDeserve() {
         Seeds.check(10, RandomDeploymentRun::new);
     }
+
+    @Test
+    void aRollbackRestoresAServiceThatSupersededDeploymentsHaveRemovedAndCreatedTwice() {
+        new RandomDeploymentRun(4100000509L).check();
+    }
 }

@@ -8,4 +8,9 @@ class RandomPlacementRunTest {
     void whateverHappensNoMachineRunsMoreThanItHasRoomFor() {
         Seeds.check(40, RandomPlacementRun::new);
     }
+
+    @Test
+    void aReplacementWaitsForARejectedTaskWhoseReportsWereLost() {
+        new RandomPlacementRun(3009401152L).check();
+    }
 }
