@@ -13,4 +13,10 @@ class RandomPlacementRunTest {
     void aReplacementWaitsForARejectedTaskWhoseReportsWereLost() {
         new RandomPlacementRun(3009401152L).check();
     }
+
+    /** A prepared successor and its predecessor together reserve more memory than their node has. */
+    @Test
+    void anOvercommittedResourceKeepsOutNoTaskThatDoesNotReserveIt() {
+        new RandomPlacementRun(4300000367L).check();
+    }
 }

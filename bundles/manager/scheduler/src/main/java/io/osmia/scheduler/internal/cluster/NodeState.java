@@ -267,12 +267,10 @@ public final class NodeState {
         return ports.has(port);
     }
 
-    /** Whether the reservation fits into what is free. */
+    /** Whether the reservation fits into what is free. An overcommitted resource matters only to tasks that reserve it. */
     public boolean fits(Resources reserved) {
-        // No task gives way for an overcommitted resource that the new one does not reserve.
-        long least = original == this ? Long.MIN_VALUE : 0;
-        return reserved.getNanoCpus() <= Math.max(least, freeCpus())
-                && reserved.getMemoryBytes() <= Math.max(least, freeMemory())
+        return reserved.getNanoCpus() <= Math.max(0, freeCpus())
+                && reserved.getMemoryBytes() <= Math.max(0, freeMemory())
                 && generics.fits(reserved.getGenericList());
     }
 

@@ -42,11 +42,11 @@ record ResourceFilter(Resources reservation) implements Filter {
         ResourceAmounts free = failing.available();
         ResourceAmounts all = failing.facts().described();
         List<String> reasons = new ArrayList<>();
-        if (reservation.getNanoCpus() > free.nanoCpus()) {
+        if (reservation.getNanoCpus() > Math.max(0, free.nanoCpus())) {
             reasons.add(shortage(cores(reservation.getNanoCpus()) + " CPUs", cores(free.nanoCpus()),
                     cores(all.nanoCpus())));
         }
-        if (reservation.getMemoryBytes() > free.memoryBytes()) {
+        if (reservation.getMemoryBytes() > Math.max(0, free.memoryBytes())) {
             reasons.add(shortage(mebibytes(reservation.getMemoryBytes()) + " of memory", mebibytes(free.memoryBytes()),
                     mebibytes(all.memoryBytes())));
         }
