@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.model.FirstFailure;
-import io.osmia.model.Rejections;
 import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
 import io.osmia.orchestrator.TaskStates;
@@ -158,7 +157,8 @@ final class SlotSteps {
             }
             return TaskStates.runnable(task) ? work : awaitSuccessor(key, work);
         }
-        if (task != null && (Rejections.byManager(task) || Interruptions.is(task.getStatus()))) {
+        if (task != null && TaskStates.dead(task)
+                && (!TaskStates.endedByItself(task) || Interruptions.is(task.getStatus()))) {
             return awaitSuccessor(key, work);
         }
         // a task that is being moved from its node already has a successor, which must not be stopped
@@ -169,8 +169,8 @@ final class SlotSteps {
     }
 
     /**
-     * Waits for the replacement of a new task that lost its node before it ran. The replacement is monitored for
-     * failure too.
+     * Waits for the replacement of a new task that was stopped, or lost its node, before it was ready. The replacement
+     * is monitored for failure too.
      */
     private SlotProgress awaitSuccessor(SlotKey key, SlotProgress work) {
         return SlotTasks.wanted(view, key).stream()
