@@ -103,7 +103,7 @@ final class RandomYearRun extends SeededRun {
         do {
             Rules.require(cluster.now().isBefore(limit), "each commit gets its turn", limit);
             poll();
-        } while (!releases.isHeadFetched() || !calendar.allMachinesRun()
+        } while (!releases.isHeadFetched() || !calendar.isCalm()
                 || !cluster.now().isAfter(versions.settledAt().plus(TICK)));
     }
 

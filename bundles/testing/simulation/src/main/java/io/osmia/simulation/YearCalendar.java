@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import io.osmia.simulation.OutageOracle.Cause;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** The events of the simulated year. Each tells the oracle for how long the manual lets it fail requests. */
@@ -15,6 +16,9 @@ final class YearCalendar {
     private static final Duration SCALING = Duration.ofSeconds(90);
     private static final Duration PROBE = Duration.ofSeconds(15);
 
+    /** A loop ends after twice the time between two crashes, which is at most 5 minutes. Its alert follows within a minute. */
+    private static final Duration CRASH_LOOP = Duration.ofMinutes(11);
+
     private final SimulatedCluster cluster;
     private final Users users;
     private final Chance chance;
@@ -23,6 +27,7 @@ final class YearCalendar {
     private final ShopReleases releases;
     private final OutageOracle outages;
     private final VersionOracle versions;
+    private Instant lastCrash = Instant.EPOCH;
 
     YearCalendar(SimulatedCluster cluster, ShopWorkloads workloads, ShopClients clients, ShopReleases releases,
             OutageOracle outages,
@@ -44,7 +49,7 @@ final class YearCalendar {
             case 2, 3, 4 -> switchOff(chance.millis(10_000, 180_000));
             case 5 -> loseMachine();
             case 6, 7 -> cluster.leaderFails();
-            case 8 -> workloads.of("mail").forEach(mail -> workloads.exit(mail, 1));
+            case 8 -> crashMail();
             case 9 -> changeLoad();
             case 10 -> loseCache();
             case 11 -> scaleBesideWedgedWorker();
@@ -53,7 +58,17 @@ final class YearCalendar {
         }
     }
 
-    boolean allMachinesRun() {
+    /** Whether all machines run, and the last crash is so long ago that a crash loop has to count as over. */
+    boolean isCalm() {
+        return allMachinesRun() && cluster.now().isAfter(lastCrash.plus(CRASH_LOOP));
+    }
+
+    private void crashMail() {
+        lastCrash = cluster.now();
+        workloads.of("mail").forEach(mail -> workloads.exit(mail, 1));
+    }
+
+    private boolean allMachinesRun() {
         return cluster.machines().stream().allMatch(Machine::running);
     }
 
