@@ -8,4 +8,9 @@ class RandomPriorityRunTest {
     void tasksOnlyGiveWayWhenThatHelpsAHigherPriority() {
         Seeds.check(20, RandomPriorityRun::new);
     }
+
+    @Test
+    void anUpdateGoesOnAfterItsNewTaskHasGivenWay() {
+        new RandomPriorityRun(4600000980L).check();
+    }
 }

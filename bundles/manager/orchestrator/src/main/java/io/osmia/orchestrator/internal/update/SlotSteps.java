@@ -178,7 +178,9 @@ final class SlotSteps {
                 .max(TaskStates.BY_TIME)
                 .map(t -> {
                     failures.watch(t.getId());
-                    return new SlotProgress(t.getId(), null);
+                    SlotProgress next = new SlotProgress(t.getId(), null);
+                    // A task that is ready already causes no further step.
+                    return ConditionRules.reported(t).isUp() ? await(key, next) : next;
                 })
                 .orElseGet(() -> new SlotProgress(work.task(), now));
     }
