@@ -5,8 +5,10 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Checks that good versions get deployed and stay, and that bad ones go. It sees workloads and alerts, and nothing of the store. */
 final class VersionOracle {
@@ -24,6 +26,8 @@ final class VersionOracle {
     private final SortedMap<String, Release> expectedImages = new TreeMap<>();
     /** By "code name" of the alert that a bad version has to cause, when its deployment began. */
     private final SortedMap<String, Instant> awaitedAlerts = new TreeMap<>();
+    /** The services that a late flaw has left without a task that answers. */
+    private final Set<String> disabled = new TreeSet<>();
     private Instant lastPublished = Instant.EPOCH;
     /** The last version that all workers have run. */
     private Release reached = Release.FIRST;
@@ -68,6 +72,7 @@ final class VersionOracle {
     void tick() {
         allowUpdateOfDatabase();
         requireNoStepBack();
+        disabled.removeIf(service -> !workloads.answering(service).isEmpty());
         boolean isOverdue = cluster.now().plus(ALERT_WAIT).isAfter(settledAt());
         for (ShopWorkloads.Workload workload : workloads.all()) {
             if (!workload.release().isGood()) {
@@ -114,10 +119,15 @@ final class VersionOracle {
         }
     }
 
-    /** A flaw that shows at the start must cost no request. */
+    /** A flaw that shows at the start must cost no request. It does not end the outage of an earlier version either. */
     private void allowLateFlaw(ShopWorkloads.Workload workload) {
         Release.Flaw flaw = workload.release().flaw();
-        if ((flaw == Release.Flaw.FAILING || flaw == Release.Flaw.STALLING) && !workload.service().equals("migrate")) {
+        String service = workload.service();
+        boolean isLate = (flaw == Release.Flaw.FAILING || flaw == Release.Flaw.STALLING) && !service.equals("migrate");
+        if (isLate && workloads.answering(service).isEmpty()) {
+            disabled.add(service);
+        }
+        if (isLate || disabled.contains(service)) {
             outages.allow(OutageOracle.Cause.BAD_VERSION, Duration.ofMinutes(1));
         }
     }
