@@ -55,7 +55,7 @@ class TaskRulesTest {
                 "AttachmentCalls", "ContainerNetworkCalls", "ContainerSupervisor", "ContainerSync", "ContainerTasks",
                 "ContainerWrites",
                 // They change copies that are never stored.
-                "Accounting", "MoveChoice", "Summaries");
+                "Accounting", "MoveChoice", "Rejections", "Summaries");
     }
 
     @ParameterizedTest
