@@ -2,9 +2,9 @@ package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.harness.Cluster;
-import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.problems.Operator;
 import io.osmia.model.Rejections;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -24,14 +24,15 @@ class RejectedTaskIT {
     void theNodeConfirmsTheEndOfATaskThatWasRejectedBeforeItArrived() throws Exception {
         try (Cluster cluster = Cluster.in(dir)) {
             Node manager = cluster.found("manager");
-            run(manager, "cluster update --heartbeat-period 1m");
+            Operator operator = new Operator(manager);
+            operator.runs("cluster update --heartbeat-period 1m");
             Node worker = cluster.joinWorker("worker");
-            run(manager, "node update --label-add zone=1 worker");
+            operator.runs("node update --label-add zone=1 worker");
 
             worker.freeze();
-            run(manager, "service create --name web --constraint node.labels.zone==1 osmia/host sleep 1000");
+            operator.runs("service create --name web --constraint node.labels.zone==1 osmia/host sleep 1000");
             awaitTask(manager, task -> task.getStatus().getState() == TaskState.ASSIGNED);
-            run(manager, "node update --label-add zone=2 worker");
+            operator.runs("node update --label-add zone=2 worker");
             awaitTask(manager, Rejections::mayStillRun);
 
             worker.kill();
@@ -39,11 +40,6 @@ class RejectedTaskIT {
 
             awaitTask(manager, task -> Rejections.byManager(task) && Rejections.isOver(task));
         }
-    }
-
-    private static void run(Node node, String command) {
-        Distribution.Result result = node.cli(command.split(" "));
-        assertThat(result.code()).as(result.err()).isZero();
     }
 
     private static void awaitTask(Node manager, Predicate<Task> wanted) {
