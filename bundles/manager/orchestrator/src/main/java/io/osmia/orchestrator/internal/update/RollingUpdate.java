@@ -186,6 +186,10 @@ final class RollingUpdate {
         }
     }
 
+    boolean changesTasks() {
+        return changesTasks;
+    }
+
     boolean over() {
         return over;
     }

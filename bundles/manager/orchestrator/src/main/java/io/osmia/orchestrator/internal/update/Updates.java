@@ -61,7 +61,7 @@ public final class Updates {
         if (current != null && current.continues(service)) {
             current.follow(view, service, dirty);
             deadlines.set(service.getId(), now);
-            return begun(service);
+            return begun(service, current);
         }
         drop(service.getId());
         boolean takesOver =
@@ -80,7 +80,7 @@ public final class Updates {
         }
         running.put(service.getId(), update);
         deadlines.set(service.getId(), now);
-        return begun(service);
+        return begun(service, update);
     }
 
     /**
@@ -117,8 +117,9 @@ public final class Updates {
         };
     }
 
-    private static List<Edit> begun(Service service) {
-        return service.hasUpdateStatus() ? List.of() : List.of(UpdateReport.begun(service));
+    /** The removal of second tasks gets no status, since a new leader would take it for an update of the spec (rule 3.6.9). */
+    private static List<Edit> begun(Service service, RollingUpdate update) {
+        return service.hasUpdateStatus() || !update.changesTasks() ? List.of() : List.of(UpdateReport.begun(service));
     }
 
     /** Advances the update of a task's service after the task was changed or removed. */
