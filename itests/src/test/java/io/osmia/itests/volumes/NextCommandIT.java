@@ -95,7 +95,7 @@ class NextCommandIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0"})
+    @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0"})
     void theCommandsOfADayEndAlikeBeforeAndAfterTheUpgrade(Release release) throws Throwable {
         boolean hasGit = Files.exists(release.home().resolve("doc/git.md"));
         boolean hasProbes = Files.exists(release.home().resolve("doc/probes.md"));
