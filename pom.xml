@@ -48,6 +48,7 @@
     <module>bundles/manager/backups</module>
     <module>bundles/manager/control</module>
     <module>bundles/manager/monitoring</module>
+    <module>bundles/manager/migrations</module>
     <module>bundles/manager/plans</module>
     <module>bundles/manager/deployments</module>
     <module>bundles/manager/dispatcher</module>

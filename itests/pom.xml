@@ -51,6 +51,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-monitoring</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-migrations</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-deployments</artifactId><scope>test</scope></dependency>
     <!-- Not used as a library: the tests run the assembled distribution. -->

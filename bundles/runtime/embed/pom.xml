@@ -37,6 +37,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-node</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-monitoring</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-migrations</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-deployments</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugins</artifactId></dependency>

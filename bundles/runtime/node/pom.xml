@@ -17,6 +17,7 @@
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-migrations</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>

@@ -68,6 +68,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-monitoring</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-migrations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-deployments</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugin-archetype</artifactId><version>${project.version}</version></dependency>

@@ -63,6 +63,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-network/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-orchestrator/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-monitoring/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-migrations/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-plans/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-deployments/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-plugins/${project.version}</bundle>

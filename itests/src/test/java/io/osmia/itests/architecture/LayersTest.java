@@ -76,7 +76,8 @@ class LayersTest {
             uses("backups", "raft"),
             // A renewed secret can begin an update.
             uses("secrets", "orchestrator"),
-            uses("node", "agent"),
+            uses("migrations", "orchestrator"),
+            uses("node", "agent", "migrations"),
             uses("embed", "client"),
             uses("plugins", "client", "stack"),
             uses("listener", "client", "stack"),

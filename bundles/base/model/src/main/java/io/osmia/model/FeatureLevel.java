@@ -13,7 +13,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The level of this build. */
-    public static final int CURRENT = 8;
+    public static final int CURRENT = 9;
 
     /** The engine label with the level of a node. */
     public static final String LABEL = "osmia.feature-level";
@@ -24,6 +24,10 @@ public final class FeatureLevel {
     public static boolean isBelow(Node node, int level) {
         EngineDescription engine = node.getDescription().getEngine();
         return !engine.getEngineVersion().isEmpty() && of(engine) < level;
+    }
+
+    public static int of(Node node) {
+        return of(node.getDescription().getEngine());
     }
 
     private static int of(EngineDescription engine) {

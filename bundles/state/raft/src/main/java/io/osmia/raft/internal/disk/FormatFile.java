@@ -14,7 +14,7 @@ public final class FormatFile {
      * The format that this version writes; it reads this and all before. It equals the feature level, whose class the launcher
      * does not have.
      */
-    public static final int CURRENT = 8;
+    public static final int CURRENT = 9;
 
     private final Path file;
 

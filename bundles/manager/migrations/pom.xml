@@ -1,0 +1,28 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.osmia</groupId>
+    <artifactId>osmia</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>osmia-migrations</artifactId>
+  <name>osmia-migrations</name>
+  <description>Converts what earlier releases have stored.</description>
+
+  <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumerecords</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
+  </dependencies>
+</project>
