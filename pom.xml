@@ -116,7 +116,7 @@
     <osmia.train>once</osmia.train>
     <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
     <!-- The lane of integration tests, as an expression of JUnit tags. This one is CI; itests/long runs the others. -->
-    <test.lane>!long &amp; !machines &amp; !kernel &amp; !old-releases</test.lane>
+    <test.lane>!long &amp; !machines &amp; !kernel</test.lane>
     <!-- The profile full changes both: the tags of the unit tests to leave out, and the integration tests beside those that itests lists. -->
     <test.excluded>slow,long</test.excluded>
     <test.integration>none</test.integration>

@@ -4,7 +4,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.osmia.volumerecords.Copy;
-import io.osmia.volumerecords.DataMigration;
 import io.osmia.wire.osmia.LocalData;
 import org.junit.jupiter.api.Test;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -13,10 +12,10 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 class LocalDataRulesTest {
 
     @Test
-    void onlyTransitionsAndTheMigrationChangeACopy() {
+    void onlyTransitionsChangeACopy() {
         noClasses().that()
                 .resideInAnyPackage("io.osmia.volumerecords..", "io.osmia.availability..", "io.osmia.localvolumes..")
-                .and().doNotBelongToAnyOf(Copy.class, DataMigration.class)
+                .and().doNotBelongToAnyOf(Copy.class)
                 .should().accessClassesThat().belongToAnyOf(LocalData.Builder.class)
                 .check(OsmiaClasses.ALL);
     }

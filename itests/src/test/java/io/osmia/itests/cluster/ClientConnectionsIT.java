@@ -13,7 +13,6 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Proxy;
-import io.osmia.itests.harness.Release;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ConfigSpec;
@@ -50,11 +49,10 @@ class ClientConnectionsIT {
     private OsmiaClient client;
     private Link link;
 
-    /** The manager is of a release that knows nothing of these pings. */
     @BeforeEach
     void start(@TempDir(factory = OnDisk.class) Path dir) throws IOException {
         cluster = Cluster.behindProxies(dir);
-        manager = cluster.add("m1").of(Release.named("1.2.0").launcher()).start();
+        manager = cluster.add("m1").start();
         client = OsmiaClient.connect(
                 new ManagerAddress.Remote(cluster.apiAddress(manager), manager.stateDir().resolve("certificates")));
         create("first");

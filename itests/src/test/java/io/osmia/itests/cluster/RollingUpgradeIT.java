@@ -1,7 +1,7 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.itests.OldReleaseTest;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -10,21 +10,18 @@ import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Release;
 import io.osmia.itests.harness.Services;
 import io.osmia.model.FeatureLevel;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The upgrade of three managers and a worker under load (rule 8.9). */
-@OldReleaseTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RollingUpgradeIT {
@@ -34,9 +31,9 @@ class RollingUpgradeIT {
     @TempDir(factory = OnDisk.class)
     private Path dir;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"level-1", "level-3"})
-    void noWriteIsLostAndNoTaskRestarts(Release release) throws Exception {
+    @Test
+    void noWriteIsLostAndNoTaskRestarts() throws Exception {
+        Release release = Release.last();
         try (Cluster cluster = Cluster.in(dir)) {
             List<Node> managers = startReleased(cluster, release.launcher());
             Node first = managers.getFirst();
@@ -50,15 +47,16 @@ class RollingUpgradeIT {
             try (writes) {
                 upgrade(cluster, first, writes);
                 assertThat(cluster.leader()).as("the leader is not upgraded yet").isNotSameAs(first);
-                assertThat(first.cli("node", "ls").out())
-                        .containsPattern("m1 .*\\(level " + FeatureLevel.CURRENT + "\\)")
-                        .containsPattern("m2 .*\\(level [123]\\)");
-                assertThat(useFeature(first).err()).contains("needs feature level 4", "m2 (", "m3 (")
-                        .doesNotContain("m1 (");
-                upgrade(cluster, managers.get(1), writes);
+                assertThat(first.cli("node", "ls").out()).containsPattern("m1 .* " + FeatureLevel.RELEASE)
+                        .containsPattern("m2 .* " + release.name());
+
+                // The previous release leads again after the migrations.
+                for (Node leader : List.of(first, managers.get(1))) {
+                    cluster.leadBy(leader);
+                    awaitWrites(cluster, writes);
+                }
                 upgrade(cluster, managers.get(2), writes);
-                Distribution.Result accepted = useFeature(cluster.leader());
-                assertThat(accepted.code()).as(accepted.err()).isZero();
+                upgrade(cluster, managers.get(1), writes);
                 upgrade(cluster, cluster.node("w1"), writes);
             }
 
@@ -69,6 +67,29 @@ class RollingUpgradeIT {
             assertThat(first.running()).hasSize(TASKS);
             assertThat(cluster.processes()).isEqualTo(processes);
             theReleasedBuildRefuses(cluster.node("w1"), release.launcher());
+        }
+    }
+
+    @Test // rule 8.9.4
+    @LongTest
+    void aNodeThatSkipsAReleaseIsRefusedUntilItIsUpgraded() throws Exception {
+        Path old = Release.named("1.2.0").launcher();
+        try (Cluster cluster = Cluster.in(dir)) {
+            Node manager = cluster.add("m1").of(old).start();
+            Node worker = cluster.newcomer("w1", cluster.tokens().getWorker()).of(old).start(cluster::awaitReady);
+            manager.terminate();
+            manager.of(Path.of(Distribution.launcher())).start();
+
+            String refusal = "node w1 runs Osmia 1.2.0, which does not work with the leader's " + FeatureLevel.RELEASE
+                    + "; upgrade the node to " + FeatureLevel.RELEASE;
+            worker.awaitLog(refusal);
+            Awaitility.await().atMost(Node.SOON)
+                    .untilAsserted(() -> assertThat(manager.cli("status").out()).containsIgnoringWhitespaces(refusal));
+            cluster.newcomer("m2", cluster.tokens().getManager()).of(old).launch();
+            cluster.node("m2").awaitLog("does not work with the leader's " + FeatureLevel.RELEASE);
+
+            worker.terminate();
+            worker.of(Path.of(Distribution.launcher())).start(cluster::awaitReady);
         }
     }
 
@@ -87,22 +108,17 @@ class RollingUpgradeIT {
     private static void upgrade(Cluster cluster, Node node, SteadyWrites writes) throws Exception {
         node.terminate();
         node.of(Path.of(Distribution.launcher())).launch();
-        cluster.await("reports its new level", node, one -> !FeatureLevel.isBelow(one, FeatureLevel.CURRENT));
+        cluster.await("reports its new level", node, one -> FeatureLevel.of(one) == FeatureLevel.CURRENT);
         if (cluster.managers().contains(node)) {
             cluster.awaitManager(node);
         }
+        awaitWrites(cluster, writes);
+    }
+
+    private static void awaitWrites(Cluster cluster, SteadyWrites writes) {
         cluster.awaitAllReady();
         int before = writes.acknowledged();
         Awaitility.await("writes go on").atMost(Node.SOON).until(() -> writes.acknowledged() > before + 20);
-    }
-
-    /**
-     * Creates a service with a label that needs a new feature. The released build would accept the label, and ignore
-     * it.
-     */
-    private static Distribution.Result useFeature(Node manager) throws Exception {
-        return manager.cli("service", "create", "--name", "listed", "--image", "osmia/host", "--command", "true",
-                "--replicas", "0", "--label", ServiceSettings.PORT_ADDRESSES.key() + "=127.0.0.1");
     }
 
     private static void theReleasedBuildRefuses(Node node, Path released) throws Exception {

@@ -23,7 +23,6 @@ enum Event {
             List<String> containers = cluster.onAll("docker ps -q");
             cluster.laptop
                     .sh("osmia context set prod ssh://root@n1 ssh://admin@n2 ssh://root@n3; osmia context use prod");
-            assertThat(cluster.laptop.sh("! osmia node ls 2>&1")).contains("osmia cluster upgrade");
             String output = cluster.laptop.sh(cluster.commands("Upgrade", 0));
             Site.progress(output);
             assertThat(output.lines().filter(line -> line.endsWith(": upgraded"))).hasSize(3)
@@ -31,7 +30,7 @@ enum Event {
             assertThat(cluster.laptop.sh("osmia cluster backup verify .local/state/osmia-backups/prod-*"))
                     .endsWith("whole");
             assertThat(cluster.laptop.sh("osmia node ls").lines().skip(2)).hasSize(3)
-                    .allMatch(node -> node.contains("level " + FeatureLevel.CURRENT));
+                    .allMatch(node -> node.contains(" " + FeatureLevel.RELEASE + "."));
             assertThat(cluster.laptop.sh(cluster.commands("Upgrade", 0))).contains("had this build")
                     .doesNotContain("upgraded");
             cluster.awaitWhole();

@@ -44,10 +44,6 @@ final class GuideCluster {
                         Site.SCRIPTS, Prepared.traefik(), PostgresImage.files(site.dir),
                         System.getProperty("java.home"),
                         Version.THIS_BUILD.debianPackage(), version.debianPackage()));
-        if (version == Version.LAST_RELEASE) {
-            // Release 1.2.0 does not keep its connections alive, so the firewall gets the default timeout of Linux.
-            site.sh("echo 432000 >/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_established");
-        }
         capture = new PublicCapture(site);
         machines = List.of(new Machine(site, 1, Engine.DOCKER), new Machine(site, 2, Engine.DOCKER),
                 new Machine(site, 3, Engine.PODMAN));
@@ -66,7 +62,6 @@ final class GuideCluster {
         } else {
             joinByHand();
         }
-        // Release 1.2.0 takes no commands over SSH.
         setUp(version == Version.THIS_BUILD ? laptop : first);
         first.sh("osmia stack deploy -c /media/data.yml --wait data");
         clients = new Clients(site, machines);

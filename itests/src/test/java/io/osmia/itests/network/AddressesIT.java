@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.StatusRuntimeException;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.AskingAgain;
-import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -139,21 +138,17 @@ class AddressesIT {
     }
 
     @Test
-    void aReleasedClusterKeepsItsPublicAddressesUntilItIsMoved() throws Throwable {
+    void anUpgradedClusterKeepsItsPublicAddressesUntilItIsMoved() throws Throwable {
         machines(3);
-        Path present = Path.of(Distribution.launcher());
         cluster.of(Release.named("1.0.0").launcher()).addNode().start();
         cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
         join("10.0.5.1:4242", "manager");
-        cluster.of(present);
         join("10.0.5.1:4242", "manager");
         awaitAddresses("203.0.113.1", "203.0.113.2", "203.0.113.3");
         deploy();
         List<String> tasks = cluster.running("web").stream().map(Task::getId).toList();
-        for (int host : List.of(2, 1)) {
-            cluster.whileStopped(host, () -> cluster.on(host).of(present));
-            awaitAddresses("203.0.113.1", "203.0.113.2", "203.0.113.3");
-        }
+        cluster.upgradeAtOnce();
+        awaitAddresses("203.0.113.1", "203.0.113.2", "203.0.113.3");
         awaitServed();
         awaitStatus("network-unencrypted", "--advertise-remote-api");
 

@@ -2,7 +2,6 @@ package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
-import io.osmia.itests.OldReleaseTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Release;
@@ -11,10 +10,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Managers with default flags can fail over after an upgrade in any order. Level 4 stored the founder's raft address as 0.0.0.0. */
+/** Managers with default flags can fail over after an upgrade. Level 4 stored the founder's raft address as 0.0.0.0. */
 @ExtendWith(NodeLogs.class)
 class FailoverUpgradeIT {
 
@@ -30,19 +27,14 @@ class FailoverUpgradeIT {
         upgrade(Release.last(), 1, 2, 3);
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 2", "2, 1"})
-    @OldReleaseTest
-    void level4IsUpgradedWithTheFounderOrAFollowerFirst(int first, int second) throws Exception {
-        upgrade(Release.named(LEVEL_4), first, second, 3);
-    }
-
     @Test
-    @OldReleaseTest
-    void level4IsUpgradedWhenTheFounderIsDead() throws Exception {
+    @LongTest
+    void level4IsUpgradedAtOnceWithoutItsFounder() throws Exception {
         try (DefaultManagers cluster = new DefaultManagers(dir)) {
             start(cluster, Release.named(LEVEL_4));
-            cluster.on(1).kill();
+            for (int host = 1; host <= 3; host++) {
+                cluster.on(host).kill();
+            }
             cluster.upgrade(2);
             cluster.upgrade(3);
             cluster.awaitManagers();

@@ -25,11 +25,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.function.Executable;
@@ -292,6 +294,22 @@ public final class HostCluster implements AutoCloseable {
     /** Restarts the node of a machine with the present build. */
     public void upgrade(int host) throws Throwable {
         whileStopped(host, () -> on(host).of(Path.of(Distribution.launcher())));
+    }
+
+    /** Kills all nodes, and starts them with the present build. */
+    public void upgradeAtOnce() throws Throwable {
+        List<Node> all = IntStream.rangeClosed(1, machines).mapToObj(this::on).toList();
+        Map<Node, Long> sessions = new HashMap<>();
+        for (Node node : all) {
+            node.kill();
+        }
+        for (Node node : all) {
+            sessions.put(node, sessions(node));
+            node.of(Path.of(Distribution.launcher())).launch();
+        }
+        for (Node node : all) {
+            await("all nodes are back", () -> sessions(node) > sessions.get(node) && ready() == machines);
+        }
     }
 
     /** The number of sessions that the node has had with managers. */

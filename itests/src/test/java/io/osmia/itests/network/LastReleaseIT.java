@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
-import io.osmia.itests.OldReleaseTest;
 import io.osmia.itests.cluster.PluginJars;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The state, containers, plugins and backups of the last release, after its upgrade. */
 @ExtendWith(NodeLogs.class)
@@ -59,7 +57,8 @@ class LastReleaseIT {
     @Test
     @LongTest
     void itsVendorProjectBuildsWithTheNewVersion() throws Exception {
-        buildVendorProject(Release.last());
+        assertThat(VendorProject.buildArchetype(dir, PLUGINS, Release.last().home(), Distribution.HOME)
+ .resolve("strategy/target/sample-strategy.jar")).exists();
     }
 
     @Test
@@ -69,25 +68,13 @@ class LastReleaseIT {
         upgrade(Release.last(), 0);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"level-4", "1.0.0"})
-    @OldReleaseTest
-    void theVendorProjectOfAnOlderReleaseBuildsToo(Release release) throws Exception {
-        buildVendorProject(release);
-    }
-
     /** At level 4, each Docker task with a network had a pause container. */
     @ParameterizedTest
-    @CsvSource({"level-4, 2", "1.0.0, 0"})
-    @OldReleaseTest
+    @CsvSource("level-4, 2")
+    @LongTest
     @Tag("engine")
     void anOlderReleaseIsUpgradedAndKeepsItsPauseContainers(Release release, int pauses) throws Throwable {
         upgrade(release, pauses);
-    }
-
-    private void buildVendorProject(Release release) throws Exception {
-        assertThat(VendorProject.buildArchetype(dir, PLUGINS, release.home(), Distribution.HOME)
-                .resolve("strategy/target/sample-strategy.jar")).exists();
     }
 
     private void upgrade(Release release, int formerPauses) throws Throwable {

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Machines whose links have different MTUs, with and without WireGuard (rules 5.12 and 5.13). The cluster starts
- * with 1.0.0, which has no common MTU, and is upgraded under load.
+ * Machines whose links have different MTUs, with and without WireGuard (rules 5.12 and 5.13). The cluster is
+ * upgraded under load.
  */
 @LongTest
 @ExtendWith(NodeLogs.class)
@@ -49,7 +49,7 @@ class UnequalMtuIT {
             link(hosts, 1, 1450);
             link(hosts, 2, 1450);
             link(hosts, 3, 1400);
-            cluster.of(Release.named("1.0.0").launcher()).start(JoinTokens::getWorker);
+            cluster.of(Release.last().launcher()).start(JoinTokens::getWorker);
             cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
             cluster.osmia("network", "create", "--opt", "encrypted", "safe");
             cluster.service("big", ECHO + Perl.DOWNLOAD, "--mode", "global", "--network", "safe", "--publish",

@@ -3,8 +3,7 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.itests.OldReleaseTest;
-import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Release;
@@ -17,14 +16,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The upgrade of a cluster with networks from a released build, node by node. */
-@OldReleaseTest
+/** The upgrade of a cluster with networks from the last release, node by node. */
+@LongTest
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class UpgradeIT {
@@ -32,13 +30,12 @@ class UpgradeIT {
     @TempDir(factory = OnDisk.class)
     private Path dir;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"level-1", "level-3"})
-    void nodesOfBothVersionsShareNetworksAndNoTaskRestarts(Release release) throws Throwable {
+    @Test
+    void nodesOfBothVersionsShareNetworksAndNoTaskRestarts() throws Throwable {
         try (HostCluster cluster = new HostCluster(dir, 3)) {
             Hosts hosts = cluster.hosts();
             hosts.sh(1, "iptables -P FORWARD DROP");
-            cluster.of(release.launcher()).start(JoinTokens::getWorker);
+            cluster.of(Release.last().launcher()).start(JoinTokens::getWorker);
             // A long heartbeat period, so that no node becomes DOWN during a slow restart.
             cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
             cluster.osmia("network", "create", "--subnet", "10.7.0.0/24", "plain");
@@ -53,13 +50,8 @@ class UpgradeIT {
             List<Process> connections = List.of(connect(cluster, "plain"), connect(cluster, "veiled"));
             // One worker is upgraded before the manager, and the other worker after it.
             for (int host : List.of(2, 1, 3)) {
-                cluster.on(host).of(Path.of(Distribution.launcher()));
-                cluster.whileStopped(host, () -> {});
-                await("the routes of the cluster are gone",
-                        () -> !hosts.sh(host, "ip route").matches("(?s).*10\\.[789]\\..*"));
+                cluster.upgrade(host);
                 allReachEachOther(cluster);
-                assertThat(hosts.sh(host, "nft list tables; iptables -S FORWARD")).doesNotContain("osm_mesh",
-                        "osm_guard", "osm+");
                 cluster.task("new-" + host, host, Perl.GREETER, "--network", "plain");
                 cluster.osmia("service", "rm", "new-" + host);
             }

@@ -3,11 +3,9 @@ package io.osmia.itests.volumes;
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
-import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
-import io.osmia.itests.harness.Release;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Path;
@@ -43,26 +41,12 @@ class ClonedWorkerIT {
 
     @Test
     void theDatabaseStaysOnTheOriginalAndLosesNoRow() throws Exception {
-        cloneWorker(Path.of(Distribution.launcher()));
-    }
-
-    @Test
-    void theManagerAlsoTellsClonesOfFeatureLevel5Apart() throws Exception {
-        cloneWorker(Release.named("1.0.0").launcher());
-    }
-
-    private void cloneWorker(Path ofWorkers) throws Exception {
         hosts = new VolumeHosts(dir, 3, 0);
-        Path build = Path.of(Distribution.launcher());
-        hosts.cluster().of(ofWorkers);
         cluster = hosts.start();
         Node original = cluster.on(2);
         Node clone = cluster.on(3);
         clone.terminate();
         hosts.osmia("node rm --force n3");
-        if (!ofWorkers.equals(build)) {
-            restart(cluster.on(1).of(build));
-        }
         hosts.create("db", "--volume db:/data --volume-policy stay --publish 5432:5432 --constraint node.role==worker",
                 DATABASE);
         Task task = hosts.task("db");

@@ -20,11 +20,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two managers of a release, with every kind of record of local data, are upgraded one after the other. */
+/** Two managers of a release, with every kind of record of local data, are upgraded. */
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class DataUpgradeIT {
@@ -38,13 +39,13 @@ class DataUpgradeIT {
 
     @Test
     void fromTheLastReleaseNoTaskRestartsEachProblemIsKeptAndEachBackupRestores() throws Throwable {
-        upgrade(Release.last());
+        upgrade(Release.last(), List.of(cluster -> cluster.upgrade(2), cluster -> cluster.upgrade(1)));
     }
 
     @Test
     @LongTest
     void theRecordsOfStateFormat5AreConverted() throws Throwable {
-        upgrade(Release.named("1.0.0"));
+        upgrade(Release.named("1.0.0"), List.of(HostCluster::upgradeAtOnce));
     }
 
     /** Under 1.1.0 the second project waits. */
@@ -63,12 +64,10 @@ class DataUpgradeIT {
             hosts.awaitOutput("service ps loader_app", release.name().equals("1.0.0") ? "n1" : "player_app");
             List<String> tasks = taskIds(cluster);
 
-            for (int host : List.of(2, 1)) {
-                cluster.upgrade(host);
-                hosts.awaitOutput("volume local", "player_app.1");
-                for (String project : List.of("player", "loader")) {
-                    assertThat(deploySharing(hosts, Distribution.launcher(), project)).contains("up to date");
-                }
+            cluster.upgradeAtOnce();
+            hosts.awaitOutput("volume local", "player_app.1");
+            for (String project : List.of("player", "loader")) {
+                assertThat(deploySharing(hosts, Distribution.launcher(), project)).contains("up to date");
             }
             hosts.task("loader_app");
             assertThat(taskIds(cluster)).isEqualTo(tasks);
@@ -95,7 +94,7 @@ class DataUpgradeIT {
                 + "/n1/osmia.sock stack deploy --compose --resolve-image never -c " + file + " " + project);
     }
 
-    private void upgrade(Release release) throws Throwable {
+    private void upgrade(Release release, List<ThrowingConsumer<HostCluster>> steps) throws Throwable {
         Wanted.command("rsync", "rsync");
         try (VolumeHosts hosts = new VolumeHosts(dir, 2)) {
             hosts.cluster().of(release.launcher());
@@ -103,8 +102,8 @@ class DataUpgradeIT {
             fill(hosts);
             List<String> tasks = taskIds(cluster);
 
-            for (int host : List.of(2, 1)) {
-                cluster.upgrade(host);
+            for (ThrowingConsumer<HostCluster> step : steps) {
+ step.accept(cluster);
                 hosts.awaitOutput("volume local", "moved.1 moved n2 n1");
                 hosts.awaitOutput("status", LOSS);
                 assertThat(taskIds(cluster)).isEqualTo(tasks);

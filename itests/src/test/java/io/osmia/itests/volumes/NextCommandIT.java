@@ -104,7 +104,7 @@ class NextCommandIT {
         if (hasGit) {
             followGitAndTags(release);
         }
-        // Under 1.1.0 the second writer of a folder waits; upgrades.md says that it starts at the upgrade.
+        // Under 1.1.0 the second writer of a folder waits.
         day("before", hasGit, !release.name().equals("1.1.0"));
         if (hasProbes) {
             write("probed/stack.yml", PROBED);
@@ -293,7 +293,7 @@ class NextCommandIT {
         awaitOutput("osmia task exec blog_web.2 printenv VERSION", day);
     }
 
-    /** The upgraded leader observes an update whose end the former has not noted, and the next one waits for that; see upgrades.md. */
+    /** The upgraded leader observes an update whose end the former has not noted, and the next one waits for that. */
     private void awaitObservation() {
         OsmiaClient client = OsmiaClient.over(hosts.cluster().manager().channel());
         Awaitility.await("the end of the observation").atMost(Duration.ofMinutes(6)).pollInterval(Duration.ofSeconds(2))

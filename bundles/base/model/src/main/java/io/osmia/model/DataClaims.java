@@ -12,7 +12,7 @@ public final class DataClaims {
 
     private DataClaims() {}
 
-    /** Empty for a task without local data, and for one that an older leader has placed. */
+    /** Empty for a task without local data, and for one that was placed before its data had a record. */
     public static DataClaim of(Task task) {
         String label = task.getAnnotations().getLabelsOrDefault(LABEL, "");
         try {

@@ -38,7 +38,7 @@ public record ExecutorClaims(
     /** Suffix of the label with the reason why an executor is unavailable. */
     private static final String OFF = ".off";
 
-    private static final String TYPE = "Executor";
+    static final String TYPE = "Executor";
     private static final String LABELS = "osmia.executor.";
     private static final String IMAGES = ".images";
     private static final String KINDS = ".kinds";
@@ -69,7 +69,7 @@ public record ExecutorClaims(
         return Map.of(LABELS + kind, "off", LABELS + kind + OFF, why);
     }
 
-    /** The reasons why executors of the node are unavailable, by kind; nodes of older versions give an empty reason. */
+    /** The reasons why executors of the node are unavailable, by kind. */
     public static SortedMap<String, String> off(EngineDescription engine) {
         Map<String, String> labels = engine.getLabelsMap();
         SortedMap<String, String> off = new TreeMap<>();
@@ -96,7 +96,7 @@ public record ExecutorClaims(
             }
         }
         if (kinds.isEmpty() && labels.keySet().stream().noneMatch(label -> label.startsWith(LABELS))) {
-            return List.of(byKind("docker"));
+            return List.of(new ExecutorClaims("docker", true, Set.of(ANY_IMAGE), Set.of("docker"), false));
         }
         return kinds.entrySet().stream()
                 .map(kind -> claims(kind.getKey(), kind.getValue(), labels))
@@ -117,25 +117,12 @@ public record ExecutorClaims(
     }
 
     private static ExecutorClaims claims(String kind, boolean available, Map<String, String> labels) {
-        String images = labels.get(LABELS + kind + IMAGES);
-        return images == null
-                ? byKind(kind)
-                : new ExecutorClaims(kind, available, names(images),
-                        names(labels.getOrDefault(LABELS + kind + KINDS, "")),
-                        labels.containsKey(LABELS + kind + NETWORKS));
+        return new ExecutorClaims(kind, available, names(labels.getOrDefault(LABELS + kind + IMAGES, "")),
+                names(labels.getOrDefault(LABELS + kind + KINDS, "")),
+                labels.containsKey(LABELS + kind + NETWORKS));
     }
 
     private static Set<String> names(String text) {
         return Arrays.stream(text.split(",")).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
-    }
-
-    /** The default claims of a kind of executor, for nodes of older versions, which have no labels for them. */
-    private static ExecutorClaims byKind(String kind) {
-        Set<String> images = switch (kind) {
-            case "process" -> Set.of(HOST_IMAGE);
-            case "docker", "podman" -> Set.of(ANY_IMAGE);
-            default -> Set.of();
-        };
-        return new ExecutorClaims(kind, true, images, Set.of(kind), false);
     }
 }

@@ -1,51 +1,60 @@
 package io.osmia.model;
 
-import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.Node;
+import java.util.Optional;
 
-/**
- * The number by which nodes of different builds are compared (rule 8.9.1). It grows with each release that has a feature which
- * older nodes would ignore or reject; the version of the bundles need not.
- */
+/** The running number of a release, by which nodes are compared (rule 8.9.1). A patch release keeps the number. */
 public final class FeatureLevel {
-
-    /** The level of builds that report none. */
-    public static final int FIRST = 1;
 
     /** The level of this build. */
     public static final int CURRENT = 9;
 
+    /** The version of {@link #CURRENT}, without the number of the patch. */
+    public static final String RELEASE = "2.0";
+
+    /** The same for the level before it. */
+    public static final String PREVIOUS_RELEASE = "1.3";
+
     /** The engine label with the level of a node. */
     public static final String LABEL = "osmia.feature-level";
 
+    /** The level of the first builds, which report none. */
+    private static final int FIRST = 1;
+
     private FeatureLevel() {}
 
-    /** Whether the node has reported a lower level. False for a node that has not described itself yet. */
-    public static boolean isBelow(Node node, int level) {
-        EngineDescription engine = node.getDescription().getEngine();
-        return !engine.getEngineVersion().isEmpty() && of(engine) < level;
-    }
-
+    /** The level that a node has last reported. It has no meaning unless the node {@linkplain NodeSoftware#isOsmia runs Osmia}. */
     public static int of(Node node) {
-        return of(node.getDescription().getEngine());
-    }
-
-    private static int of(EngineDescription engine) {
         try {
-            return engine.containsLabels(LABEL) ? Integer.parseInt(engine.getLabelsOrThrow(LABEL)) : FIRST;
+            return Integer.parseInt(node.getDescription().getEngine().getLabelsOrDefault(LABEL, ""));
         } catch (NumberFormatException e) {
             return FIRST;
         }
     }
 
-    /** Version and level of a node, for users. A node of other software, such as a Docker Engine, has a version only. */
-    public static String describe(Node node) {
-        EngineDescription engine = node.getDescription().getEngine();
-        return isOsmia(node) ? engine.getEngineVersion() + " (level " + of(engine) + ")" : engine.getEngineVersion();
+    /** Whether a node of this level works with this build. The next release counts too: the leader is upgraded last. */
+    public static boolean isCompatible(int level) {
+        return Math.abs(level - CURRENT) <= 1;
     }
 
-    public static boolean isOsmia(Node node) {
-        return node.getDescription().getEngine().getLabelsMap().keySet().stream()
-                .anyMatch(label -> label.startsWith("osmia."));
+    /** Why a leader of this build refuses the node (rule 8.9.4). */
+    public static Optional<String> refusal(Node node) {
+        return NodeSoftware.isOsmia(node) && !NodeSoftware.version(node).isEmpty() ? refusal(node, of(node))
+                : Optional.empty();
+    }
+
+    /** The same for a node that has sent its level, and perhaps no description yet. */
+    public static Optional<String> refusal(Node node, int level) {
+        if (isCompatible(level)) {
+            return Optional.empty();
+        }
+        boolean isOlder = level < CURRENT;
+        String version = NodeSoftware.isOsmia(node) && of(node) == Math.max(level, FIRST) ? NodeSoftware.version(node)
+                : isOlder ? "older than " + PREVIOUS_RELEASE : "newer than the next release";
+        String name =
+                node.getDescription().getHostname().isEmpty() ? node.getId() : node.getDescription().getHostname();
+        return Optional.of("node " + name + " runs Osmia " + version + ", which does not work with the leader's "
+                + RELEASE + "; " + (isOlder ? "upgrade the node to " + RELEASE + ", which keeps its state"
+                        : "upgrade the managers first, one release at a time"));
     }
 }

@@ -1,6 +1,5 @@
 package io.osmia.model;
 
-import io.osmia.wire.KnownTexts;
 import io.osmia.wire.UndeclaredField;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -21,7 +20,6 @@ public final class MassSilence {
     public static boolean includes(Node node) {
         NodeStatus status = node.getStatus();
         return status.getState() == NodeStatus.State.UNKNOWN
-                && (UndeclaredField.MASS_SILENCE.marks(status.getUnknownFields(), status.getMessage())
-                        || KnownTexts.isMassSilence(status));
+                && UndeclaredField.MASS_SILENCE.marks(status.getUnknownFields(), status.getMessage());
     }
 }

@@ -22,9 +22,6 @@ public enum NodeCondition {
     PRESSURE("osmia.condition.pressure"),
     CLOCK_OFF("osmia.condition.clock-off");
 
-    /** The first feature level whose nodes measure their machine. */
-    public static final int LEVEL = 4;
-
     private final String label;
 
     NodeCondition(String label) {
@@ -39,11 +36,11 @@ public enum NodeCondition {
         return node.getDescription().getEngine().containsLabels(label);
     }
 
-    /** The node with exactly the conditions among these labels; without any if it is too old to end them. */
+    /** The node with exactly the conditions among these labels; without any if it is a stock worker, which would not end them. */
     public static Node set(Node node, Map<String, String> labels) {
         Node.Builder changed = node.toBuilder();
         for (NodeCondition condition : values()) {
-            if (labels.get(condition.label) instanceof String text && !FeatureLevel.isBelow(node, LEVEL)) {
+            if (labels.get(condition.label) instanceof String text && !NodeSoftware.isStock(node)) {
                 changed.getDescriptionBuilder().getEngineBuilder().putLabels(condition.label, text);
             } else if (condition.holds(node)) {
                 changed.getDescriptionBuilder().getEngineBuilder().removeLabels(condition.label);

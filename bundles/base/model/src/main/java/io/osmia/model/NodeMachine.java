@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * A machine that presents the certificate of a node: the node's own, or a clone (rule 6.4.7).
  *
- * @param instance empty for SwarmKit's agents and those up to release 1.0.0
+ * @param instance empty for SwarmKit's agents
  * @param address as the leader sees it, without a port
  */
 public record NodeMachine(String instance, String address, String hostname) {

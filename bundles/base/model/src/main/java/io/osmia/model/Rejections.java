@@ -1,7 +1,6 @@
 package io.osmia.model;
 
 import com.google.protobuf.Timestamp;
-import io.osmia.wire.KnownTexts;
 import io.osmia.wire.UndeclaredField;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -13,7 +12,7 @@ import io.osmia.wire.swarmkit.TaskStatus;
  */
 public final class Rejections {
 
-    // Managers up to release 1.0.0 recognize a rejection by these texts.
+    // The texts are those of SwarmKit.
     public static final String BY_CONSTRAINTS = "task rejected by constraint enforcer";
     public static final String BY_VOLUMES = "task rejected by volume enforcer";
 
@@ -57,8 +56,7 @@ public final class Rejections {
     public static boolean byManager(Task task) {
         TaskStatus status = task.getStatus();
         return status.getState() == TaskState.REJECTED
-                && (UndeclaredField.REJECTED_BY_MANAGER.marks(status.getUnknownFields(), status.getMessage())
-                        || KnownTexts.isRejectionByManager(status));
+                && UndeclaredField.REJECTED_BY_MANAGER.marks(status.getUnknownFields(), status.getMessage());
     }
 
     /** Whether the task's node has rejected it, so that it has never run. */

@@ -88,7 +88,7 @@ public enum StopCause {
         return this == OWN_END;
     }
 
-    /** Empty for a task that nobody has stopped, and for most stops by a leader up to release 1.2.0. */
+    /** Empty for a task that nobody has stopped, and for a stored stop without a cause. */
     public static Optional<StopCause> of(Task task) {
         if (Displacement.isVictim(task)) {
             return Optional.of(PREEMPTION);

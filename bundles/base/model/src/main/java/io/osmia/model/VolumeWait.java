@@ -1,6 +1,5 @@
 package io.osmia.model;
 
-import com.google.protobuf.UnknownFieldSet;
 import io.osmia.wire.UndeclaredField;
 import io.osmia.wire.swarmkit.TaskStatus;
 
@@ -9,20 +8,16 @@ import io.osmia.wire.swarmkit.TaskStatus;
  */
 public final class VolumeWait {
 
-    /** Release 1.0.0 wrote the mark into this field, for which a pending task has no other use. */
-    private static final UndeclaredField FORMER = UndeclaredField.TASK_WITHDRAWN;
-
     private VolumeWait() {}
 
     /** The status with this error, and with or without the mark. */
     public static TaskStatus set(TaskStatus status, String error, boolean waits) {
-        UnknownFieldSet fields = FORMER.mark(status.getUnknownFields(), error, false);
-        return status.toBuilder().setErr(error).setUnknownFields(UndeclaredField.VOLUME_WAIT.mark(fields, error, waits))
+        return status.toBuilder().setErr(error)
+                .setUnknownFields(UndeclaredField.VOLUME_WAIT.mark(status.getUnknownFields(), error, waits))
                 .build();
     }
 
     public static boolean is(TaskStatus status) {
-        return UndeclaredField.VOLUME_WAIT.marks(status.getUnknownFields(), status.getErr())
-                || FORMER.marks(status.getUnknownFields(), status.getErr());
+        return UndeclaredField.VOLUME_WAIT.marks(status.getUnknownFields(), status.getErr());
     }
 }

@@ -69,13 +69,7 @@ class ExecutorNeedTest {
     }
 
     @Test
-    void aNodeThatSaysOnlyWhichExecutorsItHasIsUnderstood() {
-        EngineDescription engine = EngineDescription.newBuilder()
-                .addPlugins(executor("podman@1.0"))
-                .addPlugins(executor("process@1.0"))
-                .build();
-        assertThat(ExecutorClaims.of(engine))
-                .containsExactly(claims("podman", true, "*"), claims("process", true, "docker.io/osmia/host"));
+    void aNodeWithoutExecutorsRunsImagesAsDockerDoes() {
         assertThat(ExecutorClaims.of(EngineDescription.getDefaultInstance()))
                 .as("a stock container engine")
                 .containsExactly(claims("docker", true, "*"));

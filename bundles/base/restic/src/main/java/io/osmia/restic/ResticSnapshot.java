@@ -35,7 +35,7 @@ public record ResticSnapshot(String id, String host, Instant time, List<String> 
         return tags.contains(STATE);
     }
 
-    /** The id of the cluster that wrote the snapshot. Empty for a volume that a leader below feature level 5 has saved. */
+    /** The id of the cluster that wrote the snapshot. Empty for a snapshot of a volume without that tag. */
     public String origin() {
         return isState() ? tags.stream().filter(tag -> !tag.equals(STATE)).findFirst().orElse("") : value("origin");
     }

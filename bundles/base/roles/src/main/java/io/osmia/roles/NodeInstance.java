@@ -45,7 +45,7 @@ public record NodeInstance(Path stateDir, String id) {
         try {
             return Optional.of(Files.readString(file()));
         } catch (IOException e) {
-            return Optional.empty(); // a new node, or one that comes from release 1.0.0
+            return Optional.empty(); // a new node
         }
     }
 

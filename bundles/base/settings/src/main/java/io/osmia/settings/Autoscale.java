@@ -43,7 +43,7 @@ public record Autoscale(long min, long max, List<Target> targets, double toleran
         targets = List.copyOf(targets);
     }
 
-    /** Empty without the label, and with an invalid one, which an older manager may have stored. */
+    /** Empty without the label, and with an invalid one, stored before it had a meaning. */
     public static Optional<Autoscale> of(ServiceSpec spec) {
         return ServiceSettings.AUTOSCALE.find(spec).filter(scale -> scale.problem(spec).isEmpty())
                 .map(scale -> scale.atLeast(MinRunning.fewestReplicas(spec)));

@@ -24,7 +24,7 @@ public enum ClusterLimit {
         this.largest = largest;
     }
 
-    /** An invalid value, which an older leader may have stored, counts as the default. */
+    /** An invalid value, stored before the label had a meaning, counts as the default. */
     public int of(ClusterSpec cluster) {
         return parse(cluster).orElse(usual);
     }
@@ -32,10 +32,6 @@ public enum ClusterLimit {
     /** The command that changes the limit, for refusals. */
     public String command() {
         return "'osmia cluster update --label-add " + label + "=N'";
-    }
-
-    public static boolean isAnySet(ClusterSpec cluster) {
-        return Stream.of(values()).anyMatch(limit -> cluster.getAnnotations().containsLabels(limit.label));
     }
 
     public static Optional<String> problem(ClusterSpec cluster) {

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * The local data that the stack file of a service declares as shared with other stacks: external volumes, and paths outside a Compose
- * project (rule 4.9.8). No label holds this, so it also applies to the specs of earlier releases.
+ * project (rule 4.9.8). No label holds this: it follows from the spec.
  */
 public record DataSharing(ServiceSpec service, ProjectFolders folders, List<String> names) {
 

@@ -18,7 +18,7 @@ public record NodeLossPolicy(Duration patience) {
 
     private static final String AFTER = "replace-after=";
 
-    /** The policy of a service. An invalid label, which an earlier version may have stored, counts as absent. */
+    /** The policy of a service. An invalid label, stored before it had a meaning, counts as absent. */
     public static NodeLossPolicy of(ServiceSpec spec) {
         return ServiceSettings.ON_NODE_LOST.of(spec);
     }

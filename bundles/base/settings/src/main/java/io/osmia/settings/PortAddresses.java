@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 public final class PortAddresses {
 
-    /** Stands for {@code [::]}, all IPv6 addresses. No machine has this IPv4 address, so older nodes leave such a port closed. */
+    /** Stands for {@code [::]}, all IPv6 addresses. No machine has this IPv4 address. */
     public static final Subnet IPV6 = new Subnet(0, 32);
 
     private static final String IPV6_TEXT = "[::]";
@@ -83,17 +83,13 @@ public final class PortAddresses {
         this.entries = entries;
     }
 
-    /** An invalid label, which only an older manager accepts, leaves the ports open on loopback alone. */
+    /** An invalid label, stored before it had a meaning, leaves the ports open on loopback alone. */
     public static PortAddresses in(Annotations service) {
         try {
             return service.containsLabels(PORT_ADDRESSES.key()) ? PORT_ADDRESSES.parse(service.getLabelsMap()) : NONE;
         } catch (IllegalArgumentException e) {
             return parse("127.0.0.1");
         }
-    }
-
-    public static boolean namesIpv6(Annotations service) {
-        return service.getLabelsOrDefault(PORT_ADDRESSES.key(), "").contains(IPV6_TEXT);
     }
 
     /** The addresses of a port of the spec; empty for all addresses. */

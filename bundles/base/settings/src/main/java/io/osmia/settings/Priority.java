@@ -14,7 +14,7 @@ public final class Priority {
 
     private Priority() {}
 
-    /** 0 without the label, and for a malformed one that an older manager has stored. */
+    /** 0 without the label, and for a malformed one that was stored before it had a meaning. */
     public static int of(Annotations service) {
         String text = service.getLabelsOrDefault(ServiceSettings.PRIORITY.key(), "");
         try {

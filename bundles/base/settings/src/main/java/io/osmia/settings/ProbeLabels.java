@@ -11,9 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Reads the probes of a task. A malformed label, which only an older manager has accepted, counts as absent. */
+/** Reads the probes of a task. A malformed label, stored before it had a meaning, counts as absent. */
 public final class ProbeLabels {
 
     public static final String ROLE_PREFIX = "osmia.role.";
@@ -52,13 +51,6 @@ public final class ProbeLabels {
             }
         });
         return roles;
-    }
-
-    /** Whether some probe has a URL with https or a name. */
-    public static boolean hasTlsOrName(TaskSpec task) {
-        return task.getContainer().getLabelsCount() > 0
-                && Stream.concat(readiness(task).stream(), roles(task).values().stream())
-                        .anyMatch(probe -> probe instanceof Probe.Http http && (http.tls() || !http.name().isEmpty()));
     }
 
     public static Duration period(TaskSpec task) {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * The folders that belong to a Compose project, read from the configs that its deployments leave. A spec does not tell them from other
  * bind mounts.
  *
- * @param root the folder of its files; empty if none is recorded, as for git and under release 1.0.0
+ * @param root the folder of its files; empty if none is recorded, as for git
  * @param mounted the paths on the nodes of its mounts such as {@code ./data}, which may be in an earlier root
  */
 public record ProjectFolders(String root, List<String> mounted) {

@@ -39,7 +39,7 @@ public record Schedule(DueTimes times, Overlap overlap, boolean catchesUp, Durat
         return Modes.JOBS.include(spec) && SCHEDULE.isSet(spec);
     }
 
-    /** Empty for a service without a schedule, and for invalid labels that an older manager has accepted. */
+    /** Empty for a service without a schedule, and for invalid labels that were stored before they had a meaning. */
     public static Optional<Schedule> of(ServiceSpec spec) {
         try {
             return isPeriodic(spec) ? Optional.of(parse(spec.getAnnotations().getLabelsMap())) : Optional.empty();

@@ -22,7 +22,7 @@ import java.util.List;
 
 /**
  * The table of the labels that configure a service. A declaration here gives a setting its checks, its flag with help and
- * completion, its feature gate, and its row in {@code distribution/docs/labels.md}.
+ * completion, and its row in {@code distribution/docs/labels.md}.
  */
 public final class ServiceSettings {
 
@@ -46,7 +46,7 @@ public final class ServiceSettings {
 
     public static final Setting<Integer> CANARY = add(label(UPDATES, "osmia.update.canary",
             matching("N", "(?!0+$)[0-9]{1,9}", "give a number of tasks, at least 1").map(Integer::valueOf))
-            .flag("--update-canary").modes(Modes.NO_JOBS).level(3, "an update with canaries")
+            .flag("--update-canary").modes(Modes.NO_JOBS)
             .refusedIf(StagingLabels::isBlueGreen,
                     "a blue-green update has no canaries; remove this label or osmia.update.order")
             .refusedIf(spec -> spec.hasGlobal() && !HostPorts.of(spec.getEndpoint()).isEmpty(),
@@ -55,14 +55,14 @@ public final class ServiceSettings {
 
     public static final Setting<String> ORDER =
             add(label(UPDATES, "osmia.update.order", oneOf(StagingLabels.BLUE_GREEN))
-                    .flag("--update-order", Kind.SHARED).modes(Modes.NO_JOBS).level(3, "a blue-green update")
+                    .flag("--update-order", Kind.SHARED).modes(Modes.NO_JOBS)
                     .refusedIf(spec -> spec.getEndpoint().getPortsList().stream()
                             .anyMatch(port -> port.getPublishMode() == PortConfig.PublishMode.HOST),
                             "the traffic of a port in mode host cannot be moved; publish it in mode ingress")
                     .describe("All new tasks start without traffic, and 'service promote' moves it.", "blue-green"));
 
     public static final Setting<Duration> PROMOTE_AFTER = add(label(UPDATES, "osmia.update.promote-after", TIME)
-            .flag("--update-promote-after").modes(Modes.NO_JOBS).level(3)
+            .flag("--update-promote-after").modes(Modes.NO_JOBS)
             .refusedIf(spec -> !StagingLabels.isStaged(spec),
                     "only a canary or blue-green update is promoted; remove it")
             .describe("A canary or blue-green update promotes itself when its new tasks have run this long.", "5m"));
@@ -74,56 +74,55 @@ public final class ServiceSettings {
     /** Rule 3.19.4. */
     public static final Setting<String> UNREADY = add(label(UPDATES, "osmia.update.unready", oneOf("replace", "wait"))
             .flag("--update-unready").byDefault("replace").modes(Modes.NO_JOBS)
-            .level(8, "a choice for unready tasks in updates")
             .describe("Whether an update replaces unready tasks while its new tasks are unready too.", "wait"));
 
     /** Rule 3.18.4; {@link UpdateTimes} has the defaults of this label and the next. */
     public static final Setting<Duration> DEADLINE = add(label(UPDATES, "osmia.update.deadline", TIME)
-            .flag("--update-deadline").level(7, "a deadline for updates")
+            .flag("--update-deadline")
             .describe("An update fails if no further task gets ready in this time. 0: no limit."
                     + " Default for git and automatic updates: 10m.", "30m"));
     public static final Setting<Duration> OBSERVE = add(label(UPDATES, "osmia.update.observe", TIME)
-            .flag("--update-observe").modes(Modes.NO_JOBS).level(7, "an observation of updates")
+            .flag("--update-observe").modes(Modes.NO_JOBS)
             .describe("A deployment fails if a task crashes in this time after all services were ready."
                     + " Default for git and automatic updates: 5m.", "1m"));
     /** The API takes it out of a promotion before the checks. */
     public static final Setting<String> PROMOTE = add(label(UPDATES, "osmia.promote", text(StagingLabels.NOW))
-            .modes(Modes.NO_JOBS).level(3)
+            .modes(Modes.NO_JOBS)
             .refusedIf(_ -> true, "only an update that waits for promotion takes this label, with the value now")
             .describe("Makes an update request a promotion. It is never stored.", "now"));
 
     /** The add-on images acts on the labels of {@link #AUTO_UPDATES}. */
     public static final Setting<String> AUTO_UPDATE =
             add(label(UPDATES, "osmia.auto-update", oneOf("off", "notify", "deploy"))
-                    .flag("--auto-update").level(6, "an automatic update of images")
+                    .flag("--auto-update")
                     .describe("When the image's tag has moved: do nothing, report it, or deploy the new image.",
                             "deploy"));
 
     public static final Setting<DueTimes> AUTO_UPDATE_SCHEDULE = add(label(UPDATES, "osmia.auto-update.schedule",
             ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
-            .flag("--auto-update-schedule").level(6)
+            .flag("--auto-update-schedule")
             .describe(
                     "When new images are deployed, as a cron expression. Otherwise as the cluster says, or at 04:00.",
                     "0 4 * * sun"));
 
     public static final Setting<ZoneId> AUTO_UPDATE_ZONE =
             add(label(UPDATES, "osmia.auto-update.zone", ValueType.of("ZONE", Schedule::zone))
-                    .flag("--auto-update-zone").level(7, "a time zone for automatic updates")
+                    .flag("--auto-update-zone")
                     .describe("Time zone of the schedule for new images. Otherwise as the cluster says, or UTC.",
                             "Europe/Berlin"));
 
     public static final Setting<Duration> AUTO_UPDATE_MIN_AGE = add(label(UPDATES, "osmia.auto-update.min-age", TIME)
-            .flag("--auto-update-min-age").level(7, "a minimum age of images")
+            .flag("--auto-update-min-age")
             .describe("A new image is deployed only when its tag has had it for this long.", "72h"));
 
     public static final Setting<String> AUTO_UPDATE_TAGS =
             add(label(UPDATES, "osmia.auto-update.tags", oneOf("same", "patch"))
-                    .flag("--auto-update-tags").level(7, "a choice of tags for automatic updates")
+                    .flag("--auto-update-tags")
                     .describe(
                             "patch: a tag such as 1.2.4 counts as a new image of 1.2.3. same: other tags are ignored.",
                             "patch"));
 
-    public static final Setting<String> PATCHED = add(label(HIDDEN, "osmia.auto-update.patched", text("IMAGE")).level(7)
+    public static final Setting<String> PATCHED = add(label(HIDDEN, "osmia.auto-update.patched", text("IMAGE"))
             .describe("The patch that an automatic update has put in place of the stack file's tag.", "app:1.2.4"));
 
     /** The cluster can have these labels too. */
@@ -135,11 +134,8 @@ public final class ServiceSettings {
     public static final Setting<List<String>> DEPENDS_ON =
             add(label(AVAILABILITY, "osmia.depends-on", ValueType.of("SERVICE", Dependencies::parse))
                     .flag("--depends-on", Kind.REPEATED).byDefault("").rule((names, _) -> Dependencies.problem(names))
-                    .level(3, "a service that depends on another",
-                            spec -> !ServiceSettings.DEPENDS_ON.of(spec).isEmpty())
                     .describe("New tasks wait until these services run, or these jobs have completed.", "db,migrate"));
 
-    /** Has no level, so that a project stays deployable during an upgrade: an older leader only waits longer. */
     public static final Setting<List<String>> DEPENDS_ON_STARTED =
             add(label(AVAILABILITY, "osmia.depends-on.started", ValueType.of("SERVICES", Dependencies::parse))
                     .byDefault("").rule((names, _) -> Dependencies.problem(names))
@@ -147,13 +143,11 @@ public final class ServiceSettings {
 
     /** {@link StartPeriod} has the default. */
     public static final Setting<Duration> START_PERIOD = add(label(AVAILABILITY, "osmia.min-start-period", TIME)
-            .level(6, "a minimal start period",
-                    spec -> ServiceSettings.START_PERIOD.find(spec).filter(Duration::isPositive).isPresent())
             .describe("The least start period of the health check. Default in Compose mode: 24h with a writable"
                     + " volume or bind mount, else 5m.", "30m"));
 
     public static final Setting<MinRunning> MIN_RUNNING = add(label(AVAILABILITY, "osmia.min-running", MinRunning.TYPE)
-            .flag("--min-running").modes(Modes.REPLICATED).level(3, "a minimum of running tasks")
+            .flag("--min-running").modes(Modes.REPLICATED)
             .refusedIf(MinRunning::hasClusterVolume,
                     "a task with a cluster volume stops before its replacement starts; remove the label")
             .rule(MinRunning::problem)
@@ -161,20 +155,19 @@ public final class ServiceSettings {
     /** Rule 3.19. */
     public static final Setting<MaxUnavailable> MAX_UNAVAILABLE =
             add(label(AVAILABILITY, "osmia.max-unavailable", MaxUnavailable.TYPE)
-                    .flag("--max-unavailable").modes(Modes.REPLICATED).level(7, "a limit of unavailable replicas")
+                    .flag("--max-unavailable").modes(Modes.REPLICATED)
                     .describe("Updates, drains and backups wait if they would leave more replicas than this unready.",
                             "1"));
 
     public static final Setting<NodeLossPolicy> ON_NODE_LOST = add(label(AVAILABILITY, "osmia.on-node-lost",
             ValueType.of("POLICY", NodeLossPolicy::parse, "replace", "keep"))
             .flag("--on-node-lost").byDefault("replace").modes(Modes.NO_JOBS)
-            .level(3, "a policy for lost nodes", spec -> !NodeLossPolicy.of(spec).replacesAtOnce())
             .describe("For the tasks of a node that is DOWN: replace, keep, or replace-after=TIME.",
                     "replace-after=10m"));
 
     /** Rule 5.7; {@link StopDelay} has the default. */
     public static final Setting<Duration> STOP_DELAY = add(label(AVAILABILITY, "osmia.stop-delay", TIME)
-            .flag("--stop-delay").modes(Modes.NO_JOBS).level(4, "a stop delay")
+            .flag("--stop-delay").modes(Modes.NO_JOBS)
             .refusedIf(spec -> StopDelay.of(spec).compareTo(StopDelay.LONGEST) > 0, "give at most 10m")
             .describe("How long a task in a network runs on after it has lost its traffic, for proxies that poll."
                     + " Default: 1s, or 20s with labels for Traefik.", "5s"));
@@ -182,12 +175,12 @@ public final class ServiceSettings {
     // Rules 5.15, 6.16
     public static final Setting<Probe> READY =
             add(label(PROBES, ProbeResults.READY_LABEL, ValueType.of("PROBE", ProbeLabels::parse))
-                    .ofContainer().flag("--ready").modes(Modes.NO_JOBS).level(7, "a readiness probe")
+                    .ofContainer().flag("--ready").modes(Modes.NO_JOBS)
                     .describe("A task that fails this probe gets no new connections, and is not restarted for it."
                             + " Forms: http[s]://[NAME]:PORT/PATH, tcp://:PORT, exec:COMMAND.", "http://:8080/ready"));
     public static final Setting<Probe> ROLE =
             add(label(PROBES, ProbeLabels.ROLE_PREFIX + Setting.ANY_NAME, READY.type())
-                    .ofContainer().flag("--role", Kind.SHARED).modes(Modes.NO_JOBS).level(7, "a role of tasks")
+                    .ofContainer().flag("--role", Kind.SHARED).modes(Modes.NO_JOBS)
                     .rule((_, spec) -> ProbeLabels.problemOfRoles(spec))
                     .refusedIf(spec -> spec.getEndpoint().getMode() == EndpointSpec.ResolutionMode.DNSRR,
                             "a role needs a virtual address; use the endpoint mode vip")
@@ -197,44 +190,39 @@ public final class ServiceSettings {
     public static final Setting<List<String>> EXCLUSIVE_ROLES =
             add(label(PROBES, "osmia.exclusive-roles", ValueType.of("ROLE", HostAccessLabels::entries))
                     .flag("--exclusive-role", Kind.REPEATED).byDefault("").modes(Modes.NO_JOBS)
-                    .level(8, "an exclusive role")
                     .rule(ExclusiveRoles::problem)
                     .describe("Only one task gets the connections of this role, even if several pass its probe.",
                             "primary"));
     public static final Setting<Duration> PROBE_PERIOD =
             add(label(PROBES, "osmia.probe-period", TIME.map(ProbeLabels::checkedPeriod))
-                    .ofContainer().flag("--probe-period").byDefault("2s").modes(Modes.NO_JOBS).level(7)
+                    .ofContainer().flag("--probe-period").byDefault("2s").modes(Modes.NO_JOBS)
                     .describe("How often the probes for readiness and roles run.", "10s"));
     public static final Setting<PortRoles> PORT_ROLES =
             add(label(PROBES, "osmia.port-roles", ValueType.of("PORT=ROLE", PortRoles::parse))
-                    .flag("--port-role", Kind.REPEATED).byDefault("").modes(Modes.NO_JOBS).level(7)
+                    .flag("--port-role", Kind.REPEATED).byDefault("").modes(Modes.NO_JOBS)
                     .rule(PortRoles::problem)
                     .describe("This published port leads only to the tasks with this role.", "5432=primary"));
 
     /** The cluster can have this label too. */
     public static final Setting<String> VOLUMES = add(label(DATA, "osmia.volumes", oneOf("stay", "disposable"))
-            .flag("--volume-policy").level(4, "a task that waits for its volumes",
-                    spec -> ServiceSettings.VOLUMES.find(spec).filter("stay"::equals).isPresent())
+            .flag("--volume-policy")
             .describe("stay: a task waits for the node that has its volumes. disposable: it runs anywhere.", "stay"));
 
     public static final Setting<String> FIRST_NODE = add(label(DATA, "osmia.volumes.first-node", text("NODE_ID"))
-            .level(5, "a first node for local data")
             .describe("The node with the service's data, as long as the cluster has no record of them.", "x3k9"));
 
     /** Rule 4.9.8. */
     public static final Setting<String> FORMER_WRITERS = add(label(DATA, "osmia.volumes.former-writers",
             text("SERVICES"))
-            .level(6, "waiting for the former writer of a volume")
             .describe(
                     "Set by 'stack up': services that have left the Compose file, and still write this one's volumes.",
                     "shop_db"));
 
     /** Executors read it from the container. */
     public static final Setting<String> ADOPTED_VOLUMES = add(label(HIDDEN, "osmia.volumes.adopted", oneOf("true"))
-            .ofContainer().level(6, "taking over an anonymous volume")
+            .ofContainer()
             .describe("The tasks mount the anonymous volume of an earlier container by its name.", "true"));
 
-    /** Needs no level: older nodes allow several writers anyway. */
     public static final Setting<String> VOLUME_WRITERS =
             add(label(DATA, "osmia.volumes.writers", oneOf("one", "several"))
                     .byDefault("one")
@@ -243,7 +231,7 @@ public final class ServiceSettings {
 
     public static final Setting<DueTimes> BACKUP = add(label(DATA, "osmia.backup",
             ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
-            .flag("--backup").modes(Modes.REPLICATED).level(4, "a backup of volumes")
+            .flag("--backup").modes(Modes.REPLICATED)
             .refusedIf(
                     spec -> !NamedVolumes.anyWritten(spec.getTask(), true)
                             || VOLUMES.find(spec).filter("disposable"::equals).isPresent(),
@@ -264,7 +252,7 @@ public final class ServiceSettings {
 
     public static final Setting<DueTimes> SCHEDULE = add(label(PERIODIC, "osmia.schedule",
             ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
-            .flag("--schedule").modes(Modes.JOBS).level(3, "a job with a schedule", Schedule::isPeriodic)
+            .flag("--schedule").modes(Modes.JOBS)
             .describe("Run the job by the clock: five fields as in a crontab, or @hourly, @daily, @weekly, @monthly,"
                     + " '@every 90s'.", "*/5 * * * *"));
 
@@ -297,7 +285,7 @@ public final class ServiceSettings {
 
     public static final Setting<Autoscale> AUTOSCALE =
             add(label(SCALING, "osmia.autoscale", ValueType.of("SETTINGS", Autoscale::parse))
-                    .flag("--autoscale").modes(Modes.REPLICATED).level(3, "autoscaling").rule(Autoscale::problem)
+                    .flag("--autoscale").modes(Modes.REPLICATED).rule(Autoscale::problem)
                     .describe(
                             "Set the replicas by load. Keys: min=1, max=N, cpu=70%, memory=80%, metric=NAME with target=N,"
                                     + " tolerance=10%, the waits up=0s and down=5m, period=15s.",
@@ -340,7 +328,7 @@ public final class ServiceSettings {
 
     /** Rule 4.7. */
     public static final Setting<Integer> PRIORITY = add(label(PLACEMENT, "osmia.priority", Priority.TYPE)
-            .flag("--priority").byDefault("0").level(7, "a priority")
+            .flag("--priority").byDefault("0")
             .describe("A task that fits on no node stops tasks of services with a lower priority.", "100"));
 
     /** The cluster can have this label and the next too. */
@@ -356,25 +344,24 @@ public final class ServiceSettings {
     public static final Setting<Boolean> LIST_STARTING =
             add(label(NAMES, "osmia.list-starting-tasks", BOOLEAN.anyCase())
                     .flag("--list-starting-tasks").byDefault("false")
-                    .level(2, "the label osmia.list-starting-tasks", spec -> ServiceSettings.LIST_STARTING.of(spec))
                     .describe("Whether the name tasks.NAME includes tasks that are not healthy yet.", "true"));
 
     /** Rule 5.16.4. */
     public static final Setting<String> REVERSE_NAME = add(label(NAMES, "osmia.reverse-name", oneOf("task", "hostname"))
-            .flag("--reverse-name").byDefault("task").level(8, "a choice of reverse names")
+            .flag("--reverse-name").byDefault("task")
             .describe(
                     "What a reverse look-up of a task's address gives: the task's name, or its host name if it has one.",
                     "hostname"));
 
     public static final Setting<RenewalAction> ON_SECRET_RENEWAL = add(label(FILES, "osmia.on-secret-renewal",
             ValueType.of("ACTION", RenewalAction::parse, "nothing", "restart", "SIGHUP"))
-            .ofContainer().flag("--on-secret-renewal").byDefault("nothing").level(4, "an action for renewed secrets")
+            .ofContainer().flag("--on-secret-renewal").byDefault("nothing")
             .refusedIf(spec -> !Modes.NO_JOBS.include(spec) && RenewalAction.of(spec.getTask()).restarts(),
                     "a job is not restarted; give a signal or nothing")
             .describe("After a provider has renewed a secret's file: nothing, a signal, or a rolling restart.",
                     "SIGHUP"));
 
-    /** Executors read it. It has no level, so that a project stays deployable during an upgrade. */
+    /** Executors read it. */
     public static final Setting<String> RELABEL = add(label(FILES, "osmia.selinux-relabel",
             matching("TARGET:OPTION", "/[^,:]*+:[zZ](?:,/[^,:]*+:[zZ])*+",
                     "give targets of bind mounts, each with :z or :Z"))
@@ -383,7 +370,7 @@ public final class ServiceSettings {
 
     public static final Setting<PortAddresses> PORT_ADDRESSES =
             add(label(ACCESS, "osmia.port-addresses", ValueType.of("ADDRESS[:PORT]", PortAddresses::parse))
-                    .flag("--publish", Kind.SHARED).byDefault("").level(4, "a port with an address")
+                    .flag("--publish", Kind.SHARED).byDefault("")
                     .rule(PortAddresses::problem)
                     .describe("The addresses on which published ports are open.", "127.0.0.1:5432,10.0.0.0/24:53/udp"));
 
@@ -398,16 +385,15 @@ public final class ServiceSettings {
 
     public static final Setting<List<RouteMiddleware>> ROUTE_MIDDLEWARES =
             add(label(ROUTES, RouteMiddleware.LABEL, ValueType.of("[ROUTE=]NAME", RouteMiddleware::parse))
-                    .flag("--route-middleware", Kind.REPEATED).byDefault("").needs(ROUTE)
-                    .level(5, "a route with middlewares").rule(RouteLabels::problem)
+                    .flag("--route-middleware", Kind.REPEATED).byDefault("").needs(ROUTE).rule(RouteLabels::problem)
                     .describe("Middlewares of Traefik for all routes of the service, or for one.", "auth@swarm"));
 
     public static final Setting<String> ROUTE_SCHEME = add(label(ROUTES, HttpRoute.SCHEME_LABEL, oneOf("http", "h2c"))
-            .flag("--route-scheme").byDefault("http").needs(ROUTE).level(5, "a route with a scheme")
+            .flag("--route-scheme").byDefault("http").needs(ROUTE)
             .describe("The protocol of the routed ports; gRPC needs h2c.", "h2c"));
 
     public static final Setting<String> ROUTE_PROXY =
-            add(label(ROUTES, HttpRoute.PROXY_LABEL, oneOf("true")).level(4, "a proxy for routes")
+            add(label(ROUTES, HttpRoute.PROXY_LABEL, oneOf("true"))
                     .describe("The tasks may connect to the routed ports of all services.", "true"));
 
     public static final Setting<String> DOCKER_SOCKET = add(socket(ACCESS, "osmia.docker-socket")
@@ -423,15 +409,14 @@ public final class ServiceSettings {
             .describe("The networks came in the member Networks, where the service's client looks for them.", "true"));
 
     public static final Setting<String> COMPOSE = add(label(HIDDEN, "osmia.stack.compose", oneOf("true"))
-            .level(5, "a stack in Compose mode")
             .describe("The files of the service's stack are read as Docker Compose reads them.", "true"));
 
     /** See {@link OneOffJobs}. It is a label of the container, because the executor has to know it too. */
     public static final Setting<String> ONE_OFF = add(label(HIDDEN, "osmia.stack.run", oneOf("true"))
-            .ofContainer().modes(Modes.JOBS).level(6, "a command of 'stack run'")
+            .ofContainer().modes(Modes.JOBS)
             .describe("The task starts when a client has attached to its input and output.", "true"));
 
-    /** See {@link StoppedSpecs}. Needs no level, since the rest of the spec stops the tasks. */
+    /** See {@link StoppedSpecs}. */
     public static final Setting<String> STOPPED = add(label(HIDDEN, "osmia.stack.stopped", text("SETTINGS"))
             .describe("The settings that 'stack start' restores.", "replicas=3"));
 
@@ -447,19 +432,17 @@ public final class ServiceSettings {
 
     private static Setting.Builder<List<HttpRoute>> routes(String key) {
         return label(ROUTES, key, ValueType.of("HOST[/PATH]:PORT", HttpRoute::parse)).byDefault("").modes(Modes.NO_JOBS)
-                .level(4, "a route")
                 .refusedIf(spec -> spec.getEndpoint().getMode() == EndpointSpec.ResolutionMode.DNSRR,
                         "a route needs a virtual address; use the endpoint mode vip");
     }
 
     private static <T> Setting.Builder<T> hostAccess(String key, ValueType<T> type) {
-        return label(MACHINE, key, type).ofContainer().level(3, "a device or privilege of the machine")
+        return label(MACHINE, key, type).ofContainer()
                 .refusedIf(spec -> ExecutorNeed.of(spec.getTask()).hostProcess(),
                         "devices, privileges and namespaces of the machine are settings of containers, not of osmia/host");
     }
 
     private static Setting.Builder<String> socket(String topic, String key) {
-        return label(topic, key, oneOf("viewer", "engine", "swarm"))
-                .level(3, "a Docker socket with swarm routes in a task", spec -> DockerSocket.of(spec).isServed());
+        return label(topic, key, oneOf("viewer", "engine", "swarm"));
     }
 }

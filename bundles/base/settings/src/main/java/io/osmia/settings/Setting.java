@@ -1,6 +1,5 @@
 package io.osmia.settings;
 
-import io.osmia.model.FeatureLevel;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param parent the setting without which this one is refused
  */
 public record Setting<T>(String topic, String key, ValueType<T> type, boolean ofContainer, Flag flag,
-        @Nullable String defaultText, Modes modes, @Nullable Setting<?> parent, Gate gate, List<Rule<T>> rules,
+        @Nullable String defaultText, Modes modes, @Nullable Setting<?> parent, List<Rule<T>> rules,
         String sentence, String example) {
 
     /** Ends the key of a setting that stands for several labels, whose last parts the user chooses. */
@@ -36,14 +35,6 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
             SHARED
         }
     }
-
-    /**
-     * The feature level that all managers need before a service may use the setting (rule 8.9.2).
-     *
-     * @param feature the subject of "needs feature level"
-     * @param applies false for a spec whose value asks for what older managers do anyway
-     */
-    public record Gate(int level, String feature, Predicate<ServiceSpec> applies) {}
 
     /** Relates a well-formed value to the rest of the spec. */
     public interface Rule<T> {
@@ -66,8 +57,8 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
         }
         return Stream.of(spec.getAnnotations().getLabelsMap(), spec.getTask().getContainer().getLabelsMap())
                 .flatMap(labels -> labels.keySet().stream()).filter(this::covers).sorted()
-                .map(label -> new Setting<>(topic, label, type, ofContainer, flag, defaultText, modes, parent, gate,
-                        rules, sentence, example));
+                .map(label -> new Setting<>(topic, label, type, ofContainer, flag, defaultText, modes, parent, rules,
+                        sentence, example));
     }
 
     /** Whether the spec has the label, valid or not. */
@@ -75,7 +66,7 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
         return labels(spec).containsKey(key);
     }
 
-    /** Empty without the label, and for a malformed value or a wrong mode, which an older manager may have stored. */
+    /** Empty without the label, and for a malformed value or a wrong mode: the label may have been stored before it had a meaning. */
     public Optional<T> find(ServiceSpec spec) {
         try {
             return isSet(spec) && modes.include(spec) ? Optional.of(parse(labels(spec))) : Optional.empty();
@@ -139,7 +130,7 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
                 + UnknownLabel.shortened(labels.getOrDefault(key, "")) + "': " + problem;
     }
 
-    /** Begins with a label of the service for all modes, without flag, default, feature level or rules. */
+    /** Begins with a label of the service for all modes, without flag, default or rules. */
     public static final class Builder<T> {
         private final String topic;
         private final String key;
@@ -150,7 +141,6 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
         private @Nullable String defaultText;
         private Modes modes = Modes.ALL;
         private @Nullable Setting<?> parent;
-        private Gate gate = new Gate(FeatureLevel.FIRST, "", _ -> false);
 
         private Builder(String topic, String key, ValueType<T> type) {
             this.topic = topic;
@@ -184,21 +174,7 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
 
         public Builder<T> needs(Setting<?> other) {
             parent = other;
-            return modes(other.modes).level(other.gate.level);
-        }
-
-        /** For a setting that is only valid beside another, whose gate is enough. */
-        public Builder<T> level(int level) {
-            return level(level, "", _ -> false);
-        }
-
-        public Builder<T> level(int level, String feature) {
-            return level(level, feature, _ -> true);
-        }
-
-        public Builder<T> level(int level, String feature, Predicate<ServiceSpec> applies) {
-            gate = new Gate(level, feature, applies);
-            return this;
+            return modes(other.modes);
         }
 
         public Builder<T> rule(Rule<T> rule) {
@@ -211,8 +187,8 @@ public record Setting<T>(String topic, String key, ValueType<T> type, boolean of
         }
 
         public Setting<T> describe(String sentence, String example) {
-            return new Setting<>(topic, key, type, ofContainer, flag, defaultText, modes, parent, gate,
-                    List.copyOf(rules), sentence, example);
+            return new Setting<>(topic, key, type, ofContainer, flag, defaultText, modes, parent, List.copyOf(rules),
+                    sentence, example);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The checks and feature gates that follow from a list of settings. */
+/** The checks that follow from a list of settings. */
 public record SettingsTable(List<Setting<?>> settings) {
 
     private static final String PREFIX = "osmia.";
@@ -31,7 +31,7 @@ public record SettingsTable(List<Setting<?>> settings) {
         return faults(spec).map(Fault::text).findFirst();
     }
 
-    /** The same without the faults that a stored spec has too: an older release gave those labels no meaning. */
+    /** The same without the faults that a stored spec has too: those labels were stored before they had a meaning. */
     public Optional<String> newProblem(ServiceSpec spec, List<ServiceSpec> stored) {
         return faults(spec).filter(fault -> stored.stream().flatMap(this::faults).noneMatch(fault::equals))
                 .map(Fault::text).findFirst();
@@ -79,12 +79,6 @@ public record SettingsTable(List<Setting<?>> settings) {
                 .sorted()
                 .map(key -> Fault.of(spec, key, "unknown label " + UnknownLabel.shortened(key) + "; known: "
                         + children(SCHEDULE).map(Setting::key).collect(Collectors.joining(", "))));
-    }
-
-    /** The gates of the settings that the spec uses. */
-    public Stream<Setting.Gate> gates(ServiceSpec spec) {
-        return expanded(spec).stream().filter(setting -> setting.isSet(spec)).map(Setting::gate)
-                .filter(gate -> gate.applies().test(spec));
     }
 
     /** The settings that need this one. */

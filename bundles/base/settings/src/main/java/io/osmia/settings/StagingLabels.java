@@ -6,7 +6,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 
 /**
- * The labels of canary and blue-green updates (rule 3.16). An invalid value, which an earlier version may have stored,
+ * The labels of canary and blue-green updates (rule 3.16). An invalid value, stored before it had a meaning,
  * counts as absent.
  */
 public final class StagingLabels {

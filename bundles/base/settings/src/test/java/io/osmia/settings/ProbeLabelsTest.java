@@ -52,10 +52,9 @@ class ProbeLabelsTest {
     }
 
     @Test
-    void aRoleIsASettingOfTheContainerWithALevel() {
+    void aRoleIsASettingOfTheContainer() {
         assertThat(problemWith("osmia.role.a", "tcp://:80")).isEmpty();
         assertThat(ServiceSettings.TABLE.unknown(spec.build())).isEmpty();
-        assertThat(ServiceSettings.TABLE.gates(spec.build())).map(Setting.Gate::level).containsExactly(7);
 
         spec.getAnnotationsBuilder().putLabels("osmia.role.b", "tcp://:80");
         assertThat(problemWith("osmia.role.a", "tcp://:80")).contains("osmia.role.b belongs to the containers");
@@ -74,12 +73,11 @@ class ProbeLabelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"http://:80, localhost:80, false", "https://:443, localhost:443, true", "http://db:80, db, true",
-        "https://a.test:443/b, a.test, true", "https://a.test:80, a.test:80, true"})
-    void aUrlMayHaveTlsAndAName(String url, String header, boolean needsNewNodes) {
+    @CsvSource({"http://:80, localhost:80", "https://:443, localhost:443", "http://db:80, db",
+        "https://a.test:443/b, a.test", "https://a.test:80, a.test:80"})
+    void aUrlMayHaveTlsAndAName(String url, String header) {
         assertThat(problemWith("osmia.ready", url)).isEmpty();
         assertThat(((Probe.Http) ProbeLabels.parse(url)).host()).isEqualTo(header);
-        assertThat(ProbeLabels.hasTlsOrName(spec.getTask())).isEqualTo(needsNewNodes);
     }
 
     @Test

@@ -25,8 +25,8 @@ class ReferencePageTest {
                 .collect(Collectors.groupingBy(Setting::topic, LinkedHashMap::new,
                         Collectors.mapping(ReferencePageTest::row, Collectors.joining())))
                 .forEach((topic, rows) -> page.append("\n## " + topic + "\n\n")
-                        .append("| label | flag | value | meaning | default | example | modes | level |\n")
-                        .append("| --- ".repeat(8) + "|\n").append(rows));
+                        .append("| label | flag | value | meaning | default | example | modes |\n")
+                        .append("| --- ".repeat(7) + "|\n").append(rows));
         if (Boolean.getBoolean("osmia.reference.write")) {
             Files.writeString(PAGE, page);
         }
@@ -39,7 +39,7 @@ class ReferencePageTest {
                 .of(code(setting.key()) + (setting.ofContainer() ? " (container)" : ""), code(setting.flag().name()),
                         code(setting.type().syntax()), setting.sentence(), code(setting.defaultText()),
                         code(setting.example()),
-                        setting.modes().name().toLowerCase(Locale.ROOT).replace('_', ' '), "" + setting.gate().level())
+                        setting.modes().name().toLowerCase(Locale.ROOT).replace('_', ' '))
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 

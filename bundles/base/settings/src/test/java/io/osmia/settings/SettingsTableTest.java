@@ -2,7 +2,6 @@ package io.osmia.settings;
 
 import static io.osmia.settings.ServiceSettings.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.model.FeatureLevel;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,6 @@ class SettingsTableTest {
                 .allMatch(key -> key.startsWith("osmia."));
         for (Setting<?> setting : TABLE.settings()) {
             assertThat(setting.parse(Map.of(setting.key(), setting.example()))).isNotNull();
-            assertThat(setting.gate().level()).isLessThanOrEqualTo(FeatureLevel.CURRENT);
             if (setting.defaultText() != null) {
                 assertThat(setting.parse(Map.of())).isNotNull();
             }

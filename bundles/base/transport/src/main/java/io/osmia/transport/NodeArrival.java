@@ -11,6 +11,6 @@ import io.grpc.Metadata;
  */
 public record NodeArrival(String source, String local, String dialed) {
 
-    /** The header with the IP address and port that the caller has connected to. Release 1.0.0 and stock engines lack it. */
+    /** The header with the IP address and port that the caller has connected to. Stock engines lack it. */
     public static final Metadata.Key<String> DIALED = Metadata.Key.of("osmia-dialed", Metadata.ASCII_STRING_MARSHALLER);
 }

@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
 
-/** For calls of which some failures are answers, such as UNIMPLEMENTED from SwarmKit or an older manager. */
+/** For calls of which some failures are answers, such as UNIMPLEMENTED from SwarmKit. */
 public final class ExpectedStatus {
 
     @FunctionalInterface

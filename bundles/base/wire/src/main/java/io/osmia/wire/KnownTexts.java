@@ -1,8 +1,6 @@
 package io.osmia.wire;
 
-import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -10,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Recognizes refusals and states that come without a code: those of SwarmKit, of released builds, of plugins and of gRPC itself.
+ * Recognizes refusals and states that come without a code: those of SwarmKit, of plugins and of gRPC itself.
  * No other class searches their texts. A new refusal gets its code where it is made, and no line here.
  */
 public final class KnownTexts {
@@ -82,36 +80,8 @@ public final class KnownTexts {
         return error.contains("its output has no times");
     }
 
-    /** Agents of all versions report these errors when nothing has recorded the exit of a workload. */
+    /** Agents report these errors when nothing has recorded the exit of a workload. */
     static boolean hasUnseenEnd(TaskStatus status) {
         return status.getErr().equals("workload is gone") || status.getErr().startsWith("exit status unknown");
-    }
-
-    /** Leaders up to release 1.0.0 do not write {@link UndeclaredField#REJECTED_BY_MANAGER}. */
-    public static boolean isRejectionByManager(TaskStatus status) {
-        return status.getMessage().equals("task rejected by constraint enforcer")
-                || status.getMessage().equals("task rejected by volume enforcer");
-    }
-
-    /** Leaders up to release 1.0.0 do not write {@link UndeclaredField#MASS_SILENCE}. */
-    public static boolean isMassSilence(NodeStatus status) {
-        return status.getMessage().equals("silent together with many other nodes");
-    }
-
-    /** Agents up to release 1.2.0 do not write {@link UndeclaredField#VOLUME_WAIT}. */
-    public static boolean awaitsOtherWriter(TaskStatus status) {
-        return status.getErr().contains("if several writers are fine, set the label osmia.volumes.writers=several");
-    }
-
-    static UpdateCode update(String message) {
-        return switch (message) {
-            case "rebalance in progress" -> UpdateCode.REBALANCING;
-            case "starting the canaries", "starting the new set" -> UpdateCode.STAGING;
-            case String _ when message.startsWith("waiting for promotion") -> UpdateCode.PROMOTABLE;
-            case String _ when message.startsWith("waiting for service") -> UpdateCode.AWAITING_DEPENDENCY;
-            case String _ when message.startsWith("rebalance stopped") -> UpdateCode.REBALANCE_STOPPED;
-            case String _ when message.contains(" was not ready within ") -> UpdateCode.DEADLINE_PASSED;
-            default -> UpdateCode.PLAIN_UPDATE;
-        };
     }
 }

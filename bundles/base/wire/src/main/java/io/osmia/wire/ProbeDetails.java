@@ -6,7 +6,7 @@ import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
 
 /**
- * How a task has come by its {@link ProbeResults} (rule 6.16.5). A late probe counts as failed there, which is all that older managers see.
+ * How a task has come by its {@link ProbeResults} (rule 6.16.5). A late probe counts as failed there.
  *
  * @param readyLate whether the readiness probe has given no answer in time since it last passed
  * @param lateRoles the roles whose probes have given no answer in time since they last passed, sorted

@@ -54,10 +54,9 @@ public record RefusalReason(RefusalCode code, String object) {
         return status.getDescription() == null ? OTHER : KnownTexts.refusal(status.getDescription());
     }
 
-    /** The reason for the refusal in a trial; older leaders send only its text. */
+    /** The reason for the refusal in a trial. */
     public static RefusalReason of(TrialResponse response) {
-        return response.getRefusalCode().isEmpty() ? KnownTexts.refusal(response.getRefusal())
-                : named(response.getRefusalCode(), "");
+        return named(response.getRefusalCode(), "");
     }
 
     /** A later release may have more codes. */

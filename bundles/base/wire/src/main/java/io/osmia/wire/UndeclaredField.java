@@ -14,7 +14,7 @@ import io.osmia.wire.swarmkit.UpdateStatus;
 public enum UndeclaredField {
     /** A varint; see {@link Interruptions}. */
     TASK_INTERRUPTED(TaskStatus.class, 1001),
-    /** A varint; see {@link Interruptions}. Release 1.0.0 also wrote {@link #VOLUME_WAIT} here, as a fixed32. */
+    /** A varint; see {@link Interruptions}. */
     TASK_WITHDRAWN(TaskStatus.class, 1002),
     /** A mark of the error. */
     VOLUME_WAIT(TaskStatus.class, 1003),
@@ -50,7 +50,7 @@ public enum UndeclaredField {
     }
 
     /**
-     * The fields with or without this mark. An older leader keeps unknown fields when it changes a status, so a mark is a fixed32
+     * The fields with or without this mark. Unknown fields outlast the changes of a status, so a mark is a fixed32
      * with the hash of the text beside which it was written. The wording of that text does not matter.
      */
     public UnknownFieldSet mark(UnknownFieldSet fields, String text, boolean marked) {

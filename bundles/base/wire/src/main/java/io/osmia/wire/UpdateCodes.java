@@ -7,8 +7,8 @@ import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.util.Objects;
 
 /**
- * Stores an {@link UpdateCode} in SwarmKit's update status, in a field that its clients skip. An older leader keeps that field
- * when it changes the status, so the field also has a hash of the message to which the code belongs.
+ * Stores an {@link UpdateCode} in SwarmKit's update status, in a field that its clients skip. The field also has a hash of
+ * the message to which the code belongs, so a new message ends the code.
  */
 public final class UpdateCodes {
 
@@ -44,6 +44,6 @@ public final class UpdateCodes {
                 return Objects.requireNonNullElse(UpdateCode.forNumber((int) field), UpdateCode.PLAIN_UPDATE);
             }
         }
-        return KnownTexts.update(status.getMessage());
+        return UpdateCode.PLAIN_UPDATE;
     }
 }

@@ -6,7 +6,7 @@ public final class VxlanIds {
     /** Option of a network's driver state with its number. */
     public static final String OPTION = "com.docker.network.driver.overlay.vxlanid_list";
 
-    /** Far above the numbers of a swarm on the same machines, which counts from 4096, as earlier versions did. */
+    /** Far above the numbers of a swarm on the same machines, which counts from 4096. */
     public static final int FIRST = 8_000_000;
     public static final int LAST = (1 << 24) - 1;
 

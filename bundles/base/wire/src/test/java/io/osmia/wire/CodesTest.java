@@ -31,7 +31,7 @@ class CodesTest {
     }
 
     @Test
-    void theCodeOfAnUpdateHoldsUntilAnOlderLeaderChangesTheMessage() throws IOException {
+    void theCodeOfAnUpdateHoldsUntilTheMessageChanges() throws IOException {
         UpdateStatus stored = UpdateStatus.parseFrom(UpdateCodes
                 .set(UpdateStatus.newBuilder().setState(UpdateState.UPDATING), UpdateCode.PROMOTABLE, "any text")
                 .build().toByteArray());
@@ -39,7 +39,5 @@ class CodesTest {
         assertThat(UpdateCodes.of(stored)).isEqualTo(UpdateCode.PROMOTABLE);
         assertThat(UpdateCodes.of(stored.toBuilder().setMessage("update in progress").build()))
                 .isEqualTo(UpdateCode.PLAIN_UPDATE);
-        assertThat(UpdateCodes.of(stored.toBuilder().setMessage("rebalance in progress").build()))
-                .isEqualTo(UpdateCode.REBALANCING);
     }
 }

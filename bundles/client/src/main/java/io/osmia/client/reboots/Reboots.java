@@ -8,7 +8,6 @@ import io.osmia.client.OptimisticUpdate;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.ResourceCatalog;
 import io.osmia.client.TaskWithCondition;
-import io.osmia.model.FeatureLevel;
 import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.GetBootRequest;
 import io.osmia.wire.osmia.GetPlanRequest;
@@ -43,7 +42,6 @@ public final class Reboots {
             Comparator.comparing((Node node) -> node.getManagerStatus().getLeader()).thenComparing(NodeName::of);
 
     private static final String KIND = "reboots.round";
-    private static final int LEVEL = 8;
 
     private final OsmiaClient client;
     private final ResourceCatalog records;
@@ -78,7 +76,7 @@ public final class Reboots {
                                 .getBoot(GetBootRequest.newBuilder().setNodeId(node.getId()).build()),
                         Status.Code.FAILED_PRECONDITION)
                 .orElse(MachineBoot.newBuilder()
-                        .setRefusal("its node is disconnected, an older Osmia or a Docker Engine").build());
+                        .setRefusal("its node is disconnected or a Docker Engine").build());
     }
 
     /** {@return whether the node is ready, and reachable if it is a manager} */
@@ -92,12 +90,6 @@ public final class Reboots {
     public static Optional<String> absence(List<Node> nodes) {
         return nodes.stream().filter(node -> !isPresent(node)).findFirst()
                 .map(node -> "node " + NodeName.of(node) + " is away");
-    }
-
-    /** {@return a refusal if a manager could not continue a round as the next leader} */
-    public static Optional<String> olderManager(List<Node> nodes) {
-        return nodes.stream().filter(node -> node.hasManagerStatus() && FeatureLevel.isBelow(node, LEVEL)).findFirst()
-                .map(node -> "a round of reboots needs feature level " + LEVEL + "; upgrade " + NodeName.of(node));
     }
 
     /** {@return what the drain of a node would do to each service that it affects} */

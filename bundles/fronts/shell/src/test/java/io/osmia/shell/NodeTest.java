@@ -94,9 +94,8 @@ class NodeTest {
     }
 
     @Test
-    void theVersionHasALevelOnNodesOfOsmia() {
-        assertThat(listedWith(Map.of("osmia.feature-level", "2"))).endsWith("  0.1.0 (level 2)\n");
-        assertThat(listedWith(Map.of("osmia.executor.none", "true"))).endsWith("  0.1.0 (level 1)\n");
+    void theListHasTheVersionOfEachNode() {
+        assertThat(listedWith(Map.of("osmia.feature-level", "2"))).endsWith("  0.1.0\n");
         assertThat(listedWith(Map.of())).endsWith("  0.1.0\n");
     }
 

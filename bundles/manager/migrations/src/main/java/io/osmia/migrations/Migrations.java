@@ -1,6 +1,7 @@
 package io.osmia.migrations;
 
 import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.store.By;
 import io.osmia.store.ContentVersion;
 import io.osmia.store.Feature;
@@ -21,7 +22,12 @@ public final class Migrations {
     private static final Logger LOG = LoggerFactory.getLogger(Migrations.class);
 
     /** In the order in which they run. Add new ones at the end, and remove none. */
-    private static final List<Migration> ALL = List.of();
+    private static final List<Migration> ALL = List.of(
+            new Migration(9, "descriptions of nodes", ExecutorLabels::edits),
+            new Migration(9, "marks in statuses", StatusMarks::edits),
+            new Migration(9, "records of local volumes", SlotHomes::edits),
+            new Migration(9, "histories of services and stacks", RevisionChecksums::edits),
+            new Migration(9, "warnings of deployments", QuotedWarnings::edits));
 
     private Migrations() {}
 
@@ -44,7 +50,8 @@ public final class Migrations {
 
     /** A manager of an earlier release may have led since the last conversion, and has then stored its own forms. */
     private static int oldestContent(View view) {
-        return view.find(Table.NODES, By.ALL).stream().filter(node -> Feature.mayLead(node) && FeatureLevel.isOsmia(node))
+        return view.find(Table.NODES, By.ALL).stream()
+                .filter(node -> Feature.mayLead(node) && NodeSoftware.isOsmia(node))
                 .mapToInt(FeatureLevel::of).reduce(ContentVersion.of(view), Math::min);
     }
 
@@ -53,7 +60,8 @@ public final class Migrations {
         if (edits.isEmpty()) {
             return;
         }
-        for (StoreException refusal : store.batch(term, edits.stream().<Consumer<Tx>>map(edit -> edit::apply).toList())) {
+        for (StoreException refusal : store.batch(term,
+                edits.stream().<Consumer<Tx>>map(edit -> edit::apply).toList())) {
             if (refusal != null) {
                 throw refusal;
             }

@@ -1,13 +1,12 @@
 package io.osmia.orchestrator;
 
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.model.Rebalance;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.EndpointSpecs;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.store.Feature;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
@@ -115,11 +114,11 @@ public final class DirtyCheck {
                 && !EndpointSpecs.same(task.getEndpoint().getSpec(), service.getSpec().getEndpoint());
     }
 
-    /** Addresses of ports in mode ingress change under a running task, unless its node is too old to let such ports in. */
+    /** Addresses of ports in mode ingress change under a running task, unless its node is a stock worker, which cannot let such ports in. */
     private static boolean lacksPortAddresses(ServiceSpec spec, Task task, Supplier<@Nullable Node> place) {
         return !EndpointSpecs.sameByLabels(spec, task.getServiceAnnotations())
                 || ((ServiceSettings.PORT_ADDRESSES.isSet(spec) || RouteLabels.needIngress(spec.getAnnotations()))
                         && place.get() instanceof Node node
-                        && FeatureLevel.isBelow(node, Feature.PORT_ADDRESS.level()));
+                        && NodeSoftware.isStock(node));
     }
 }

@@ -5,10 +5,8 @@ import static io.osmia.store.RecordKind.REVISIONS;
 import com.google.protobuf.CodedOutputStream;
 import io.osmia.model.TaskCredentials;
 import io.osmia.settings.StoppedSpecs;
-import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.store.loop.Edit;
 import io.osmia.wire.NonNullable;
 import io.osmia.wire.osmia.ServiceRevision;
 import io.osmia.wire.osmia.ServiceRevisions;
@@ -46,14 +44,10 @@ public final class SpecHistory {
 
     /** Records that the spec replaces that of the service, unless they differ only by 'stack stop', or in replicas, credentials or empty parts. */
     public static void add(Tx tx, Service former, ServiceSpec spec, String author) {
-        if (comparable(former.getSpec()).equals(comparable(spec))) {
+        if (filled(former.getSpec()).equals(filled(spec))) {
             return;
         }
         List<ServiceRevision> revisions = index(tx, former);
-        // An older manager's checksum may fit only the former spelling of the spec.
-        if (filled(former.getSpec()).equals(filled(spec)) && hasChecksum(spec, revisions.getLast().getChecksum())) {
-            return;
-        }
         long last = revisions.getLast().getNumber();
         if (former.getSpec().getSerializedSize() <= MOST_BYTES) {
             FORMER_SPECS.putIfRoom(tx, key(former.getId(), last),
@@ -107,14 +101,6 @@ public final class SpecHistory {
         REVISIONS.remove(tx, serviceId);
     }
 
-    /** The edits that remove the histories of services that a leader of an earlier version has removed. */
-    public static List<Edit> leftovers(View view) {
-        return REVISIONS.keys(view).stream()
-                .filter(id -> view.get(Table.SERVICES, id) == null)
-                .map(SpecHistory::removal)
-                .toList();
-    }
-
     /** The stored revisions, and one more if the current spec was written without a record. */
     private static List<ServiceRevision> index(View view, Service service) {
         List<ServiceRevision> index = new ArrayList<>(REVISIONS.get(view, service.getId()).getRevisionsList());
@@ -146,7 +132,8 @@ public final class SpecHistory {
         return spec.toBuilder().setTask(TaskCredentials.removed(spec.getTask())).build();
     }
 
-    private static ServiceSpec comparable(ServiceSpec spec) {
+    /** The parts of a spec that make a revision. */
+    public static ServiceSpec comparable(ServiceSpec spec) {
         ServiceSpec.Builder rest = withoutCredentials(StoppedSpecs.started(spec)).toBuilder().clearReplicated();
         if (spec.getTask().hasContainer()) {
             rest.getTaskBuilder().getContainerBuilder().clearPullOptions();
@@ -164,13 +151,12 @@ public final class SpecHistory {
         return crc(filled(spec));
     }
 
-    /** Managers below feature level 5 compute checksums without the empty parts. */
     static boolean hasChecksum(ServiceSpec spec, int checksum) {
-        return checksum(spec) == checksum || crc(comparable(spec)) == checksum;
+        return checksum(spec) == checksum;
     }
 
     /** The same on all managers: the entries of maps are written in sorted order. */
-    private static int crc(ServiceSpec comparable) {
+    public static int crc(ServiceSpec comparable) {
         byte[] bytes = new byte[comparable.getSerializedSize()];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         out.useDeterministicSerialization();
@@ -182,13 +168,5 @@ public final class SpecHistory {
         CRC32C checksum = new CRC32C();
         checksum.update(bytes);
         return (int) checksum.getValue();
-    }
-
-    private static Edit removal(String serviceId) {
-        return Edit.of("removal of the history of service", serviceId, tx -> {
-            if (tx.get(Table.SERVICES, serviceId) == null) {
-                remove(tx, serviceId);
-            }
-        });
     }
 }

@@ -8,30 +8,24 @@ import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.osmia.listener.services.ListenerKind;
-import io.osmia.model.FeatureLevel;
+import io.osmia.settings.BackupSettings;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.node.OptionalBundle;
+import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.store.machine.LocalStore;
-import io.osmia.wire.NetworkLabels;
-import io.osmia.wire.VolumeKeys;
-import io.osmia.wire.osmia.LoginRequest;
-import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateServiceResponse;
-import io.osmia.wire.swarmkit.CreateVolumeRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
-import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateClusterRequest;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import io.osmia.wire.swarmkit.UpdateServiceResponse;
 import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -39,37 +33,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Rule 8.9.2. The leader has no store here, so it checks no features, like a leader of feature level 1. */
+/** Rule 8.10.3. The leader has no store here, so only the follower checks. */
 class FeatureGateTest extends TwoManagers {
 
-    private static final Consumer<ServiceSpec.Builder> HOST =
-            spec -> spec.getTaskBuilder().addNetworksBuilder().setTarget("host");
-    private static final Consumer<ServiceSpec.Builder> OVERLAY =
-            spec -> spec.getTaskBuilder().addNetworksBuilder().setTarget("id");
-    private static final Consumer<ServiceSpec.Builder> INGRESS =
-            spec -> spec.getEndpointBuilder().addPortsBuilder().setPublishMode(PublishMode.INGRESS);
-    private static final Consumer<ServiceSpec.Builder> PORT =
-            spec -> spec.getEndpointBuilder().addPortsBuilder().setPublishMode(PublishMode.HOST);
-    private static final Consumer<ServiceSpec.Builder> SERVER =
-            spec -> spec.getTaskBuilder().getContainerBuilder().getDnsConfigBuilder().addNameservers("10.0.0.53");
-    private static final Consumer<ServiceSpec.Builder> LISTING =
-            spec -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.LIST_STARTING.key(), "true");
-
-    private static final List<Consumer<ServiceSpec.Builder>> NEW = List.of(
-            HOST, LISTING, OVERLAY.andThen(SERVER), OVERLAY.andThen(PORT), INGRESS.andThen(SERVER),
-            INGRESS.andThen(PORT));
+    private static final Consumer<ServiceSpec.Builder> SCALING = spec -> ServiceSettings.AUTOSCALE.set(spec, "max=3");
+    private static final Consumer<ServiceSpec.Builder> BACKUP = spec -> ServiceSettings.BACKUP.set(spec, "@daily");
 
     private final LocalStore store = new LocalStore(() -> Instant.EPOCH);
     private Channel socket;
 
     @BeforeEach
-    void aClusterInTheMiddleOfItsUpgrade() {
+    void aClusterWithoutOptionalBundles() {
         store.update(1, tx -> {
             tx.create(Table.CLUSTERS, Cluster.newBuilder().setId(ListenerFixture.CLUSTER).build());
-            tx.create(Table.NODES, released("m1", NodeRole.MANAGER, NodeRole.MANAGER));
-            tx.create(Table.NODES, released("m2", NodeRole.WORKER, NodeRole.MANAGER));
-            tx.create(Table.NODES, released("m3", NodeRole.MANAGER, NodeRole.WORKER));
-            return tx.create(Table.NODES, released("w", NodeRole.WORKER, NodeRole.WORKER));
+            tx.create(Table.NODES, reduced("m1", NodeRole.MANAGER, NodeRole.MANAGER));
+            tx.create(Table.NODES, reduced("m2", NodeRole.WORKER, NodeRole.MANAGER));
+            tx.create(Table.NODES, reduced("m3", NodeRole.MANAGER, NodeRole.WORKER));
+            return tx.create(Table.NODES, reduced("w", NodeRole.WORKER, NodeRole.WORKER));
         });
         follower.services.addStore(store);
         leader.services.removeService(leader.services.offers(ListenerKind.LOCAL).getFirst().service());
@@ -82,17 +62,18 @@ class FeatureGateTest extends TwoManagers {
         store.close();
     }
 
-    private static Node released(String id, NodeRole role, NodeRole desired) {
+    private static Node reduced(String id, NodeRole role, NodeRole desired) {
         Node.Builder node = Node.newBuilder().setId(id).setRole(role);
         node.getSpecBuilder().setDesiredRole(desired);
-        node.getDescriptionBuilder().setHostname("host-" + id).getEngineBuilder().setEngineVersion("0.1.0");
+        node.getDescriptionBuilder().setHostname("host-" + id).getEngineBuilder().putLabels(OptionalBundle.LABEL,
+                "autoscaler,backups");
         return node.build();
     }
 
-    private void upgrade(String id) {
+    private void addBundles(String id) {
         store.update(1, tx -> {
             Node.Builder node = tx.get(Table.NODES, id).toBuilder();
-            node.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL, "2");
+            node.getDescriptionBuilder().getEngineBuilder().clearLabels();
             return tx.update(Table.NODES, node.build());
         });
     }
@@ -108,58 +89,50 @@ class FeatureGateTest extends TwoManagers {
     }
 
     private static void isGated(ThrowingCallable call) {
-        assertThatThrownBy(call).hasMessageContaining("needs feature level 2 on all managers");
+        assertThatThrownBy(call).hasMessageContaining("needs the bundle");
     }
 
     @Test
     void featuresOfServicesWaitForAllManagersButNotForWorkers() {
-        refuses(() -> create(HOST), "FAILED_PRECONDITION: the network host or bridge needs feature level 2 on all"
-                + " managers; first upgrade or demote host-m1 (m1), host-m2 (m2), host-m3 (m3)");
-        upgrade("m1");
-        upgrade("m2");
-        NEW.forEach(feature -> isGated(() -> create(feature)));
+        refuses(() -> create(SCALING),
+                "FAILED_PRECONDITION: autoscaling needs the bundle autoscaler, which is missing on"
+                        + " host-m1, host-m2, host-m3; remove it from --without there, or add osmia-autoscaler.jar");
+        addBundles("m1");
+        addBundles("m2");
+        isGated(() -> create(SCALING));
+        isGated(() -> create(BACKUP));
         assertThat(calls).hasValue(0);
-        create(SERVER.andThen(PORT));
-        create(OVERLAY.andThen(INGRESS));
 
-        upgrade("m3");
-        NEW.forEach(this::create);
-        assertThat(calls).hasValue(2 + NEW.size());
+        create(_ -> {});
+        addBundles("m3");
+        create(SCALING.andThen(BACKUP));
+        assertThat(calls).hasValue(2);
     }
 
     @Test
     void aManagerThatAnswersItselfChecksToo() {
         follower.offer(new ServiceWrites());
-        isGated(() -> create(HOST));
+        isGated(() -> create(SCALING));
         assertThat(calls).hasValue(0);
     }
 
     @Test
-    void existingStorageWaitsToo() {
-        CreateVolumeRequest.Builder request = CreateVolumeRequest.newBuilder();
-        request.getSpecBuilder().getAnnotationsBuilder().putLabels(VolumeKeys.ADOPT, "disk");
-        isGated(() -> control(socket).createVolume(request.build()));
-    }
+    void settingsOfBackupsWaitTooUnlessTheyTurnThemOff() {
+        UpdateClusterRequest.Builder request = UpdateClusterRequest.newBuilder().setClusterId(ListenerFixture.CLUSTER);
+        request.getSpecBuilder().getAnnotationsBuilder().putLabels(BackupSettings.SCHEDULE, "@daily");
+        isGated(() -> control(socket).updateCluster(request.build()));
 
-    @Test
-    void loginsAndAddressPoolsWaitToo() {
-        isGated(() -> RegistriesGrpc.newBlockingStub(socket).withDeadlineAfter(10, TimeUnit.SECONDS)
-                .login(LoginRequest.getDefaultInstance()));
-        for (String label : List.of(NetworkLabels.POOL, NetworkLabels.POOL_MASK_LENGTH)) {
-            UpdateClusterRequest.Builder request =
-                    UpdateClusterRequest.newBuilder().setClusterId(ListenerFixture.CLUSTER);
-            request.getSpecBuilder().getAnnotationsBuilder().putLabels(label, "any");
-            isGated(() -> control(socket).updateCluster(request.build()));
-        }
+        request.getSpecBuilder().getAnnotationsBuilder().putLabels(BackupSettings.SCHEDULE, "off");
+        assertThat(Feature.of(request.getSpec())).isEmpty();
     }
 
     @Test
     void aServiceKeepsWhatItUsesButGetsNothingMoreByUpdateOrRollback() {
         store.update(1, tx -> tx.create(Table.SERVICES,
-                Service.newBuilder().setId("s").setSpec(spec(LISTING)).setPreviousSpec(spec(HOST)).build()));
-        UpdateServiceRequest same = UpdateServiceRequest.newBuilder().setServiceId("s").setSpec(spec(LISTING)).build();
+                Service.newBuilder().setId("s").setSpec(spec(SCALING)).setPreviousSpec(spec(BACKUP)).build()));
+        UpdateServiceRequest same = UpdateServiceRequest.newBuilder().setServiceId("s").setSpec(spec(SCALING)).build();
         control(socket).updateService(same);
-        isGated(() -> control(socket).updateService(same.toBuilder().setSpec(spec(LISTING.andThen(HOST))).build()));
+        isGated(() -> control(socket).updateService(same.toBuilder().setSpec(spec(SCALING.andThen(BACKUP))).build()));
         isGated(() -> control(socket)
                 .updateService(same.toBuilder().setRollback(UpdateServiceRequest.Rollback.PREVIOUS).build()));
         assertThat(calls).hasValue(1);

@@ -5,7 +5,7 @@ import io.osmia.model.AgeKey;
 import io.osmia.model.BackupFile;
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.Sha256;
-import io.osmia.store.Feature;
+import io.osmia.store.ContentVersion;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.machine.StoreMachine;
@@ -25,7 +25,7 @@ import java.util.List;
 /**
  * The state of a cluster in a file, which age may have encrypted: {@code OSMB}, format number (4 bytes), cluster id (length, 2 bytes;
  * UTF-8), store version (8 bytes), a snapshot of the store, and the SHA-256 of all before it. Numbers are big-endian.
- * The format number is the feature level that the objects need.
+ * The format number is the {@link ContentVersion} of the store.
  *
  * @param file the backup file
  * @param clusterId id of the cluster
@@ -41,7 +41,7 @@ public record Backup(Path file, String clusterId, long version, List<AgeKey> key
         MessageDigest sum = Sha256.newDigest();
         DataOutputStream out = new DataOutputStream(new DigestOutputStream(target, sum));
         out.writeInt(MAGIC);
-        out.writeInt(Feature.highestInUse(view).map(Feature::level).orElse(FeatureLevel.FIRST));
+        out.writeInt(ContentVersion.of(view));
         out.writeUTF(clusterId);
         out.writeLong(view.version());
         try (StoreMachine writer = new StoreMachine()) {
@@ -63,7 +63,7 @@ public record Backup(Path file, String clusterId, long version, List<AgeKey> key
                 throw new StateException(file, "is no backup of a cluster");
             }
             int format = in.readInt();
-            if (format < FeatureLevel.FIRST || format > FeatureLevel.CURRENT) {
+            if (format < 1 || format > FeatureLevel.CURRENT) {
                 throw new StateException(file,
                         "is a backup of format " + format + ", this version of osmia reads formats up to "
                                 + FeatureLevel.CURRENT + "; restore it with the version that wrote it, or a newer one");
@@ -109,5 +109,4 @@ public record Backup(Path file, String clusterId, long version, List<AgeKey> key
             throw new StateException(file, "cannot be read: " + e.getMessage(), e);
         }
     }
-
 }

@@ -2,14 +2,14 @@ package io.osmia.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.osmia.model.RegistryAuth;
+import io.osmia.model.FeatureLevel;
 import io.osmia.raft.node.OfflineRecovery;
 import io.osmia.raft.node.RaftState;
 import io.osmia.raft.node.StateDirectory;
+import io.osmia.store.ContentVersion;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.machine.LocalStore;
-import io.osmia.wire.swarmkit.Secret;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -59,14 +59,12 @@ class OfflineStateTest {
     }
 
     @Test
-    void theFormatOfABackupIsTheLevelThatItsObjectsNeed() throws Exception {
+    void theFormatOfABackupIsTheContentVersionOfItsStore() throws Exception {
         try (LocalStore store = new LocalStore(() -> Instant.EPOCH)) {
-            assertThat(Files.readAllBytes(backup(store.view()))[7]).isEqualTo((byte) 1);
-            Secret.Builder login = Secret.newBuilder().setId("s");
-            login.getSpecBuilder().getAnnotationsBuilder().setName(RegistryAuth.secretName("registry.example"));
-            store.update(1, tx -> tx.create(Table.SECRETS, login.build()));
+            assertThat(Files.readAllBytes(backup(store.view()))[7]).isEqualTo((byte) 8);
+            store.update(1, ContentVersion::raise);
             Path file = backup(store.view());
-            assertThat(Files.readAllBytes(file)[7]).isEqualTo((byte) 2);
+            assertThat(Files.readAllBytes(file)[7]).isEqualTo((byte) FeatureLevel.CURRENT);
             assertThat(Backup.open(file, List.of()).version()).isEqualTo(1);
         }
     }
@@ -131,9 +129,9 @@ class OfflineStateTest {
         }
         byte[] whole = Files.readAllBytes(file);
         byte[] newer = whole.clone();
-        newer[7] = 9;
+        newer[7] = FeatureLevel.CURRENT + 1;
         Files.write(file, newer);
-        assertThatThrownBy(() -> Backup.open(file, List.of())).hasMessageContaining("format 9");
+        assertThatThrownBy(() -> Backup.open(file, List.of())).hasMessageContaining("format " + newer[7]);
         byte[] flipped = whole.clone();
         flipped[whole.length / 2] ^= 1;
         Files.write(file, flipped);

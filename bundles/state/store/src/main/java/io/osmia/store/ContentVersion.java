@@ -10,7 +10,8 @@ public final class ContentVersion {
     private static final int UNRECORDED = 8;
 
     private static final RecordKind<UInt32Value> RECORD =
-            new RecordKind<>("osmia.content-version", "version of the stored objects", UInt32Value.of(UNRECORDED), true);
+            new RecordKind<>("osmia.content-version", "version of the stored objects", UInt32Value.of(UNRECORDED),
+                    true);
     private static final String KEY = "store";
 
     private ContentVersion() {}

@@ -10,7 +10,6 @@ import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.osmia.ServiceRevisions;
 import io.osmia.wire.osmia.SlotAddresses;
-import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.TrustedIssuer;
 import io.osmia.wire.swarmkit.Annotations;
@@ -56,14 +55,9 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     public static final RecordKind<TrustedIssuer> ISSUERS =
             new RecordKind<>("osmia.issuer", "issuers of tokens for logins", TrustedIssuer.getDefaultInstance());
 
-    /** Its keys are the id of the service and the slot. The record of a stopped slot has the term {@link #STOPPED}. */
-    public static final RecordKind<SlotVolumes> DATA_SLOTS = new RecordKind<>("osmia.data-slots",
-            "moves, backups and restores of slots", SlotVolumes.getDefaultInstance());
     /** Its keys are the id of the service, a dot, and the slot. */
     public static final RecordKind<SlotAddresses> SLOT_ADDRESSES =
             new RecordKind<>("osmia.slot-addresses", "addresses that slots keep", SlotAddresses.getDefaultInstance());
-
-    public static final String STOPPED = "stopped";
 
     private static final String SEALED = "sealed";
 

@@ -24,8 +24,8 @@ public record Copy(LocalData stored) {
         return of(LocalData.newBuilder().setName(name).setNodeId(nodeId).setEngine(engine).setState(State.CURRENT));
     }
 
-    /** Older nodes read {@code former} in place of the state. */
-    static Copy of(LocalData.Builder copy) {
+    /** Keeps {@code former}, which nodes read, in line with the state. */
+    public static Copy of(LocalData.Builder copy) {
         return new Copy(copy.setFormer(copy.getState() == State.STALE).build());
     }
 
@@ -125,7 +125,7 @@ public record Copy(LocalData stored) {
     }
 
     /** The slots start on another copy without a command, so they diverge from this one. */
-    Copy leftBy(Collection<String> leaving) {
+    public Copy leftBy(Collection<String> leaving) {
         return of(without(leaving).stored.toBuilder().addAllMissedBy(leaving)).unresolvedIfLeft();
     }
 

@@ -2,7 +2,6 @@ package io.osmia.volumerecords;
 
 import io.osmia.model.DataClaims;
 import io.osmia.store.View;
-import io.osmia.volumerecords.DataPlacement.Wait;
 import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
@@ -22,9 +21,6 @@ public final class DataRound {
     }
 
     public Answer place(Task task, NodeFit nodes) {
-        if (DataMigration.isPending(view)) {
-            return new Answer(task, new Wait("the leader is converting the records of local volumes", List.of()));
-        }
         DataUse use = DataUse.of(view, task);
         List<DataRecord> drafts = use.names().stream().map(name -> new DataRecord(view, name)).toList();
         DataClaim.Builder findings = DataClaim.newBuilder().setGeneration(DataAssignment.digest(use, drafts));

@@ -9,7 +9,6 @@ import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.KnownTexts;
 import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
@@ -24,7 +23,7 @@ import java.util.Set;
 public final class DataScheduling {
 
     private static final Set<String> KINDS = Set.of(DataRecord.COPIES.kind(), DataSlots.RECORDS.kind(),
-            ReportedVolumes.REPORTS.kind(), DataMigration.SLOTS.kind(), DataMigration.COPIES.kind());
+            ReportedVolumes.REPORTS.kind());
 
     private DataScheduling() {}
 
@@ -72,9 +71,8 @@ public final class DataScheduling {
         DataClaim claim = DataClaims.of(task);
         if (claim.getExclusive()) {
             DataUse use = DataUse.of(view, task);
-            boolean awaitsWriter = VolumeWait.is(task.getStatus()) || KnownTexts.awaitsOtherWriter(task.getStatus());
-            // The claims of releases up to 1.1.0 share nothing.
-            return !use.isExclusive() || (awaitsWriter
+            // A claim that shares less than the spec does now can keep its task waiting.
+            return !use.isExclusive() || (VolumeWait.is(task.getStatus())
                     && !claim.getSharedList().containsAll(use.sharedWithContainers(view)));
         }
         boolean superseded = claim.getCopiesList().stream().map(Copy::new).anyMatch(

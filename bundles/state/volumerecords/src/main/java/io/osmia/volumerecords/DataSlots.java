@@ -20,10 +20,11 @@ import java.util.function.Consumer;
  */
 public final class DataSlots {
 
-    public static final RecordKind<SlotVolumes> RECORDS = RecordKind.DATA_SLOTS;
+    public static final RecordKind<SlotVolumes> RECORDS = new RecordKind<>("osmia.data-slots",
+            "moves, backups and restores of slots", SlotVolumes.getDefaultInstance());
 
     private static final String BUSY = "busy";
-    static final String EVICTING = "evicting";
+    private static final String EVICTING = "evicting";
 
     private DataSlots() {}
 
@@ -68,16 +69,13 @@ public final class DataSlots {
         RECORDS.put(tx, key(serviceId, number), slot.build(), terms(slot.build()));
     }
 
-    static List<String> terms(SlotVolumes slot) {
+    private static List<String> terms(SlotVolumes slot) {
         List<String> terms = new ArrayList<>(List.of("service " + slot.getServiceId()));
         if (slot.getOperation().getStep() != Step.ENDED) {
             terms.add(BUSY);
         }
         if (slot.getEvictedTaskIdsCount() > 0) {
             terms.add(EVICTING);
-        }
-        if (slot.getStopped()) {
-            terms.add(RecordKind.STOPPED);
         }
         return terms;
     }

@@ -125,7 +125,7 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
         return Optional.empty();
     }
 
-    /** Whether the service has mounted the volume before. Its tasks tell that for a new replica, and for a job of release 1.0.0. */
+    /** Whether the service has mounted the volume before. Its tasks tell that for a new replica, and for a job without a record. */
     private boolean sharesAlready(String name, String nodeId) {
         return use.hasUsed(view, name) || DataNodes.tasksMounting(view, nodeId, List.of(name))
                 .filter(task -> task.getServiceId().equals(use.task().getServiceId()))

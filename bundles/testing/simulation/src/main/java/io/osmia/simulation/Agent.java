@@ -3,14 +3,11 @@ package io.osmia.simulation;
 import io.osmia.model.AddressWait;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
-import io.osmia.model.FeatureLevel;
 import io.osmia.settings.ProbeLabels;
-import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.swarmkit.AssignmentChange;
-import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -145,9 +142,8 @@ final class Agent {
 
     private void apply(Task task, boolean removed) {
         Rules.require(!ContainerTasks.is(task), "an agent gets no task of a container", task);
-        boolean isOld = FeatureLevel.isBelow(Node.newBuilder().setDescription(machine.description()).build(),
-                Feature.SLOT_ADDRESS.level());
-        Rules.require(!isOld || !AddressWait.is(task), "an old node gets no task that waits for an address", task);
+        Rules.require(!machine.description().getEngine().equals(Machine.STOCK) || !AddressWait.is(task),
+                "a stock worker gets no task that waits for an address", task);
         SimulatedTask job = jobs.get(task.getId());
         if (removed) {
             remove(task.getId());

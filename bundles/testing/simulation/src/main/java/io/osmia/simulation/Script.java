@@ -66,7 +66,7 @@ public final class Script {
      * nodes a b c                      three machines join
      * networks back ingress            two networks are made; published ports lead through 'ingress'
      * project shop /shop/data          the folder is within the project of the services with compose=shop
-     * machine a has memory=8g ...      also: cpus=4, gpus=2, level=7, platform=linux/arm64, software=docker for a stock engine
+     * machine a has memory=8g ...      also: cpus=4, gpus=2, platform=linux/arm64, software=docker for a stock engine
      * machine a uses podman            its node restarts with that engine
      * machine a loses data             it reboots without that volume or folder of a running writer
      * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns

@@ -1,6 +1,5 @@
 package io.osmia.simulation;
 
-import io.osmia.model.FeatureLevel;
 import io.osmia.model.Ownership;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ProbeLabels;
@@ -198,8 +197,6 @@ final class Settings {
             String[] parts = setting.split("=", 2);
             if (parts[0].equals("platform")) {
                 machine.setPlatform(platform(parts[1]));
-            } else if (parts[0].equals("level")) {
-                machine.getEngineBuilder().setEngineVersion("simulated").putLabels(FeatureLevel.LABEL, parts[1]);
             } else if (setting.equals("software=docker")) {
                 machine.setEngine(Machine.STOCK);
             } else if (!has(machine.getResourcesBuilder(), parts[0], parts[1])) {

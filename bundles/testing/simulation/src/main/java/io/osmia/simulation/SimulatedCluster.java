@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.migrations.Migrations;
 import io.osmia.roles.Ids;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -152,6 +153,7 @@ final class SimulatedCluster {
     private void lead() {
         term++;
         store.requireTerm(term);
+        Migrations.apply(store, term);
         leader = new Leader(this, term);
         history.add("manager %d leads", term);
         onNewLeader.run();

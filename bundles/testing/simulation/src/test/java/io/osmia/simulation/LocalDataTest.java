@@ -9,7 +9,6 @@ import io.osmia.localvolumes.internal.ReportSync;
 import io.osmia.localvolumes.internal.VolumeSlot;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.DataClaims;
-import io.osmia.model.FeatureLevel;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.VolumeWait;
 import io.osmia.store.By;
@@ -18,7 +17,6 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.volumerecords.Copy;
-import io.osmia.volumerecords.DataMigration;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.volumerecords.DataSlots;
@@ -32,7 +30,6 @@ import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.UnnamedVolume;
-import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -47,6 +44,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The records of local data when the store is older than the machines, and the problems that compare them. */
 class LocalDataTest {
+
+    private static final RecordKind<SlotVolumes> OLD_SLOTS =
+            new RecordKind<>("osmia.slot-volumes", "local volumes of slots", SlotVolumes.getDefaultInstance());
 
     private final SimulatedCluster cluster = new SimulatedCluster(1);
     private final Users users = new Users(cluster);
@@ -79,14 +79,15 @@ class LocalDataTest {
         write(tx -> {
             removeAll(tx, DataRecord.COPIES);
             removeAll(tx, DataSlots.RECORDS);
-            DataMigration.SLOTS.put(tx, "db.1", oldSlot().setNodeId("b").setSourceNodeId("a").build());
+            forgetContentVersion(tx);
+            OLD_SLOTS.put(tx, "db.1", oldSlot().setNodeId("b").setSourceNodeId("a").build());
             ReportedVolumes.put(tx, "a", NodeVolumeList.newBuilder()
                     .addVolumes(NodeVolume.newBuilder().setName("data").setOutdated(true)).build());
         });
         settle();
 
         assertThat(cluster.workloads("b")).extracting(Task::getId).containsExactly(before);
-        assertThat(DataMigration.SLOTS.keys(cluster.view())).isEmpty();
+        assertThat(OLD_SLOTS.keys(cluster.view())).isEmpty();
         assertThat(DataRecord.allCopies(cluster.view()))
                 .extracting(Copy::nodeId, copy -> copy.stored().getFormer(), Copy::observed)
                 .containsExactly(tuple("a", true, Evidence.MARKED), tuple("b", false, Evidence.MARKED));
@@ -163,26 +164,6 @@ class LocalDataTest {
         assertThat(cluster.workloads("b")).extracting(Task::getServiceId).containsExactly("db");
     }
 
-    @Test
-    void anOldManagerHasAMirrorWhoseChangesAreConverted() {
-        users.role("b", NodeRole.MANAGER);
-        cluster.machine("b").describe(node -> node
-                .setEngine(node.getEngine().toBuilder().setEngineVersion("1.0.0").putLabels(FeatureLevel.LABEL, "5")));
-        settle();
-        assertThat(DataMigration.SLOTS.get(cluster.view(), "db.1").getNodeId()).isEqualTo("a");
-
-        cluster.leaderFails();
-        write(tx -> DataMigration.SLOTS.put(tx, "db.1", oldSlot().setNodeId("a").setLeftOnNodeId("b").build()));
-        settle();
-        assertThat(DataRecord.allCopies(cluster.view())).extracting(Copy::state).containsExactly(State.CURRENT,
-                State.UNRESOLVED);
-
-        users.role("b", NodeRole.WORKER);
-        settle();
-        assertThat(DataMigration.SLOTS.keys(cluster.view())).isEmpty();
-        assertThat(DataMigration.COPIES.keys(cluster.view())).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({"b, data", "removed, data later"})
     void anOldSlotMissesOnlyTheVolumesThatItsFormerNodeMayHave(String former, String missed) {
@@ -190,8 +171,11 @@ class LocalDataTest {
         cluster.machine("b").disk.volume("data").add("rows");
         cluster.machine("b").reportVolumes();
         settle();
-        write(tx -> DataMigration.SLOTS.put(tx, "db.1",
-                oldSlot().addVolumes("later").setNodeId("a").setLeftOnNodeId(former).build()));
+        cluster.leaderFails();
+        write(tx -> {
+            forgetContentVersion(tx);
+            OLD_SLOTS.put(tx, "db.1", oldSlot().addVolumes("later").setNodeId("a").setLeftOnNodeId(former).build());
+        });
         settle();
         assertThat(DataRecord.copiesOn(cluster.view(), former)).extracting(Copy::name)
                 .containsExactly(missed.split(" "));
@@ -356,6 +340,10 @@ class LocalDataTest {
     private List<String> reasons() {
         return cluster.view().find(Table.TASKS, By.observed(TaskState.PENDING)).stream().filter(TaskFacts::isAlive)
                 .map(task -> task.getStatus().getErr()).toList();
+    }
+
+    private static void forgetContentVersion(Tx tx) {
+        tx.delete(Table.RESOURCES, "osmia.content-version.store");
     }
 
     private static SlotVolumes.Builder oldSlot() {

@@ -100,7 +100,6 @@ final class RoundSteps {
 
     private Optional<String> veto(Node node) {
         return cluster.absence()
-                .or(() -> Reboots.olderManager(cluster.nodes()))
                 .or(() -> problems.newCritical(round.getTurn()))
                 .or(() -> round.getUnattended() ? cluster.needsPerson(node).or(problems::brokenNode) : Optional.empty())
                 .or(cluster::deployment)

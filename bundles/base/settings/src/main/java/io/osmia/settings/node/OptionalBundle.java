@@ -42,7 +42,7 @@ public enum OptionalBundle {
         return !list.isEmpty() && Syntax.list(list).contains(toString());
     }
 
-    /** False for a node that has not described itself yet, and for releases before 1.1. */
+    /** False for a node that has not described itself yet. */
     public boolean isMissingOn(Node node) {
         return isIn(node.getDescription().getEngine().getLabelsOrDefault(LABEL, ""));
     }

@@ -1,15 +1,12 @@
 package io.osmia.allocator.internal;
 
 import io.osmia.model.AddressWait;
-import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
-import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.NetworkAttachment;
-import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
@@ -30,8 +27,7 @@ final class AddressHandover {
         for (Task other : view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot()))) {
             if (!Rejections.isOver(other) && !isCancelled(other)
                     && KeptAddresses.addresses(other).containsValue(address)) {
-                return startsAfter(task, other)
-                        && view.find(Table.NODES, By.ALL).stream().noneMatch(AddressHandover::isTooOld);
+                return startsAfter(task, other);
             }
         }
         return false;
@@ -43,13 +39,6 @@ final class AddressHandover {
             return true;
         }
         return !TaskFacts.isWanted(owner) && (task.getNodeId().isEmpty() || task.getNodeId().equals(owner.getNodeId()));
-    }
-
-    /** An older leader would announce both tasks, and an older node cannot prepare a task that is in no network yet. */
-    private static boolean isTooOld(Node node) {
-        boolean isOsmia = node.getDescription().getEngine().getLabelsMap().keySet().stream()
-                .anyMatch(label -> label.startsWith("osmia."));
-        return isOsmia && FeatureLevel.isBelow(node, Feature.SLOT_ADDRESS.level());
     }
 
     /** Whether the task waits for addresses, and has no reason for that any more. */

@@ -149,8 +149,7 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
         if (RefusalCode.BUNDLE_MISSING.is(failure)) {
             return String.valueOf(failure.getStatus().getDescription());
         }
-        return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED ? "its version writes no backups"
-                : "it does not answer: " + failure.getMessage();
+        return "it does not answer: " + failure.getMessage();
     }
 
     /** Waits, because a demotion deletes the backups next. */

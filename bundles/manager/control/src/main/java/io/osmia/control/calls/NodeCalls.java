@@ -6,10 +6,10 @@ import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.model.DrainDeadline;
 import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
 import io.osmia.store.By;
-import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.RefusalCode;
@@ -56,13 +56,11 @@ public final class NodeCalls {
         if (isDemotion(stored, request)) {
             Refusal.raise(objection(tx, stored));
         }
-        if (isPromotion(stored, request) && StockNodes.is(stored)) {
+        if (isPromotion(stored, request) && NodeSoftware.isStock(stored)) {
             throw StockNodes.promotion(stored).exception();
         }
         if (isPromotion(stored, request)) {
-            Refusal.raise(Feature.highestInUse(tx)
-                    .filter(feature -> FeatureLevel.isBelow(stored, feature.level()))
-                    .map(feature -> Refusal.precondition(feature.refusalOfManager(stored.getId()))));
+            Refusal.raise(FeatureLevel.refusal(stored).map(Refusal::precondition));
         }
         StoreAccess.sameVersion(Table.NODES, stored, request.getNodeVersion());
         Refusal.raise(UnsupportedFields.in(SupportedFields.NODE, request.getSpec(), stored.getSpec()));

@@ -4,7 +4,6 @@ import io.osmia.control.Refusal;
 import io.osmia.roles.Membership;
 import io.osmia.store.Table;
 import io.osmia.wire.Times;
-import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import java.time.Duration;
@@ -15,8 +14,6 @@ import java.time.Duration;
  */
 public final class StockNodes {
 
-    private static final String EXECUTOR = "Executor";
-    private static final String LABELS = "osmia.";
     private static final Duration JOINING = Duration.ofMinutes(5);
 
     private final StoreAccess store;
@@ -28,17 +25,6 @@ public final class StockNodes {
         this.store = store;
         this.membership = membership;
         this.removal = new NodeRemoval(store, clusterId);
-    }
-
-    /**
-     * Whether the node has a description without Osmia's marks: an Osmia node lists its executors, or states that it
-     * has none.
-     */
-    static boolean is(Node node) {
-        EngineDescription engine = node.getDescription().getEngine();
-        return !engine.getEngineVersion().isEmpty()
-                && engine.getPluginsList().stream().noneMatch(plugin -> plugin.getType().equals(EXECUTOR))
-                && engine.getLabelsMap().keySet().stream().noneMatch(label -> label.startsWith(LABELS));
     }
 
     /** The refusal to promote a SwarmKit node. */

@@ -4,7 +4,6 @@ import static io.osmia.control.internal.TestCluster.refusalOf;
 import static io.osmia.control.internal.TestCluster.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.control.internal.TestCluster;
-import io.osmia.store.Feature;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -58,12 +57,6 @@ class AvailabilityLabelsTest {
                 .setServiceVersion(db.getMeta().getVersion())
                 .setSpec(labelled("db", "depends-on", "web"))
                 .build()))).contains("db -> web -> api -> db");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"depends-on, db", "on-node-lost, replace-after=10m", "min-running, 50%"})
-    void eachLabelNeedsManagersOfLevelThree(String label, String value) {
-        assertThat(Feature.of(create(labelled("web", label, value)).getSpec())).map(Feature::level).containsExactly(3);
     }
 
     private static ServiceSpec.Builder labelled(String name, String label, String value) {

@@ -11,7 +11,6 @@ import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import io.osmia.ca.root.RootCa;
 import io.osmia.control.internal.TestCluster;
-import io.osmia.model.FeatureLevel;
 import io.osmia.store.Table;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.BlacklistedCertificate;
@@ -307,23 +306,22 @@ class ClusterCallsTest {
         stored = update(spec.build());
     }
 
-    private void nodeWithNetworks(String name, int level, String label, String value) {
+    private void nodeWithNetworks(String name, String label, String value) {
         Node.Builder node = Node.newBuilder().setId(name);
         node.getDescriptionBuilder().setHostname(name).getEngineBuilder().setEngineVersion("1")
-                .putLabels(FeatureLevel.LABEL, Integer.toString(level)).putLabels(NetworkLabels.ROUTES, "")
+                .putLabels(NetworkLabels.ROUTES, "")
                 .putLabels(label, value);
         cluster.put(Table.NODES, node.build());
     }
 
     @Test
     void wireguardIsNotTurnedOnWhileItWouldCutOffANode() {
-        nodeWithNetworks("good", 6, NetworkLabels.KEY, "key");
+        nodeWithNetworks("good", NetworkLabels.KEY, "key");
         wireguard("true");
-        nodeWithNetworks("old", 5, NetworkLabels.KEY, "key");
-        nodeWithNetworks("bare", 6, NetworkLabels.KEY_OFF, "no wg");
+        nodeWithNetworks("bare", NetworkLabels.KEY_OFF, "no wg");
         wireguard("true");
         wireguard("false");
-        assertThatThrownBy(() -> wireguard("true")).hasMessageContaining("off bare (no wg), old (it needs an upgrade");
+        assertThatThrownBy(() -> wireguard("true")).hasMessageContaining("off bare (no wg)");
         assertThatThrownBy(() -> wireguard("yes")).hasMessageContaining("true or false");
     }
 

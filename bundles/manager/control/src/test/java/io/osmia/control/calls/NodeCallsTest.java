@@ -24,8 +24,6 @@ import io.osmia.wire.swarmkit.PluginDescription;
 import io.osmia.wire.swarmkit.RaftMemberStatus;
 import io.osmia.wire.swarmkit.RaftMemberStatus.Reachability;
 import io.osmia.wire.swarmkit.RemoveNodeRequest;
-import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -140,19 +138,17 @@ class NodeCallsTest {
     }
 
     @Test // rule 8.9.4
-    void aWorkerIsNotPromotedWhileItLacksAFeatureInUse() {
+    void aWorkerOfAnIncompatibleReleaseIsNotPromoted() {
         Node.Builder node = engine("w", "worker");
-        node.getDescriptionBuilder().getEngineBuilder().putLabels("osmia.executor.none", "true");
+        node.getDescriptionBuilder().getEngineBuilder().setEngineVersion("1.2.0").putLabels(FeatureLevel.LABEL, "7");
         Node old = put(node, NodeStatus.State.READY);
-        ServiceSpec.Builder spec = TestCluster.spec("web");
-        spec.getTaskBuilder().addNetworksBuilder().setTarget("host");
-        cluster.put(Table.SERVICES, Service.newBuilder().setId("s").setSpec(spec).build());
 
         assertThat(refusalOf(() -> update(old, old.getSpec().toBuilder().setDesiredRole(NodeRole.MANAGER))))
-                .startsWith("FAILED_PRECONDITION: node w is too old to become a manager: the network host or bridge");
+                .startsWith("FAILED_PRECONDITION: node worker runs Osmia 1.2.0, which does not work");
 
         Node.Builder changed = old.toBuilder();
-        changed.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL, "2");
+        changed.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL,
+                Integer.toString(FeatureLevel.CURRENT - 1));
         Node upgraded = cluster.replace(Table.NODES, changed.build());
         update(upgraded, upgraded.getSpec().toBuilder().setDesiredRole(NodeRole.MANAGER));
         assertThat(cluster.get(Table.NODES, "w").getSpec().getDesiredRole()).isEqualTo(NodeRole.MANAGER);
@@ -172,7 +168,7 @@ class NodeCallsTest {
     void aNodeOfSwarmKitsStaysAWorker() {
         Node stock = put(engine("w", "engine-1"), NodeStatus.State.READY);
         Node.Builder ours = engine("o", "ours");
-        ours.getDescriptionBuilder().getEngineBuilder().putLabels("osmia.executor.none", "true");
+        ours.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL, Integer.toString(FeatureLevel.CURRENT));
         Node own = put(ours, NodeStatus.State.READY);
 
         assertThat(refusalOf(() -> update(stock, stock.getSpec().toBuilder().setDesiredRole(NodeRole.MANAGER))))

@@ -7,7 +7,6 @@ import com.google.protobuf.Message;
 import io.osmia.control.internal.TestCluster;
 import io.osmia.control.internal.rules.ClusterRules;
 import io.osmia.model.Ownership;
-import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.store.Teams;
 import io.osmia.store.machine.ForkedStore;
@@ -147,7 +146,7 @@ class SharedResourcesTest {
 
     @Test
     void aShareOfAllIsNotChecked() {
-        assertThat(Feature.of(limit("team-share", "100"))).containsExactly(Feature.LIMITS);
+        limit("team-share", "100");
         IntStream.range(0, 11).forEach(_ -> take("shop", "routes"));
         assertThat(store.view().count(Table.SERVICES)).isEqualTo(11);
     }

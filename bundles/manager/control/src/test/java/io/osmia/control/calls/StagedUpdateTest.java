@@ -10,7 +10,6 @@ import io.osmia.control.internal.TestCluster;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
-import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.wire.osmia.PromoteServiceRequest;
 import io.osmia.wire.osmia.StagedUpdate;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The control API's part of canary and blue-green updates. No orchestrator runs, so the test sets the readiness. */
 class StagedUpdateTest {
@@ -65,9 +65,8 @@ class StagedUpdateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"update.canary=1, an update with canaries", "update.order=blue-green, a blue-green update"})
-    void jobsHostPortsAndVolumesOfOneWriterAreRefused(String label, String feature) {
-        assertThat(Feature.of(labelled(label).build())).containsExactly(new Feature(3, feature));
+    @ValueSource(strings = {"update.canary=1", "update.order=blue-green"})
+    void jobsHostPortsAndVolumesOfOneWriterAreRefused(String label) {
 
         ServiceSpec.Builder job = labelled(label);
         job.getReplicatedJobBuilder().setTotalCompletions(1).setMaxConcurrent(1);

@@ -104,7 +104,7 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
     private List<Deployment> ofStack(String stack) {
         return parts.access().scope().hasStack(stack)
                 ? DeploymentRecords.ofStack(parts.view(), stack).stream().map(StoredDeployment::getDeployment)
-                        .map(OlderWarnings::withoutValues).toList()
+                        .toList()
                 : List.of();
     }
 
@@ -130,7 +130,7 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
         loop.post(Context.current().fork().wrap(() -> {
             try {
                 if (!result.isDone()) {
-                    result.complete(OlderWarnings.withoutValues(work.get()));
+                    result.complete(work.get());
                 }
             } catch (RuntimeException e) {
                 result.completeExceptionally(e);

@@ -48,7 +48,7 @@ final class DeploymentWatches {
 
         synchronized void send() {
             Deployment present = records.read(views.get()).map(StoredDeployment::getDeployment)
-                    .map(OlderWarnings::withoutValues).orElse(null);
+                    .orElse(null);
             if (present == null) {
                 fail(Status.NOT_FOUND.withDescription("the deployment is no longer kept"));
             } else if (open.contains(this) && call.isReady() && !present.equals(sent)) {

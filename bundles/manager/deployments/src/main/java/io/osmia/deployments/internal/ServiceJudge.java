@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /** Judges one service of a deployment in one state of the store (rules 3.18.3 to 3.18.5), and advances its timers. */
 final class ServiceJudge {
 
-    /** Timers rest under a leader of an older release. A version that has run for days then must not be taken back for one crash. */
+    /** Timers pause while there is no leader. A version that has run for days then must not be rolled back for one crash. */
     private static final Duration LONGEST_PAUSE = Duration.ofHours(6);
 
     /** How long tasks may fail their readiness probe during the observation. */

@@ -3,15 +3,11 @@ package io.osmia.deployments.internal;
 import io.grpc.Status;
 import io.osmia.control.Refusal;
 import io.osmia.control.calls.ServiceCalls;
-import io.osmia.model.FeatureLevel;
 import io.osmia.model.Ownership;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.ServiceWrites;
-import io.osmia.store.By;
-import io.osmia.store.Feature;
 import io.osmia.store.StoreException;
-import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
@@ -47,7 +43,6 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
         if (records.read(parts.view()).isPresent()) {
             return records;
         }
-        requireLevel();
         ServiceWriter.tryAll(parts, request.getWritesList());
 
         View view = parts.view();
@@ -105,15 +100,6 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
         Refusal.raise(Refusal.when(!valid, text));
     }
 
-    /** An older leader would leave the deployment as it is, so a client that waits has to make the writes itself (rule 3.18.9). */
-    private void requireLevel() {
-        if (!request.getUnattended() && parts.view().find(Table.NODES, By.ALL).stream()
-                .anyMatch(node -> Feature.mayLead(node) && FeatureLevel.isBelow(node, Feature.DEPLOYMENTS.level()))) {
-            throw Refusal.unimplemented(Feature.DEPLOYMENTS.requirement() + " on all managers; see 'osmia node ls'")
-                    .exception();
-        }
-    }
-
     private StoredDeployment record(View view, String id, List<ServiceWrite> undo) {
         Caller caller = Caller.current();
         StoredDeployment.Builder stored = StoredDeployment.newBuilder().setSequence(view.version())
@@ -129,7 +115,7 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                 .setSubmitted(parts.access().now()).setAtomic(request.getAtomic())
                 .setUnattended(request.getUnattended())
                 .addAllChanges(Specs.summary(request.getWritesList())).setChangesLeft(request.getWritesCount())
-                .addAllWarnings(Lines.cut(OlderWarnings.withoutValues(request.getWarningsList())))
+                .addAllWarnings(Lines.cut(request.getWarningsList()))
                 .addAllMounts(Lines.cut(request.getMountsList()));
         stored.getRestBuilder().addAllMissingBefore(new StackFaults(parts, view, stored).notNeeded());
         return stored.build();

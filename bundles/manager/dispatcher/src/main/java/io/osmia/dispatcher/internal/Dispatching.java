@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.dispatcher.internal.NodeStates.Silent;
+import io.osmia.model.FeatureLevel;
 import io.osmia.model.NodeMachine;
 import io.osmia.model.Rejections;
 import io.osmia.roles.Clock;
@@ -282,6 +283,10 @@ public final class Dispatching implements Reactor {
                 sink.end(inUse);
                 return;
             }
+            if (versionRefusal(nodeId, request.getDescription()).orElse(null) instanceof Status incompatible) {
+                sink.end(incompatible);
+                return;
+            }
             Optional<Status> refusal = states.admit(nodeId, now);
             refusal.ifPresent(tooOften -> LOG.warn(
                     "dispatcher: node {} registers again and again, now from {}: its connection breaks, or a second node runs"
@@ -318,6 +323,21 @@ public final class Dispatching implements Reactor {
         writer.pending().node(NodeWrite.connected(nodeId, addresses.connected(caller), description, newSession));
         SessionStream stream = new SessionStream(nodeId, sessionId, sink, messages);
         writer.afterwards(() -> opened(stream));
+    }
+
+    /**
+     * Refuses a node of a release that does not work with this one (rule 8.9.4). The node keeps the time that it has left for an upgrade,
+     * and then has the reason in its status.
+     */
+    private Optional<Status> versionRefusal(String nodeId, NodeDescription description) {
+        return FeatureLevel.refusal(Node.newBuilder().setId(nodeId).setDescription(description).build()).map(reason -> {
+            if (!states.awaits(nodeId)) {
+                writer.pending().node(NodeWrite.refused(nodeId, reason, description));
+            }
+            Status refusal = Status.FAILED_PRECONDITION.withDescription(reason);
+            note(nodeId, refusal);
+            return refusal;
+        });
     }
 
     /** The node is READY in the store, so its stream may start (rule 6.4.2). */

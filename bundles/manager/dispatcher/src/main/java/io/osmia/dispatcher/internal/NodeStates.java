@@ -115,6 +115,11 @@ final class NodeStates {
         rearm(nodeId, periods.pick(), now);
     }
 
+    /** Whether the node has a session, or still has time to open one. */
+    boolean awaits(String nodeId) {
+        return nodes.containsKey(nodeId);
+    }
+
     /** Why calls with this session id are refused; empty when they are accepted (rule 6.3.2). */
     Optional<Status> refusal(String nodeId, String sessionId) {
         Entry entry = nodes.get(nodeId);

@@ -35,6 +35,10 @@ record NodeWrite(
         return new NodeWrite(nodeId, NodeStatus.State.READY, "", addr, description, false, newSession);
     }
 
+    static NodeWrite refused(String nodeId, String reason, NodeDescription description) {
+        return new NodeWrite(nodeId, NodeStatus.State.DOWN, reason, "", description, false, false);
+    }
+
     static NodeWrite of(NodeStates.Silent silent) {
         return new NodeWrite(silent.nodeId(), silent.state(), silent.message(), "", null,
                 silent.state() == NodeStatus.State.UNKNOWN, false);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the cluster's credentials for a registry to a task on its way to the node (rule 6.9.12). They are in the usual field, so
- * older nodes and Docker Engines use them too.
+ * Docker Engines use them too.
  */
 final class PullCredentials {
 

@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
+import io.osmia.model.FeatureLevel;
 import io.osmia.roles.Membership;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;
@@ -32,6 +33,39 @@ class RegistrationTest extends DispatcherScene {
                 beat("n", first.messages.getFirst().getSessionId()).failure,
                 Status.Code.INVALID_ARGUMENT,
                 "session invalid");
+    }
+
+    @Test // rule 8.9.4
+    void aNodeOfAnIncompatibleReleaseIsRefusedAndHasTheReasonOnceItIsDown() {
+        String reason = "node old runs Osmia 1.2.0, which does not work with the leader's " + FeatureLevel.RELEASE
+                + "; upgrade the node to " + FeatureLevel.RELEASE + ", which keeps its state";
+        Objects.create(store, Objects.node("n", NodeStatus.State.READY));
+        begin();
+
+        assertRefused(openAs(FeatureLevel.CURRENT - 2).ended, Status.Code.FAILED_PRECONDITION, reason);
+        assertThat(node("n").getStatus().getState()).as("it has time for an upgrade")
+                .isEqualTo(NodeStatus.State.UNKNOWN);
+
+        simulation.advance(Duration.ofMinutes(1));
+        openAs(FeatureLevel.CURRENT - 2);
+        assertThat(node("n").getStatus()).extracting(NodeStatus::getState, NodeStatus::getMessage)
+                .containsExactly(NodeStatus.State.DOWN, reason);
+
+        assertThat(openAs(FeatureLevel.CURRENT + 2).ended.getDescription()).contains("upgrade the managers first");
+        for (int level = FeatureLevel.CURRENT - 1; level <= FeatureLevel.CURRENT + 1; level++) {
+            assertThat(openAs(level).ended).isNull();
+            assertThat(node("n").getStatus().getState()).isEqualTo(NodeStatus.State.READY);
+        }
+    }
+
+    private RecordingSink<SessionMessage> openAs(int level) {
+        SessionRequest.Builder request = SessionRequest.newBuilder();
+        request.getDescriptionBuilder().setHostname("old").getEngineBuilder().setEngineVersion("1.2.0")
+                .putLabels(FeatureLevel.LABEL, Integer.toString(level));
+        RecordingSink<SessionMessage> sink = new RecordingSink<>();
+        dispatching.session(caller("n"), request.build(), sink, simulation.now());
+        simulation.advance(Duration.ofSeconds(1));
+        return sink;
     }
 
     @Test

@@ -105,7 +105,7 @@ final class BackupRun {
 
     private String gap() {
         return run.unsaved().isEmpty() ? ""
-                : "its node saves no link or mount point, and below feature level 6 no single file, so bind a plain folder in place of "
+                : "its node saves no link or mount point, so bind a plain folder in place of "
                         + String.join(", ", run.unsaved());
     }
 }

@@ -12,7 +12,6 @@ import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
 import io.osmia.volumerecords.Copy;
-import io.osmia.volumerecords.DataMigration;
 import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataSlots;
@@ -22,7 +21,6 @@ import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -56,9 +54,6 @@ public final class DataTracker implements Reconciler {
     private final SortedSet<String> nodesToTell = new TreeSet<>();
     private final SortedMap<String, Task> tasks = new TreeMap<>();
     private final Consumer<String> marker;
-    private boolean converting;
-    private boolean hasOldManager;
-    private boolean mirrorDue;
     private final SortedMap<VolumeSlot, Instant> unplaced = new TreeMap<>();
     private final RejoinTimer rejoins = new RejoinTimer();
 
@@ -79,9 +74,6 @@ public final class DataTracker implements Reconciler {
 
     @Override
     public void start(View view, Instant now) {
-        converting = true;
-        mirrorDue = true;
-        hasOldManager = DataMigration.hasOldManager(view);
         touch(DataSlots.all(view));
         view.find(Table.SERVICES, By.ALL).forEach(service -> touchTasks(view, service));
         Stream.concat(ReportedVolumes.REPORTS.keys(view).stream(),
@@ -107,19 +99,12 @@ public final class DataTracker implements Reconciler {
                 }
                 case Node node -> {
                     touch(DataSlots.busy(view));
-                    if (hasOldManager || node.getSpec().getDesiredRole() == NodeRole.MANAGER) {
-                        hasOldManager = DataMigration.hasOldManager(view);
-                        mirrorDue = true;
-                    }
                     if (change.kind() == Change.Kind.REMOVE) {
                         removedNodes.add(node.getId());
                     }
                 }
                 case Resource resource when DataRecord.COPIES.key(resource).orElse(null) instanceof String key ->
                     copyChanged(view, new Copy(DataRecord.COPIES.get(view, key)));
-                case Resource resource when List.of(DataMigration.SLOTS.kind(), DataMigration.COPIES.kind())
-                        .contains(resource.getKind()) ->
-                    converting = true;
                 case Resource resource -> DataSlots.RECORDS.key(resource)
                         .ifPresent(key -> touched.add(VolumeSlot.of(DataSlots.RECORDS.get(view, key))));
                 case Cluster cluster -> start(view, now);
@@ -130,7 +115,6 @@ public final class DataTracker implements Reconciler {
 
     /** Notes the nodes that need their records again. In a conflict that includes the nodes of the homes, which have to measure them. */
     private void copyChanged(View view, Copy copy) {
-        mirrorDue |= hasOldManager;
         if (!copy.nodeId().isEmpty()) {
             (view.get(Table.NODES, copy.nodeId()) == null ? removedNodes : nodesToTell).add(copy.nodeId());
         }
@@ -167,22 +151,10 @@ public final class DataTracker implements Reconciler {
 
     @Override
     public Result decide(View view, Instant now) {
-        if (converting) {
-            converting = false;
-            List<Edit> conversions = DataMigration.conversions(view);
-            if (!conversions.isEmpty()) {
-                mirrorDue = true;
-                return Result.of(conversions);
-            }
-        }
         touched.addAll(unplaced.keySet());
         touched.addAll(rejoins.due(now));
         touch(DataSlots.evicting(view));
         List<Edit> edits = new ArrayList<>();
-        if ((mirrorDue || (hasOldManager && !touched.isEmpty())) && !DataMigration.isPending(view)) {
-            edits.addAll(DataMigration.mirrorEdits(view, hasOldManager));
-        }
-        mirrorDue = false;
         // The end of a task can make the copy of the slot's other task the current one.
         for (VolumeSlot slot : touched) {
             slot.tasks(view, TaskFacts::isAlive).forEach(task -> tasks.putIfAbsent(task.getId(), task));
@@ -242,7 +214,7 @@ public final class DataTracker implements Reconciler {
 
     @Override
     public @Nullable Instant deadline() {
-        return !converting && !mirrorDue && touched.isEmpty() && tasks.isEmpty() && nodesToTell.isEmpty()
+        return touched.isEmpty() && tasks.isEmpty() && nodesToTell.isEmpty()
                 && removedNodes.isEmpty()
                         ? Stream.concat(unplaced.values().stream(), rejoins.deadlines()).min(Instant::compareTo)
                                 .orElse(null)

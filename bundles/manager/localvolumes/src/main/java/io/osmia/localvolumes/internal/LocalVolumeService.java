@@ -21,7 +21,6 @@ import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.StoreLoop;
 import io.osmia.store.teams.TeamScope;
 import io.osmia.volumerecords.Copy;
-import io.osmia.volumerecords.DataMigration;
 import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataSlots;
@@ -238,7 +237,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                         .forEach(mount -> others.remove(mount.getSource()));
             }
         }
-        return !others.isEmpty() || DataMigration.isPending(view);
+        return !others.isEmpty();
     }
 
     private SlotVolumes move(SlotVolumesRequest request) {

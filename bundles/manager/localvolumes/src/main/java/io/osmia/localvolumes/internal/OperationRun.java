@@ -2,11 +2,9 @@ package io.osmia.localvolumes.internal;
 
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;
-import io.osmia.model.FeatureLevel;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.StoreException;
-import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.volumerecords.Copy;
@@ -19,7 +17,6 @@ import io.osmia.wire.osmia.VolumeBackup;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.osmia.VolumeOrder.Action;
-import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,9 +41,6 @@ final class OperationRun {
 
     /** Passes of a copy while the task runs. The second takes the changes made during the long first one. */
     private static final int LIVE_PASSES = 2;
-
-    /** From this feature level on, nodes measure volumes and keep replaced files. */
-    private static final int MEASURING_LEVEL = 5;
 
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -141,33 +135,29 @@ final class OperationRun {
         }
     }
 
-    /** The operation's data without sockets, and without paths inside others. Backups on older nodes go on without bind mounts. */
+    /** The operation's data without sockets, and without paths inside others. */
     List<String> copyable() {
         List<String> names = begun.getOperation().getVolumesList();
         if (DataGroup.of(access.view(), begun).tasks().noneMatch(TaskFacts::isRunning)) {
             requireIntactSource();
         }
-        boolean binds = begun.getOperation().getKind() != Kind.BACKUP || !isOld(target);
         return names.stream().filter(
-                name -> !NamedVolumes.isFolder(name) || (binds && !isInside(name, names) && isCopyablePath(name)))
+                name -> !NamedVolumes.isFolder(name) || (!isInside(name, names) && isCopyablePath(name)))
                 .toList();
     }
 
     /** A move or a backup would pass lost or stale files off as the current ones. */
     void requireIntactSource() {
-        if (!isOld(source)) {
-            copies.forEach(copy -> onSource(order(Action.PROBE, copy.name()).addCopies(copy.stored())));
-        }
+        copies.forEach(copy -> onSource(order(Action.PROBE, copy.name()).addCopies(copy.stored())));
     }
 
     private boolean isCopyablePath(String name) {
-        boolean files = orders.knowsEnginesAndFiles(target);
-        String kind = onSource(order(Action.PROBE, name).setFile(files));
+        String kind = onSource(order(Action.PROBE, name).setFile(true));
         if (kind.equals("regular")) {
             singleFiles.add(name);
         }
         if (begun.getOperation().getKind() == Kind.BACKUP
-                && (kind.equals("fixed") || (kind.equals("file") && !files))) {
+                && kind.equals("fixed")) {
             unsaved.add(name);
             return false;
         }
@@ -185,15 +175,9 @@ final class OperationRun {
         return folders.stream().anyMatch(folder -> path.startsWith(folder + "/"));
     }
 
-    private boolean isOld(String nodeId) {
-        return access.view().get(Table.NODES, nodeId) instanceof Node node
-                && FeatureLevel.isBelow(node, MEASURING_LEVEL);
-    }
-
-    /** The bytes of the volumes on the source; 0 if that node is too old to tell. */
+    /** The bytes of the volumes on the source. */
     private long size(List<String> volumes) {
-        return isOld(source) ? 0
-                : volumes.stream().mapToLong(volume -> Long.parseLong(onSource(order(Action.MEASURE, volume)))).sum();
+        return volumes.stream().mapToLong(volume -> Long.parseLong(onSource(order(Action.MEASURE, volume)))).sum();
     }
 
     /**
@@ -227,7 +211,7 @@ final class OperationRun {
         for (String name : begun.getVolumesList()) {
             slot.refuseIf(access.view(), !saved.contains(name) && !isInside(name, saved)
                     && (!NamedVolumes.isFolder(name)
-                            || (!isOld(target) && onTarget(order(Action.PROBE, name)).isEmpty())),
+                            || onTarget(order(Action.PROBE, name)).isEmpty()),
                     "would leave " + NamedVolumes.text(List.of(name))
                             + " behind, which the backup lacks; restore it on its node, or move it first");
         }
@@ -250,7 +234,7 @@ final class OperationRun {
             arrived += answer.length > 1 ? Long.parseLong(answer[1]) : 0;
             prepared.put(volume, replace);
             // Even a stale copy can be newer than a backup, or have been written during an outage.
-            if ((overwrite || resumed || begun.getOperation().getKind() == Kind.RESTORE) && !empty && !isOld(target)) {
+            if ((overwrite || resumed || begun.getOperation().getKind() == Kind.RESTORE) && !empty) {
                 kept.add(volume);
             }
             if (empty && !NamedVolumes.isFolder(volume)) {
@@ -297,9 +281,7 @@ final class OperationRun {
 
     /** Refuses if a container uses a volume on the target. A commit checks that too, but only after earlier volumes are replaced. */
     void requireUnused() {
-        if (!isOld(target)) {
-            prepared.keySet().forEach(volume -> onTarget(order(Action.PROBE, volume).setUnused(true)));
-        }
+        prepared.keySet().forEach(volume -> onTarget(order(Action.PROBE, volume).setUnused(true)));
     }
 
     /** The data that {@link #commit} replaces. */

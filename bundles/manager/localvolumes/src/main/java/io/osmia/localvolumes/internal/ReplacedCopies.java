@@ -1,6 +1,6 @@
 package io.osmia.localvolumes.internal;
 
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.volumerecords.Copy;
@@ -19,9 +19,6 @@ import java.util.List;
 /** The copies that a restore has replaced while their node was down. One with writes after the backup becomes unresolved (rule 4.9.17). */
 record ReplacedCopies(View view, DataRecord record) {
 
-    /** From this feature level on, nodes report the last write of a disputed copy. */
-    private static final int MEASURING_LEVEL = 6;
-
     static boolean awaitsComparison(Copy copy) {
         return copy.state() == State.STALE && copy.stored().hasRestoredBackup();
     }
@@ -37,7 +34,7 @@ record ReplacedCopies(View view, DataRecord record) {
     }
 
     private boolean wasDown(String nodeId, VolumeOperation restore) {
-        return view.get(Table.NODES, nodeId) instanceof Node node && !FeatureLevel.isBelow(node, MEASURING_LEVEL)
+        return view.get(Table.NODES, nodeId) instanceof Node node && !NodeSoftware.isStock(node)
                 && (node.getStatus().getState() != NodeStatus.State.READY
                         || (restore.getSourceDown() && nodeId.equals(restore.getSourceNodeId())));
     }

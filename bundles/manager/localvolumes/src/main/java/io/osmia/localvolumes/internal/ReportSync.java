@@ -7,7 +7,6 @@ import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.volumerecords.Copy;
 import io.osmia.volumerecords.CopySlots;
-import io.osmia.volumerecords.DataMigration;
 import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataSlots;
@@ -48,18 +47,15 @@ public record ReportSync(Tx tx) {
      * with a marker is left to {@link #recognize}.
      */
     public void mountedByContainer(String nodeId, String name) {
-        if (!DataMigration.isPending(tx)
-                && ReportedVolumes.find(tx, nodeId, name).filter(NodeVolume::hasMark).isEmpty()) {
+        if (ReportedVolumes.find(tx, nodeId, name).filter(NodeVolume::hasMark).isEmpty()) {
             DataRecord.change(tx, name, record -> record.put(record.onOrNew(nodeId)));
         }
     }
 
     /** Takes over a node's list of its volumes. */
     public void report(String nodeId, NodeVolumeList list) {
-        DataMigration.convertReport(tx, nodeId);
         ReportedVolumes.put(tx, nodeId, list);
-        if (DataMigration.isPending(tx)
-                || !List.of("", ReportedVolumes.engine(tx, nodeId)).contains(list.getEngine())) {
+        if (!List.of("", ReportedVolumes.engine(tx, nodeId)).contains(list.getEngine())) {
             return;
         }
         for (NodeVolume seen : list.getVolumesList()) {

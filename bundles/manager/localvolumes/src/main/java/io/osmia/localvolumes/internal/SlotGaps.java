@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 /** Finds the services with a limit whose slots have own volumes, and are not those from 1 to the number of replicas. */
 public record SlotGaps(View view) {
 
-    /** Problem: a service with a volume for each slot lacks a low slot, because an earlier release has scaled it down. */
+    /** Problem: a service with a volume for each slot lacks a low slot, and runs a higher one in its place. */
     private static final String SLOT_MISSING = "slot-missing";
 
     public List<Problem> all() {

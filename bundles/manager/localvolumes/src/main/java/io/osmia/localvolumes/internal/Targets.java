@@ -1,13 +1,12 @@
 package io.osmia.localvolumes.internal;
 
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
-import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.volumerecords.DataNodes;
@@ -55,7 +54,7 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
     }
 
     private boolean wouldRefuse(DataGroup group, Node node) {
-        return FeatureLevel.isBelow(node, Feature.LOCAL_VOLUMES.level()) || group.names().stream()
+        return NodeSoftware.isStock(node) || group.names().stream()
                 .anyMatch(name -> ReportedVolumes.find(view, node.getId(), name).isPresent()
                         && !OperationRun.isExpendable(view, node.getId(), name));
     }

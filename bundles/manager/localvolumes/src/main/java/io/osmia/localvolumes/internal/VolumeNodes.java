@@ -7,13 +7,12 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.control.Refusal;
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.restic.ResticRepository;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.settings.node.OptionalBundle;
-import io.osmia.store.Feature;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
@@ -67,9 +66,6 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     private static final Duration LONGEST_ORDER = Duration.ofHours(12);
     private static final Duration CHECK = Duration.ofMillis(200);
 
-    /** From this feature level on, nodes reach the volumes of both their engines, and copy single files. */
-    private static final int ENGINES_LEVEL = 6;
-
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile ResticRepository.@Nullable Factory repositories;
 
@@ -118,7 +114,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
      * @param check called often; cancels the order by throwing
      */
     String run(String nodeId, VolumeOrder.Builder order, Runnable check) {
-        return run(connected(nodeId, order), order, check, new AtomicBoolean());
+        return run(connected(nodeId), order, check, new AtomicBoolean());
     }
 
     /** @param advanced setting it restarts the time limit */
@@ -144,7 +140,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
     /** One pass of a copy. Only the receiver knows whether it has all files. */
     void copy(String source, VolumeOrder.Builder send, String target, VolumeOrder.Builder receive, Runnable check,
             MoveProgress progress) {
-        ConnectedNode sender = connected(source, send);
+        ConnectedNode sender = connected(source);
         String id = access.ids().next();
         AtomicBoolean advanced = new AtomicBoolean();
         Pipe pipe = new Pipe(source, target, bytes -> {
@@ -154,7 +150,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         pipes.put(id, pipe);
         try {
             CompletableFuture<VolumeReport> sent = sender.begin(send.setId(id).build());
-            run(connected(target, receive), receive.setId(id), () -> {
+            run(connected(target), receive.setId(id), () -> {
                 check.run();
                 requireUp(source);
                 if (sent.isDone()) {
@@ -174,18 +170,8 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         }
     }
 
-    boolean knowsEnginesAndFiles(String nodeId) {
-        return access.view().get(Table.NODES, nodeId) instanceof Node node
-                && !FeatureLevel.isBelow(node, ENGINES_LEVEL);
-    }
-
-    private ConnectedNode connected(String nodeId, VolumeOrder.Builder order) {
+    private ConnectedNode connected(String nodeId) {
         requireUp(nodeId);
-        if (!knowsEnginesAndFiles(nodeId)
-                && !List.of("", ReportedVolumes.engine(access.view(), nodeId)).contains(order.getEngine())) {
-            throw failure(nodeId,
-                    "it does not use " + order.getEngine() + " now, and is too old to reach its volumes; upgrade it");
-        }
         return nodes.await(nodeId, CONNECTING).orElseThrow(() -> outage(nodeId, "it does not answer"));
     }
 
@@ -200,8 +186,8 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         if (node == null || node.getStatus().getState() == NodeStatus.State.DOWN) {
             throw outage(nodeId, "it is down");
         }
-        if (FeatureLevel.isBelow(node, Feature.LOCAL_VOLUMES.level())) {
-            throw failure(nodeId, "it runs " + FeatureLevel.describe(node) + ", which cannot copy volumes; upgrade it");
+        if (NodeSoftware.isStock(node)) {
+            throw failure(nodeId, NodeSoftware.needsOsmia("copying a volume", node));
         }
     }
 

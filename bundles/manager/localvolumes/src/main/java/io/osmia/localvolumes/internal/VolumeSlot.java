@@ -11,7 +11,6 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.volumerecords.Copy;
-import io.osmia.volumerecords.DataMigration;
 import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataSlots;
@@ -130,7 +129,6 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
 
     /** As {@link #read}, for a command. */
     SlotVolumes require(View view) {
-        refuseIf(view, DataMigration.isPending(view), "has a record that the leader is converting; try again");
         if (stored(view).getVolumesCount() == 0 && tasks(view, _ -> true).isEmpty()) {
             throw Refusal.notFound("slot", name(view)).exception();
         }

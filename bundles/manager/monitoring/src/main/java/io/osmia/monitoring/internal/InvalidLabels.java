@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the stored labels that the API would refuse. Only an earlier leader can have stored one, so other services are never checked. */
 final class InvalidLabels {
 
-    /** Problem: a service has a label from an older release that is not valid in this one. */
+    /** Problem: a service has an invalid label, which was stored before the label had a meaning. */
     private static final String LABEL_INVALID = "label-invalid";
 
     private @Nullable List<String> suspects;

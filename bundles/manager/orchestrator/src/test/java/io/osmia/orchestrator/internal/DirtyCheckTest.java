@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.model.FeatureLevel;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.settings.ServiceSettings;
@@ -132,7 +131,7 @@ class DirtyCheckTest {
     }
 
     @Test
-    void anAddressOutdatesATaskWithAPortInModeHostOrOnAnOlderNode() {
+    void anAddressOutdatesATaskWithAPortInModeHostOrOnAStockWorker() {
         EndpointSpec.Builder ports = service.getSpecBuilder().getEndpointBuilder();
         ports.addPortsBuilder().setPublishedPort(80);
         ports.addPortsBuilder().setPublishedPort(81).setPublishMode(PortConfig.PublishMode.HOST);
@@ -144,7 +143,7 @@ class DirtyCheckTest {
         service.getSpecBuilder().getAnnotationsBuilder().putLabels(ServiceSettings.PORT_ADDRESSES.key(),
                 "127.0.0.1:80");
         assertThat(dirty()).isFalse();
-        red.getDescriptionBuilder().getEngineBuilder().setEngineVersion("0.1.0").putLabels(FeatureLevel.LABEL, "3");
+        red.getDescriptionBuilder().getEngineBuilder().setEngineVersion("28.5.1");
         assertThat(dirty()).isTrue();
     }
 }

@@ -31,8 +31,7 @@ class EngineVersionTest {
     }
 
     private void node(String id, String kind, String version) {
-        scene.node(id, node -> node.getDescriptionBuilder().getEngineBuilder()
-                .putLabels(ExecutorClaims.ENGINE_VERSION + kind, version)
-                .addPluginsBuilder().setType("Executor").setName(kind + "@1.0.0"));
+        scene.node(id, FiltersTest.plugins("Executor/" + kind + "@1.0.0").andThen(node -> node.getDescriptionBuilder().getEngineBuilder()
+.putLabels(ExecutorClaims.ENGINE_VERSION + kind, version)));
     }
 }

@@ -5,7 +5,7 @@ import static io.osmia.scheduler.internal.Scene.named;
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.model.ExecutorClaims;
-import io.osmia.model.FeatureLevel;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.node.OptionalBundle;
 import io.osmia.store.Table;
 import io.osmia.wire.NetworkLabels;
@@ -200,30 +200,21 @@ class FiltersTest {
     }
 
     @Test // rule 8.9.3
-    void nameServersAndHostPortsInANetworkNeedAnUpgradedNode() {
-        Consumer<Node.Builder> released = plugins("Network/net").andThen(joining(false))
-                .andThen(node -> node.getDescriptionBuilder().getEngineBuilder().setEngineVersion("0.1.0"));
-        Consumer<Task.Builder> server =
-                task -> task.getSpecBuilder().getContainerBuilder().getDnsConfigBuilder().addNameservers("10.0.0.53");
-        Consumer<Task.Builder> port =
-                task -> task.getEndpointBuilder().addPortsBuilder().setPublishMode(PortConfig.PublishMode.HOST);
-        scene.node("n1", released);
+    void aFeatureThatAStockWorkerLacksNeedsAnOsmiaNode() {
+        scene.node("n1", node -> node.getDescriptionBuilder().getEngineBuilder().setEngineVersion("28.5.1"));
         scene.start();
-        String withoutNetwork = scene.task("s", server.andThen(port));
-        scene.run();
-        String withServer = scene.task("s", network(false).andThen(server));
+        String plain = scene.task("s", task -> task.getSpecBuilder().getContainerBuilder().setImage("web"));
         scene.service("t", 1, Map.of());
-        String withPort = scene.task("t", network(false).andThen(port));
+        String probed = scene.task("t", task -> task.getSpecBuilder().getContainerBuilder().setImage("web")
+                .putLabels(ServiceSettings.READY.key(), "tcp://:80"));
         scene.run();
-        assertThat(scene.nodeOf(withoutNetwork)).isEqualTo("n1");
-        assertThat(scene.error(withServer)).isEqualTo("no suitable node (upgrade needed on 1 node:"
-                + " a name server for a task with networks needs feature level 2)");
-        assertThat(scene.error(withPort)).contains("upgrade needed on 1 node: a port in mode host");
+        assertThat(scene.nodeOf(plain)).isEqualTo("n1");
+        assertThat(scene.error(probed))
+                .isEqualTo("no suitable node (Docker's swarm mode on 1 node: a readiness probe needs an Osmia node)");
 
-        scene.changeNode("n1",
-                node -> node.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL, "2"));
+        scene.changeNode("n1", plugins("Executor/docker@1"));
         scene.run();
-        assertThat(List.of(scene.nodeOf(withServer), scene.nodeOf(withPort))).containsOnly("n1");
+        assertThat(scene.nodeOf(probed)).isEqualTo("n1");
     }
 
     @Test // rule 8.10.4
@@ -370,8 +361,21 @@ class FiltersTest {
                         .addPlugins(PluginDescription.newBuilder()
                                 .setType(plugin.substring(0, slash))
                                 .setName(plugin.substring(slash + 1)));
+                if (plugin.startsWith("Executor/")) {
+                    node.getDescriptionBuilder().getEngineBuilder()
+                            .putAllLabels(usualClaims(plugin.substring(slash + 1, plugin.indexOf('@'))).labels());
+                }
             }
         };
+    }
+
+    private static ExecutorClaims usualClaims(String kind) {
+        Set<String> images = switch (kind) {
+            case "process" -> Set.of(ExecutorClaims.HOST_IMAGE);
+            case "docker", "podman" -> Set.of(ExecutorClaims.ANY_IMAGE);
+            default -> Set.of();
+        };
+        return new ExecutorClaims(kind, true, images, Set.of(kind), false);
     }
 
     private static Consumer<Task.Builder> reserves(long memory) {

@@ -1,6 +1,5 @@
 package io.osmia.listener.services;
 
-import io.osmia.wire.osmia.ChangePluginSettingsRequest;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -8,54 +7,31 @@ import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.model.FeatureLevel;
-import io.osmia.model.PrivateResources;
-import io.osmia.store.By;
 import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.osmia.AddAlertRequest;
 import io.osmia.wire.osmia.CreateContainerRequest;
-import io.osmia.wire.osmia.DeployStackRequest;
-import io.osmia.wire.osmia.IssueClientCertificateRequest;
-import io.osmia.wire.osmia.LoginRequest;
-import io.osmia.wire.osmia.PluginValues;
-import io.osmia.wire.osmia.RebalanceRequest;
-import io.osmia.wire.osmia.RollBackStackRequest;
-import io.osmia.wire.osmia.SetTeamRequest;
-import io.osmia.wire.osmia.SlotRequest;
-import io.osmia.wire.osmia.SlotVolumesRequest;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.osmia.TrialRequest;
-import io.osmia.wire.osmia.TrustedIssuer;
 import io.osmia.wire.swarmkit.Cluster;
-import io.osmia.wire.swarmkit.CreateResourceRequest;
-import io.osmia.wire.swarmkit.CreateSecretRequest;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
-import io.osmia.wire.swarmkit.CreateVolumeRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateClusterRequest;
-import io.osmia.wire.swarmkit.UpdateResourceRequest;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.io.ByteArrayInputStream;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Refuses a request that begins to use a {@link Feature} while a manager lacks it (rules 8.9.2 and 8.10.3). Followers check too, before they
- * forward the request, because the leader may be the manager that knows neither the feature nor this check.
+ * Refuses a request that begins to use a {@link Feature} while a node lacks it (rules 8.9.2 and 8.10.3). Followers check too, before they
+ * forward the request, because a leader of the previous release does not know the feature.
  */
 public final class FeatureGate {
 
     private static final Set<String> METHODS =
-            Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "CreateContainer", "Login",
-                    "Rebalance", "SetPluginSettings", "SetIssuer", "CreateResource", "UpdateResource", "MoveVolumes",
-                    "CreateSecret", "AddAlert", "BackUpVolumes", "RestoreVolumes", "RestartSlot", "StopSlot",
-                    "ChangePluginSettings",
-                    "SetTeam", "IssueClientCertificate", "Run", "SubmitDeployment", "DeployStack", "RollBackStack");
+            Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateContainer", "Run", "SubmitDeployment");
 
     private FeatureGate() {}
 
@@ -71,7 +47,8 @@ public final class FeatureGate {
 
     private static Optional<Status> refusal(Object request, View view) {
         return added(request, view)
-                .flatMap(feature -> refusal(feature, view).or(() -> MissingBundles.refusal(feature, view)).stream())
+                .flatMap(feature -> NewFeatures.OF_THIS_RELEASE.refusal(feature, view)
+                        .or(() -> MissingBundles.refusal(feature, view)).stream())
                 .findFirst();
     }
 
@@ -81,26 +58,8 @@ public final class FeatureGate {
      */
     private static Stream<Feature> added(Object request, View view) {
         return switch (request) {
-            case SetTeamRequest set when set.getTeam().getMaxPriority() != 0 -> Stream.of(Feature.PRIORITY);
-            case SetTeamRequest team -> Stream.of(Feature.TEAMS);
-            case IssueClientCertificateRequest issue when issue.getTeamsCount() > 0 -> Stream.of(Feature.TEAMS);
-            case PluginValues _,ChangePluginSettingsRequest _ -> Stream.of(Feature.PLUGIN_SETTINGS);
-            case CreateResourceRequest create when create.getKind().equals(Feature.GIT_KIND) -> Stream.of(Feature.GIT);
-            case CreateResourceRequest create when PrivateResources.is(create.getAnnotations()) ->
-                Stream.of(Feature.PRIVATE_RESOURCE);
-            case UpdateResourceRequest update when PrivateResources.is(update.getAnnotations()) ->
-                Stream.of(Feature.PRIVATE_RESOURCE);
-            case TrustedIssuer issuer -> Stream.of(Feature.ISSUERS);
-            case LoginRequest login -> Stream.of(Feature.REGISTRY_LOGIN);
-            case SlotVolumesRequest slot -> Stream.of(Feature.LOCAL_VOLUMES);
-            case SlotRequest slot -> Stream.of(Feature.STOPPED_SLOT);
-            case AddAlertRequest add -> Stream.of(Feature.ALERTS);
-            case RebalanceRequest rebalance -> Stream.of(Feature.REBALANCE);
             case CreateContainerRequest create -> Stream.of(Feature.CONTAINERS);
             case CreateServiceRequest create -> Feature.of(create.getSpec()).stream();
-            case CreateSecretRequest create -> Feature.of(create.getSpec()).stream();
-            case CreateVolumeRequest create -> Feature.of(create.getSpec()).stream();
-            case DeployStackRequest _,RollBackStackRequest _ -> Stream.of(Feature.DEPLOYMENTS);
             case SubmitDeploymentRequest deployment -> deployment.getWritesList().stream()
                     .flatMap(write -> without(Feature.of(write.getAfter()), Feature.of(write.getBefore())));
             case TrialRequest trial -> trial.getAllFields().values().stream().flatMap(change -> added(change, view));
@@ -126,18 +85,6 @@ public final class FeatureGate {
 
     private static Stream<Feature> without(Set<Feature> wanted, Set<Feature> used) {
         return wanted.stream().filter(feature -> !used.contains(feature));
-    }
-
-    private static Optional<Status> refusal(Feature feature, View view) {
-        List<String> older = view.find(Table.NODES, By.ALL).stream()
-                .filter(node -> Feature.mayLead(node) && FeatureLevel.isBelow(node, feature.level()))
-                .map(node -> node.getDescription().getHostname() + " (" + node.getId() + ")")
-                .sorted()
-                .toList();
-        return older.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Status.FAILED_PRECONDITION.withDescription(feature.requirement()
-                        + " on all managers; first upgrade or demote " + String.join(", ", older)));
     }
 
     /** Passes the request on unless it is refused. */

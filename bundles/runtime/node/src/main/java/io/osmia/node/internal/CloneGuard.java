@@ -70,7 +70,7 @@ final class CloneGuard {
 
     /** The agent has a session. Returns whether this ends the wait of a manager. */
     boolean releasedBySession() {
-        // A leader of release 1.0.0 gives every clone a session.
+        // A session does not release a clone whose original still answers.
         if (admitted || (holding && search.finds())) {
             return false;
         }

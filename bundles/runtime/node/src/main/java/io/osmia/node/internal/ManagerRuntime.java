@@ -1,6 +1,7 @@
 package io.osmia.node.internal;
 
 import io.osmia.ca.node.NodeCertificates;
+import io.osmia.migrations.Migrations;
 import io.osmia.raft.StateCopy;
 import io.osmia.raft.node.RaftNode;
 import io.osmia.roles.Leadership;
@@ -18,6 +19,8 @@ import io.osmia.store.Table;
 import io.osmia.transport.Endpoints;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.osgi.framework.BundleContext;
 import org.slf4j.Logger;
@@ -33,6 +36,7 @@ final class ManagerRuntime implements AutoCloseable {
 
     private static final Duration DISK_CHECK = Duration.ofSeconds(5);
 
+    private static final Duration MIGRATION_PAUSE = Duration.ofSeconds(2);
     /** If all disks are full, the leadership must not keep circling. */
     private static final Duration AFTER_YIELDING = Duration.ofMinutes(10);
 
@@ -48,6 +52,9 @@ final class ManagerRuntime implements AutoCloseable {
     private final RoleServices roles;
     private final RoleServices leadership;
     private final Ticker diskCheck;
+    private final Consumer<NodeEvent> events;
+    /** The term of this leadership, while the store refuses a migration. */
+    private OptionalLong migratingTerm = OptionalLong.empty();
 
     private ManagerRuntime(
             int number,
@@ -55,8 +62,10 @@ final class ManagerRuntime implements AutoCloseable {
             long raftId,
             NodeCertificates certificates,
             AddressAdvertiser address,
-            BundleContext context) {
+            BundleContext context,
+            Consumer<NodeEvent> events) {
         this.number = number;
+        this.events = events;
         this.raft = raft;
         this.raftId = raftId;
         this.certificates = certificates;
@@ -75,13 +84,13 @@ final class ManagerRuntime implements AutoCloseable {
             AddressAdvertiser address,
             BundleContext context,
             Consumer<NodeEvent> events) {
-        ManagerRuntime life = new ManagerRuntime(number, raft, raftId, certificates, address, context);
-        life.listen(events);
+        ManagerRuntime life = new ManagerRuntime(number, raft, raftId, certificates, address, context, events);
+        life.listen();
         life.hold();
         return life;
     }
 
-    private void listen(Consumer<NodeEvent> events) {
+    private void listen() {
         // The listeners already answer, so the address cannot wait for the node's thread, which may be starting the leader's services.
         roles.follow(Endpoints.class, endpoints -> {
             address.bound(endpoints);
@@ -113,11 +122,38 @@ final class ManagerRuntime implements AutoCloseable {
      */
     void led(OptionalLong term, Consumer<RaftNode> found) {
         leadership.close();
+        migratingTerm = OptionalLong.empty();
         if (term.isPresent()) {
             LOG.info("node: leads the cluster in term {}", term.getAsLong());
             found.accept(raft);
-            leadership.hold(Leadership.class, new Lead(term.getAsLong()));
+            lead(term.getAsLong());
         }
+    }
+
+    /** Tries the migrations again, unless the leadership in that term has ended. */
+    void retryMigrations(long term) {
+        if (migratingTerm.equals(OptionalLong.of(term))) {
+            lead(term);
+        }
+    }
+
+    /** No loop or call of the leader starts before the store is converted, since each would misread the old forms. */
+    private void lead(long term) {
+        try {
+            Migrations.apply(raft, term);
+        } catch (StoreException refused) {
+            if (migratingTerm.isEmpty()) {
+                LOG.warn(
+                        "node: cannot convert the state of an earlier release yet, and takes no changes until then: {}",
+                        refused.getMessage());
+            }
+            migratingTerm = OptionalLong.of(term);
+            CompletableFuture.delayedExecutor(MIGRATION_PAUSE.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(() -> events.accept(new NodeEvent.MigrationDue(number, term)));
+            return;
+        }
+        migratingTerm = OptionalLong.empty();
+        leadership.hold(Leadership.class, new Lead(term));
     }
 
     /** Whether the cluster object is missing in the store of a leader. */

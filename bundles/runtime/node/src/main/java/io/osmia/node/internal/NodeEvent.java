@@ -12,6 +12,9 @@ sealed interface NodeEvent {
     /** Leadership was won (with its term) or lost. */
     record Led(int life, OptionalLong term) implements NodeEvent {}
 
+    /** The pause after a refused migration is over. */
+    record MigrationDue(int life, long term) implements NodeEvent {}
+
     /** The listeners are bound. */
     record Bound(int life) implements NodeEvent {}
 

@@ -165,6 +165,7 @@ final class NodeLoop implements AutoCloseable {
                     return;
                 }
                 case NodeEvent.Led(var life, var term) when isCurrent(life) -> current().led(term, this::found);
+                case NodeEvent.MigrationDue(var life, var term) when isCurrent(life) -> current().retryMigrations(term);
                 case NodeEvent.Bound(var life) when isCurrent(life) -> notice.serves();
                 case NodeEvent.Removed(var life) when isCurrent(life) -> removed();
                 case NodeEvent.Certified() -> certified();

@@ -4,6 +4,7 @@ import io.osmia.client.NodeName;
 import io.osmia.client.connect.SocketPath;
 import io.osmia.client.reboots.Reboots;
 import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -58,6 +59,7 @@ final class ClusterUpgrade extends SessionCommand {
                             .findFirst()
                             .orElseThrow(() -> Failure.unreachable("no manager is among the machines that answer")));
             List<Node> nodes = cluster.nodes();
+            requireOneStep(nodes);
             RoundRisks.requireAllPresent(nodes);
             Map<String, Installation> left = plan(nodes, byNode, packages);
             RoundRisks.warnOfManagers(session, nodes, cluster.cluster());
@@ -68,6 +70,20 @@ final class ClusterUpgrade extends SessionCommand {
             consent.ask(session);
             backUp(cluster);
             upgrade(cluster, logins, left);
+        }
+    }
+
+    /** Node by node, the upgraded leader would refuse the nodes that are not upgraded yet (rule 8.9.4). */
+    static void requireOneStep(List<Node> nodes) {
+        for (Node node : nodes) {
+            if (NodeSoftware.isOsmia(node) && FeatureLevel.of(node) < FeatureLevel.CURRENT - 1) {
+                throw Failure.refused("node " + NodeName.of(node) + " runs Osmia " + NodeSoftware.version(node)
+                        + ", and an upgrade to " + FeatureLevel.RELEASE + " without downtime starts from "
+                        + FeatureLevel.PREVIOUS_RELEASE
+                        + "; nothing was installed. Upgrade one release at a time, each with"
+                        + " its own command, or stop Osmia on all nodes, install " + FeatureLevel.RELEASE
+                        + " on all, and start them again");
+            }
         }
     }
 
@@ -102,7 +118,7 @@ final class ClusterUpgrade extends SessionCommand {
     private Map<String, Installation> plan(List<Node> nodes, Map<String, Machine> byNode, List<Path> packages) {
         Map<String, Installation> plan = new HashMap<>();
         TextTable table = new TextTable("Node", "Login", "Version", "Installs");
-        for (Node node : nodes.stream().filter(FeatureLevel::isOsmia).sorted(Reboots.LEADER_LAST).toList()) {
+        for (Node node : nodes.stream().filter(NodeSoftware::isOsmia).sorted(Reboots.LEADER_LAST).toList()) {
             Machine machine = byNode.get(node.getId());
             if (machine == null) {
                 throw Failure.refused(
@@ -110,7 +126,7 @@ final class ClusterUpgrade extends SessionCommand {
             }
             Installation installation = Installation.forUpgrade(machine, packages);
             plan.put(node.getId(), installation);
-            table.row(NodeName.of(node), machine.ssh().target().toString(), FeatureLevel.describe(node),
+            table.row(NodeName.of(node), machine.ssh().target().toString(), NodeSoftware.version(node),
                     installation.text());
         }
         table.print(session.out());
@@ -154,7 +170,7 @@ final class ClusterUpgrade extends SessionCommand {
             }
             if (session.now().isAfter(end)) {
                 throw Failure.refused("the upgrade has stopped after " + last.name() + " (" + problem.get()
-                        + "); see 'osmia status', and repeat the command when that is mended");
+                        + "); see 'osmia status', and repeat the command when that is fixed");
             }
         }
     }

@@ -116,9 +116,6 @@ final class NodeReboot extends SessionCommand {
 
     private void requireAble(List<Node> nodes, List<Node> chosen) {
         RoundRisks.requireAllPresent(nodes);
-        Reboots.olderManager(nodes).ifPresent(text -> {
-            throw Failure.refused(text);
-        });
         for (Node node : chosen) {
             String refusal = reboots().boot(node).getRefusal();
             if (!refusal.isEmpty()) {

@@ -3,7 +3,7 @@ package io.osmia.shell.internal.machines;
 import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.reboots.Reboots;
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.settings.BackupSettings;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
@@ -82,7 +82,7 @@ final class ProductionChecks {
         return Stream.of(nodesThat(node -> !Reboots.isPresent(node), "away", "osmia node inspect %s"),
                 nodesThat(node -> node.getSpec().getAvailability() != NodeSpec.Availability.ACTIVE, "drained or paused",
                         "osmia node activate %s"),
-                gapIf(nodes.stream().filter(FeatureLevel::isOsmia).map(FeatureLevel::describe).distinct().count() > 1,
+                gapIf(nodes.stream().filter(NodeSoftware::isOsmia).map(NodeSoftware::version).distinct().count() > 1,
                         "the nodes run different versions", "osmia cluster upgrade FILE"))
                 .flatMap(gaps -> gaps);
     }

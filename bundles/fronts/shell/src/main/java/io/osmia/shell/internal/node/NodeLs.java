@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.node;
 
 import io.osmia.client.NodeName;
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
@@ -48,7 +48,7 @@ final class NodeLs extends ListCommand<Node> {
                     node.getStatus().getState().name(),
                     node.getSpec().getAvailability().name(),
                     managerStatus(node),
-                    FeatureLevel.describe(node));
+                    NodeSoftware.version(node));
         }
         table.print(session.out());
     }

@@ -1,8 +1,7 @@
 package io.osmia.shell.internal.node;
 
 import io.osmia.client.text.Amount;
-import io.osmia.model.FeatureLevel;
-import io.osmia.model.NodeCondition;
+import io.osmia.model.NodeSoftware;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -37,7 +36,7 @@ final class NodePrune extends SessionCommand {
         List<String> chosen = !nodes.isEmpty() ? nodes
                 : session.client().nodes().list().stream()
                         .filter(node -> node.getStatus().getState() == NodeStatus.State.READY)
-                        .filter(node -> !FeatureLevel.isBelow(node, NodeCondition.LEVEL))
+                        .filter(node -> !NodeSoftware.isStock(node))
                         .map(Node::getId)
                         .toList();
         TextTable table = new TextTable("Node", "Image", "Size", "Last used", "Result");

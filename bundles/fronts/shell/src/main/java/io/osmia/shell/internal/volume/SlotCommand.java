@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.volume;
 
 import com.google.protobuf.Timestamp;
-import io.osmia.model.FeatureLevel;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -74,10 +73,6 @@ abstract class SlotCommand extends SessionCommand {
 
         @Override
         protected void run() {
-            // An older leader would ignore the node, and start the task without files.
-            if (!node.isEmpty()) {
-                requireLevel(5, "a release to a node");
-            }
             SlotVolumes slot = session.localVolumes().releaseVolumes(request(node).build());
             print(slot.getNodeId().isEmpty() ? "is released; its former node keeps the files"
                     : "is released, and goes on with the files on " + NodeNames.ask(session).get(slot.getNodeId()));
@@ -183,19 +178,11 @@ abstract class SlotCommand extends SessionCommand {
         if (name.isEmpty() || name.contains(".")) {
             return request(node);
         }
-        requireLevel(6, "a backup or restore of a stack");
         return SlotVolumesRequest.newBuilder().setStack(name).setNodeId(nodeId(node));
     }
 
     private String nodeId(String node) {
         return node.isEmpty() ? "" : session.client().nodes().get(node).getId();
-    }
-
-    final void requireLevel(int level, String feature) {
-        if (session.client().nodes().list().stream()
-                .anyMatch(one -> one.hasManagerStatus() && FeatureLevel.isBelow(one, level))) {
-            throw Failure.refused(feature + " needs feature level " + level + " on all managers; upgrade them first");
-        }
     }
 
     final void print(String predicate) {

@@ -11,7 +11,7 @@ import io.osmia.control.admission.Policies;
 import io.osmia.control.calls.Admission;
 import io.osmia.dispatcher.rendezvous.Protocol;
 import io.osmia.dispatcher.rendezvous.Rendezvous;
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.store.Store;
@@ -39,9 +39,6 @@ import org.osgi.service.component.annotations.Reference;
 /** Serves {@code osmia.v1.Engines}: connects the call of a client with a call of the node, and tells the node the caller's rights. */
 @Component(service = BindableService.class)
 public final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protocol<EngineInput, EngineOutput> {
-
-    /** The first feature level whose nodes serve requests. */
-    private static final int LEVEL = 3;
 
     private final Supplier<View> state;
     private final Admission admission;
@@ -99,10 +96,10 @@ public final class EnginesService extends EnginesGrpc.EnginesImplBase implements
                     .withDescription(name(nodeId) + " is down; try again when it is back")
                     .asException();
         }
-        if (FeatureLevel.isBelow(node, LEVEL)) {
+        if (NodeSoftware.isStock(node)) {
             throw NODE_FAILED.on(Status.UNIMPLEMENTED)
-                    .withDescription(name(nodeId) + " runs " + FeatureLevel.describe(node)
-                            + ", which passes no requests to its engine; upgrade it, or use the engine on that machine")
+                    .withDescription(NodeSoftware.needsOsmia("a request to the engine", node)
+                            + "; use the engine on that machine")
                     .asException();
         }
         return new Rendezvous.Destination<>(nodeId, first.toBuilder().setRights(rights).build());

@@ -7,8 +7,7 @@ import io.osmia.control.Answers;
 import io.osmia.control.Refusal;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.control.internal.RegistryService;
-import io.osmia.model.FeatureLevel;
-import io.osmia.model.NodeCondition;
+import io.osmia.model.NodeSoftware;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
@@ -93,9 +92,7 @@ public final class MachinesService extends MachinesGrpc.MachinesImplBase {
     }
 
     private MachineBoot boot(RebootRequest request) {
-        MachineReport report = ask(request.getNodeId(), MachineQuery.newBuilder().setReboot(request), SYSTEMD);
-        return report.hasBoot() ? report.getBoot()
-                : MachineBoot.newBuilder().setRefusal("it runs an older Osmia; upgrade it").build();
+        return ask(request.getNodeId(), MachineQuery.newBuilder().setReboot(request), SYSTEMD).getBoot();
     }
 
     @Override
@@ -118,11 +115,13 @@ public final class MachinesService extends MachinesGrpc.MachinesImplBase {
         if (node == null) {
             throw Refusal.notFound(Table.NODES.kind(), nodeId).exception();
         }
-        boolean expected = node.getStatus().getState() == NodeStatus.State.READY
-                && !FeatureLevel.isBelow(node, NodeCondition.LEVEL);
+        if (NodeSoftware.isStock(node)) {
+            throw Refusal.precondition(NodeSoftware.needsOsmia("this call", node)).exception();
+        }
+        boolean expected = node.getStatus().getState() == NodeStatus.State.READY;
         MachineReport report = (expected ? nodes.await(nodeId, READING) : Optional.<MachineCall>empty())
                 .map(call -> call.ask(id -> query.setId(id).build(), timeLimit).join())
-                .orElse(MachineReport.newBuilder().setError("it is disconnected, an older Osmia or a Docker Engine")
+                .orElse(MachineReport.newBuilder().setError("it is disconnected")
                         .build());
         if (!report.getError().isEmpty()) {
             throw Refusal.precondition("node " + node.getDescription().getHostname() + ": " + report.getError())

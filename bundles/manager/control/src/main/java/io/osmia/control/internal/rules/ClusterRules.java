@@ -29,7 +29,7 @@ public final class ClusterRules {
 
     private ClusterRules() {}
 
-    /** Leaves out the unchanged labels for which the stored spec would be refused: an older release gave them no meaning. */
+    /** Leaves out the unchanged labels for which the stored spec would be refused: they were stored before they had a meaning. */
     public static Optional<Refusal> check(ClusterSpec spec, ClusterSpec stored) {
         Optional<Refusal> refusal = check(spec);
         Optional<Refusal> former = refusal.flatMap(_ -> check(stored));

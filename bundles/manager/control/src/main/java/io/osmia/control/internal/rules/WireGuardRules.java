@@ -2,9 +2,7 @@ package io.osmia.control.internal.rules;
 
 import io.grpc.Status;
 import io.osmia.control.Refusal;
-import io.osmia.model.FeatureLevel;
 import io.osmia.store.By;
-import io.osmia.store.Feature;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -50,8 +48,6 @@ public final class WireGuardRules {
         if (node.getStatus().getState() == NodeStatus.State.DOWN || !labels.containsKey(NetworkLabels.ROUTES)) {
             return Optional.empty();
         }
-        return FeatureLevel.isBelow(node, Feature.WIREGUARD.level())
-                ? Optional.of("it needs an upgrade to feature level " + Feature.WIREGUARD.level())
-                : Optional.ofNullable(labels.get(NetworkLabels.KEY_OFF));
+        return Optional.ofNullable(labels.get(NetworkLabels.KEY_OFF));
     }
 }

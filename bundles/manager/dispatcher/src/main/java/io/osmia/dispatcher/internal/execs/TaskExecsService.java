@@ -7,10 +7,9 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.availability.TaskConditions;
 import io.osmia.dispatcher.rendezvous.Protocol;
 import io.osmia.dispatcher.rendezvous.Rendezvous;
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
-import io.osmia.store.Feature;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -82,9 +81,9 @@ public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase impl
         if (Integer.toUnsignedLong(port) > HostPort.GREATEST_PORT) {
             throw Status.INVALID_ARGUMENT.withDescription("a port is at most " + HostPort.GREATEST_PORT).asException();
         }
-        if (node != null && FeatureLevel.isBelow(node, Feature.FORWARD.level())) {
+        if (node != null && NodeSoftware.isStock(node)) {
             throw Status.FAILED_PRECONDITION
-                    .withDescription(Feature.FORWARD.requirement() + "; upgrade " + node.getDescription().getHostname())
+                    .withDescription(NodeSoftware.needsOsmia("forwarding a port", node))
                     .asException();
         }
     }

@@ -199,13 +199,7 @@ public final class NetworkFacts {
                         .setKey(label(node, NetworkLabels.KEY))
                         .setTunnelPort(port(label(node, NetworkLabels.TUNNEL_PORT)))
                         .setDown(isDown(node))
-                        .setKeepsOwnMtu(keepsOwnMtu(node))
                         .build());
-    }
-
-    private static boolean keepsOwnMtu(Node node) {
-        Map<String, String> labels = node.getDescription().getEngine().getLabelsMap();
-        return labels.containsKey(NetworkLabels.ROUTES) && !labels.containsKey(NetworkLabels.INTERFACES);
     }
 
     private static String label(Node node, String key) {
@@ -223,7 +217,6 @@ public final class NetworkFacts {
                 && label(one, NetworkLabels.KEY).equals(label(other, NetworkLabels.KEY))
                 && label(one, NetworkLabels.TUNNEL_PORT).equals(label(other, NetworkLabels.TUNNEL_PORT))
                 && label(one, NetworkLabels.INTERFACES).equals(label(other, NetworkLabels.INTERFACES))
-                && keepsOwnMtu(one) == keepsOwnMtu(other)
                 && one.getAttachmentsList().equals(other.getAttachmentsList());
     }
 

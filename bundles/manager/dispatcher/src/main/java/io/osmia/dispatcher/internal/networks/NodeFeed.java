@@ -12,8 +12,8 @@ import java.util.Set;
 final class NodeFeed {
 
     /**
-     * Most facts in one message, about 100 kB. It stays below 1,000, which nodes take as the mark of a continued
-     * message from an earlier version.
+     * Most facts in one message, about 100 kB. It stays below 1,000, which nodes of 1.3.0 take as the mark of a continued
+     * message.
      */
     private static final int MOST = 900;
 

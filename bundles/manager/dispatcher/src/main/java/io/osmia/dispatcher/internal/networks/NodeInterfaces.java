@@ -24,7 +24,7 @@ final class NodeInterfaces {
     /**
      * Completes a peer that has its machine's address.
      *
-     * @param label the value of {@code NetworkLabels.INTERFACES}; empty for a node of an earlier version
+     * @param label the value of {@code NetworkLabels.INTERFACES}; empty if the node has reported none
      * @param allEncrypted only then may packets take another interface than the one by which the node is known
      */
     static NetworkPeer complete(NetworkPeer peer, String label, boolean allEncrypted) {

@@ -120,7 +120,7 @@ final class Withdrawals {
     }
 
     /**
-     * Whether to wait for the node's confirmation. Nodes that are DOWN, have no networks or are of an earlier version
+     * Whether to wait for the node's confirmation. Nodes that are DOWN or have no networks
      * never send one.
      */
     private static boolean confirms(Node node) {

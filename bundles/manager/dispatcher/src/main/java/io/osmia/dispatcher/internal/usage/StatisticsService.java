@@ -152,7 +152,7 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
         if (node == null || stored == null || stored.getStatus().getState() == NodeStatus.State.DOWN) {
             return CompletableFuture.completedFuture(
                     select(taskIds, UsageReport.getDefaultInstance(),
-                            "the node is disconnected, an older Osmia or a Docker Engine"));
+                            "the node is disconnected or a Docker Engine"));
         }
         UsageQuery.Builder query = UsageQuery.newBuilder()
                 .addAllTaskIds(taskIds)

@@ -388,7 +388,7 @@ class NetworkFeedTest {
     }
 
     @Test
-    void aPortWithAnAddressIsHiddenFromOlderNodesAndDoesNotOpenWhileItIsRemoved() {
+    void aPortWithAnAddressIsListedApartAndDoesNotOpenWhileItIsRemoved() {
         Known known = follow("worker");
         change(Table.SERVICES, "web", web -> {
             Service.Builder bound = web.toBuilder();
@@ -422,7 +422,7 @@ class NetworkFeedTest {
     }
 
     @Test
-    void thePortOfARoleIsInNoFieldThatOlderNodesRead() {
+    void thePortOfARoleIsListedOnlyWithItsRole() {
         change(Table.SERVICES, "web", service -> {
             Service.Builder changed = service.toBuilder();
             ServiceSettings.PORT_ROLES.set(changed.getSpecBuilder(), "8080=primary");

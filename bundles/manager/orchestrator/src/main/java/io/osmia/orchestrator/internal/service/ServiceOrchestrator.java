@@ -5,7 +5,6 @@ import io.osmia.model.Rebalance;
 import io.osmia.model.StopCause;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.Revision;
-import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.start.Evictions;
 import io.osmia.orchestrator.internal.start.LostNodes;
@@ -324,7 +323,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
 
     /** Rebuilds the state of a former leader from the store (rule 3.8). */
     private List<Edit> takeOver(View view, Instant now) {
-        List<Edit> edits = new ArrayList<>(SpecHistory.leftovers(view));
+        List<Edit> edits = new ArrayList<>();
         for (Service service : view.find(Table.SERVICES, By.ALL)) {
             if (owns(service.getSpec())) {
                 known.add(service.getId());

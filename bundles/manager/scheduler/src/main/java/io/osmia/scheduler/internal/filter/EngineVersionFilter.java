@@ -2,7 +2,6 @@ package io.osmia.scheduler.internal.filter;
 
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.ExecutorNeed;
-import io.osmia.model.FeatureLevel;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -15,18 +14,11 @@ import java.util.Optional;
 /** The container engine of the node must know the fields of the task (rule 4.2.7). Its executor checks that again. */
 record EngineVersionFilter(List<Field> fields, ExecutorNeed need) implements Filter {
 
-    private static final int EMULATING_LEVEL = 5;
-
     /**
      * @param docker the first major version of Docker that has the field
      * @param podman whether it works with Podman
-     * @param emulated whether nodes from {@link #EMULATING_LEVEL} on achieve it with an older Docker too
      */
-    record Field(String name, int docker, boolean podman, boolean emulated) {
-
-        Field(String name, int docker, boolean podman) {
-            this(name, docker, podman, false);
-        }
+    record Field(String name, int docker, boolean podman) {
 
         boolean isUnknownTo(String kind, String version) {
             String major = version.split("\\.", 2)[0];
@@ -49,7 +41,10 @@ record EngineVersionFilter(List<Field> fields, ExecutorNeed need) implements Fil
             if (bind.getCreatemountpoint()) {
                 boolean plain = bind.toBuilder().clearCreatemountpoint().build().getSerializedSize() == 0
                         && !(mount.getSource() + mount.getTarget()).contains(":");
-                fields.add(new Field("a bind mount that creates its source", 23, true, plain));
+                // Osmia's nodes create the source of a plain one with any Docker.
+                if (!plain) {
+                    fields.add(new Field("a bind mount that creates its source", 23, true));
+                }
             }
             if (bind.getReadonlynonrecursive() || bind.getReadonlyforcerecursive()) {
                 fields.add(new Field("the recursion of a read-only mount", 25, true));
@@ -77,7 +72,7 @@ record EngineVersionFilter(List<Field> fields, ExecutorNeed need) implements Fil
         String version =
                 node.node().getDescription().getEngine().getLabelsOrDefault(ExecutorClaims.ENGINE_VERSION + kind, "");
         return fields.stream().filter(field -> field.isUnknownTo(kind, version))
-                .filter(field -> !field.emulated() || FeatureLevel.isBelow(node.node(), EMULATING_LEVEL)).findFirst()
+                .findFirst()
                 .map(field -> field.name() + " needs Docker " + field.docker() + " or later, not " + kind + " "
                         + version);
     }

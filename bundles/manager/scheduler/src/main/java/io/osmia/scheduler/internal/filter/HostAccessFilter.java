@@ -17,7 +17,7 @@ record HostAccessFilter(HostAccessLabels access, ExecutorNeed need) implements F
                     ? Optional.of(new HostAccessFilter(HostAccessLabels.of(task.getSpec()), need))
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
-            return Optional.empty(); // an older manager accepted the labels; the node rejects the task with the reason
+            return Optional.empty(); // the labels were stored before they had a meaning; the node rejects the task with the reason
         }
     }
 

@@ -78,7 +78,7 @@ public final class Pipeline {
         ProcessFilesFilter.of(task, need).ifPresent(filters::add);
         MountFilter.of(task, need).ifPresent(filters::add);
         EngineVersionFilter.of(task, need).ifPresent(filters::add);
-        FeatureFilter.of(task).ifPresent(filters::add);
+        OsmiaNodeFilter.of(task).ifPresent(filters::add);
         BundleFilter.of(task).forEach(filters::add);
         ConstraintFilter.of(task, compiler, tracker).ifPresent(filters::add);
         PlatformFilter.of(task).ifPresent(filters::add);

@@ -2,7 +2,7 @@ package io.osmia.plugins.internal.leader;
 
 import com.google.common.base.Ascii;
 import io.osmia.api.notification.Problem;
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.plugins.internal.jar.PluginKind;
 import io.osmia.store.By;
 import io.osmia.store.Feature;
@@ -33,9 +33,6 @@ final class PluginDifferences {
     /** Problem: an installed jar hides a newer version that came with Osmia. */
     private static final String PLUGIN_OUTDATED = "plugin-outdated";
 
-    /** Older nodes do not report their plugins. */
-    private static final int LEVEL = 8;
-
     private static final int SHORT_DIGEST = 8;
 
     private final View view;
@@ -49,15 +46,11 @@ final class PluginDifferences {
 
     PluginDifferences(View view) {
         this.view = view;
-        List<Node> reporting = view.find(Table.NODES, By.ALL).stream().filter(PluginDifferences::reports)
+        List<Node> reporting = view.find(Table.NODES, By.ALL).stream().filter(NodeSoftware::isOsmia)
                 .sorted(Comparator.comparing(PluginDifferences::name)).toList();
         this.nodes = reporting.stream().filter(node -> !isDown(node)).toList();
         this.managers = reporting.stream().filter(Feature::mayLead).toList();
         this.areAllNodes = nodes.size() == view.count(Table.NODES);
-    }
-
-    private static boolean reports(Node node) {
-        return FeatureLevel.isOsmia(node) && !FeatureLevel.isBelow(node, LEVEL);
     }
 
     private static boolean isDown(Node node) {

@@ -42,10 +42,7 @@ record RollbackTarget(String digest, String version) {
             DesiredPlugin desired) {
         List<RollbackTarget> targets = new ArrayList<>();
         for (Plugin plugin : active) {
-            if (of(plugin).isEmpty() && plugin.getFormerVersion().isEmpty()) {
-                targets.add(NONE);
-            }
-            of(plugin).ifPresent(targets::add);
+            targets.add(of(plugin).orElse(NONE));
         }
         for (Plugin plugin : staying) {
             if (plugin.getShipped()) {
@@ -68,8 +65,8 @@ record RollbackTarget(String digest, String version) {
         return digest.isEmpty();
     }
 
-    /** Whether a plain rollback leads here. A node below feature level 8 only tells the version of its previous jar. */
+    /** Whether a plain rollback leads here. A node without a previous jar needs no other order, unless it has to fetch one. */
     boolean precedes(Plugin active) {
-        return of(active).map(this::equals).orElse(version.equals(active.getFormerVersion()));
+        return of(active).map(this::equals).orElse(isShipped() || equals(NONE));
     }
 }

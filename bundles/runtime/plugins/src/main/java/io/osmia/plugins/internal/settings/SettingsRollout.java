@@ -1,7 +1,7 @@
 package io.osmia.plugins.internal.settings;
 
 import io.grpc.Status;
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.plugins.internal.framework.TrialReport;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.swarmkit.Node;
@@ -20,12 +20,6 @@ import java.util.Optional;
  */
 record SettingsRollout(NodeTrials trials, PluginValues former, PluginValues next, TrialReport report) {
 
-    /** Older nodes know no trials, and get the values when they are stored. */
-    private static final int LEVEL = 6;
-
-    /** Older nodes would keep the values of a dry run. */
-    private static final int DRY_RUN_LEVEL = 7;
-
     /**
      * The nodes that use a plugin, in the order of their trials. The leader comes last, because its plugins act on the whole cluster.
      *
@@ -43,7 +37,7 @@ record SettingsRollout(NodeTrials trials, PluginValues former, PluginValues next
     /** After an election, working nodes are UNKNOWN for a moment. */
     private static boolean canTry(Node node) {
         return node.getStatus().getState() != NodeStatus.State.DOWN && node.hasDescription()
-                && !FeatureLevel.isBelow(node, LEVEL);
+                && !NodeSoftware.isStock(node);
     }
 
     private static String name(Node node) {
@@ -56,9 +50,6 @@ record SettingsRollout(NodeTrials trials, PluginValues former, PluginValues next
         List<Node> asked = new ArrayList<>();
         try {
             for (Node node : nodes) {
-                if (report.isDryRun() && FeatureLevel.isBelow(node, DRY_RUN_LEVEL)) {
-                    continue;
-                }
                 asked.add(node);
                 Optional<String> refusal = trials.refusal(node.getId(), next, report);
                 if (refusal.isPresent()) {

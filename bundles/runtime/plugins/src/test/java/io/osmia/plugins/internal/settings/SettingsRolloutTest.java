@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 class SettingsRolloutTest {
 
     private static final List<Node> NODES =
-            List.of(node("a", NodeRole.MANAGER, 6), node("b", NodeRole.WORKER, 6), node("c", NodeRole.MANAGER, 6));
+            List.of(node("a", NodeRole.MANAGER), node("b", NodeRole.WORKER), node("c", NodeRole.MANAGER));
 
     private final List<String> events = new ArrayList<>();
     private TrialReport report = TrialReport.of(false, true);
 
-    private static Node node(String id, NodeRole role, int level) {
+    private static Node node(String id, NodeRole role) {
         Node.Builder node = Node.newBuilder().setId(id).setRole(role);
         node.getDescriptionBuilder().getEngineBuilder().setEngineVersion("1")
-                .putLabels(FeatureLevel.LABEL, Integer.toString(level));
+                .putLabels(FeatureLevel.LABEL, Integer.toString(FeatureLevel.CURRENT));
         return node.build();
     }
 
@@ -39,8 +39,10 @@ class SettingsRolloutTest {
     @Test
     void theLeaderIsLastAndNodesThatCannotAnswerAreLeftOut() {
         List<Node> all = new ArrayList<>(NODES);
-        all.add(node("older", NodeRole.MANAGER, 5));
-        all.add(node("down", NodeRole.MANAGER, 6).toBuilder()
+        Node.Builder stock = node("stock", NodeRole.WORKER).toBuilder();
+        stock.getDescriptionBuilder().getEngineBuilder().clearLabels();
+        all.add(stock.build());
+        all.add(node("down", NodeRole.MANAGER).toBuilder()
                 .setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.DOWN)).build());
 
         assertThat(SettingsRollout.nodes(all, "a", true)).map(Node::getId).containsExactly("b", "c", "a");
@@ -63,9 +65,9 @@ class SettingsRolloutTest {
     }
 
     @Test
-    void aDryRunStoresNothingAndLeavesOutNodesThatWouldKeepItsValues() {
+    void aDryRunStoresNothing() {
         report = TrialReport.of(true, true);
-        refusedBy("none").run(List.of(node("older", NodeRole.WORKER, 6), node("a", NodeRole.MANAGER, 7)),
+        refusedBy("none").run(List.of(node("a", NodeRole.MANAGER)),
                 () -> events.add("stored"));
 
         assertThat(events).containsExactly("a new");

@@ -41,7 +41,7 @@ public sealed interface Repair
     }
 
     /**
-     * The term and the vote, after a failed write of a build up to feature level 4. The member may have voted in later terms than its
+     * The term and the vote, when a failed write has left their file empty. The member may have voted in later terms than its
      * log knows, so it skips more terms than elections can have used.
      *
      * @param logTerm the term of the last entry

@@ -31,7 +31,7 @@ public final class PeerAddresses {
     }
 
     /**
-     * The member with an address that others can dial. Up to feature level 4, a leader stored the wildcard on which it listened;
+     * The member with an address that others can dial. A stored group can have the wildcard on which a member listened;
      * the host of its remote API takes that place.
      */
     public static RaftPeer usable(RaftPeer peer) {

@@ -5,6 +5,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.osmia.model.FeatureLevel;
 import io.osmia.roles.Channels;
 import io.osmia.roles.JoinAttempts;
 import io.osmia.roles.Leadership;
@@ -12,7 +13,6 @@ import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Membership.Member;
 import io.osmia.roles.MembershipException;
-import io.osmia.store.Feature;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;
@@ -83,11 +83,11 @@ public final class ManagersService implements BindableService, JoinAttempts {
             throw refused(Status.Code.INVALID_ARGUMENT, "no raft id in raft join request");
         }
         Member newcomer = Newcomer.of(request, caller);
-        requireManager(newcomer.nodeId());
+        Node node = requireManager(newcomer.nodeId());
         attempts.keySet().removeIf(id -> store.view().get(Table.NODES, id) == null);
         attempts.putIfAbsent(newcomer.nodeId(), new Attempt(newcomer, ""));
         try {
-            requireFeatures(newcomer, request.getFeatureLevel());
+            requireVersion(newcomer, node, request.getFeatureLevel());
             reachable.require(newcomer.address());
             changes.add(newcomer);
         } catch (MembershipException | StatusRuntimeException e) {
@@ -99,7 +99,7 @@ public final class ManagersService implements BindableService, JoinAttempts {
     }
 
     /** Refuses a node that is being demoted or was removed, since it may still hold a manager's certificate. */
-    private void requireManager(String nodeId) {
+    private Node requireManager(String nodeId) {
         @Nullable Node node = store.view().get(Table.NODES, nodeId);
         if (node == null) {
             throw refused(Status.Code.NOT_FOUND, "node " + nodeId + " not found in the cluster");
@@ -109,15 +109,16 @@ public final class ManagersService implements BindableService, JoinAttempts {
                     Status.Code.FAILED_PRECONDITION,
                     "node " + nodeId + " is to be a worker; promote it before it joins");
         }
+        return node;
     }
 
     /** Rule 8.9.4. A member that only reports new addresses is not refused: the others may need its vote. */
-    private void requireFeatures(Member newcomer, int level) {
+    private void requireVersion(Member newcomer, Node node, int level) {
         if (membership.members().stream().anyMatch(member -> member.raftId() == newcomer.raftId())) {
             return;
         }
-        Feature.highestInUse(store.view()).filter(feature -> level < feature.level()).ifPresent(feature -> {
-            throw refused(Status.Code.FAILED_PRECONDITION, feature.refusalOfManager(newcomer.nodeId()));
+        FeatureLevel.refusal(node, level).ifPresent(reason -> {
+            throw refused(Status.Code.FAILED_PRECONDITION, reason);
         });
     }
 

@@ -45,10 +45,10 @@ final class MemberCalls {
     /** The leader's commit index, which it also tells its followers at once. No majority has confirmed it. */
     static final MethodDescriptor<Empty, UInt64Value> COMMIT = method("TellCommit", Empty.getDefaultInstance());
 
-    /** The milliseconds for which the member has had uncommitted entries without any commit. Releases up to 1.2.0 lack this call. */
+    /** The milliseconds for which the member has had uncommitted entries without any commit. */
     static final MethodDescriptor<Empty, UInt64Value> STALL = method("GetStall", Empty.getDefaultInstance());
 
-    /** The index of the chunk that the member expects next in the transfer with this id. Releases up to 1.2.0 lack this call. */
+    /** The index of the chunk that the member expects next in the transfer with this id. */
     static final MethodDescriptor<StringValue, UInt64Value> NEXT_CHUNK =
             method("GetNextChunk", StringValue.getDefaultInstance());
 

@@ -26,7 +26,7 @@ final class RaftEventLoops extends NioEventLoopGroup {
         super(THREADS, new DefaultThreadFactory("raft-network", true));
     }
 
-    /** Lets the raft port use these threads. Its keepalive also serves members of older releases, which send no pings. */
+    /** Lets the raft port use these threads. Its keepalive ends the connections of members that are gone. */
     NettyServerBuilder serve(NettyServerBuilder port) {
         TcpKeepalive.ACCEPTED
                 .forEachOption((option, value) -> port.withChildOption(NioChannelOption.of(option), value));

@@ -21,7 +21,6 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusException;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
@@ -104,9 +103,6 @@ final class SnapshotSender {
                     CallOptions.DEFAULT.withDeadlineAfter(RunningTime.stretch(QUESTION)), StringValue.of(transfer))
                     .getValue();
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return 0;
-            }
             throw e.getStatus().asException();
         }
     }

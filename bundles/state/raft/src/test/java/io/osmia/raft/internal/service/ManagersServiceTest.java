@@ -13,7 +13,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
-import io.osmia.model.RegistryAuth;
+import io.osmia.model.FeatureLevel;
 import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Membership.Member;
@@ -31,7 +31,6 @@ import io.osmia.wire.osmia.TransferLeadershipRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeSpec;
-import io.osmia.wire.swarmkit.Secret;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -153,8 +152,13 @@ class ManagersServiceTest {
     }
 
     private List<ManagerMember> join(String address, String raftAddress) {
+        return join(address, raftAddress, FeatureLevel.CURRENT);
+    }
+
+    private List<ManagerMember> join(String address, String raftAddress, int level) {
         return managers()
                 .join(JoinRequest.newBuilder()
+                        .setFeatureLevel(level)
                         .setRaftId(8)
                         .setAddress(address)
                         .setRaftAddress(raftAddress)
@@ -164,23 +168,18 @@ class ManagersServiceTest {
 
     @Test
     @DisplayName("rule 8.9.4")
-    void aNewcomerNeedsTheFeaturesThatTheClusterUsesButAMemberDoesNot() {
+    void aNewcomerNeedsACompatibleReleaseButAMemberDoesNot() {
         node(NodeRole.MANAGER);
-        Secret.Builder login = Secret.newBuilder().setId("s");
-        login.getSpecBuilder().getAnnotationsBuilder().setName(RegistryAuth.secretName("registry.example"));
-        store.update(1, tx -> tx.create(Table.SECRETS, login.build()));
-        assertThatThrownBy(() -> join("10.0.0.2:4242", "10.0.0.2:4243"))
-                .hasMessage("FAILED_PRECONDITION: node n2 is too old to become a manager: a stored login to a registry"
-                        + " needs feature level 2, and the cluster uses it; upgrade the node first");
+        assertThatThrownBy(() -> join("10.0.0.2:4242", "10.0.0.2:4243", FeatureLevel.CURRENT - 2))
+                .hasMessageStartingWith(
+                        "FAILED_PRECONDITION: node n2 runs Osmia older than " + FeatureLevel.PREVIOUS_RELEASE)
+                .hasMessageContaining("upgrade the node to " + FeatureLevel.RELEASE);
+        assertThatThrownBy(() -> join("10.0.0.2:4242", "10.0.0.2:4243", FeatureLevel.CURRENT + 2))
+                .hasMessageContaining("upgrade the managers first");
         assertThat(group.asked).isEmpty();
 
-        managers().join(JoinRequest.newBuilder()
-                .setRaftId(8)
-                .setAddress("10.0.0.2:4242")
-                .setRaftAddress("10.0.0.2:4243")
-                .setFeatureLevel(2)
-                .build());
-        join("10.0.0.3:4242", "10.0.0.3:4243");
+        join("10.0.0.2:4242", "10.0.0.2:4243", FeatureLevel.CURRENT - 1);
+        join("10.0.0.3:4242", "10.0.0.3:4243", FeatureLevel.CURRENT - 2);
         assertThat(group.asked).containsExactly("add 8", "add 8");
     }
 

@@ -10,6 +10,7 @@ import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorDescription.EnginePlugin;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.ExecutorNeed;
+import io.osmia.model.FeatureLevel;
 import io.osmia.model.GenericResources;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.EngineDescription;
@@ -46,7 +47,8 @@ class NodeDescriberTest {
         assertThat(description.getResources().getMemoryBytes()).isEqualTo(1 << 30);
         assertThat(description.getResources().getGenericList()).isEqualTo(resources.getGenericList());
         assertThat(description.getEngine().getEngineVersion()).isEqualTo("0.1.0");
-        assertThat(description.getEngine().getLabelsMap()).containsEntry("osmia.feature-level", "8");
+        assertThat(description.getEngine().getLabelsMap()).containsEntry("osmia.feature-level",
+                Integer.toString(FeatureLevel.CURRENT));
         assertThat(description.getTlsInfo().getTrustRoot().toByteArray()).containsExactly(1);
         assertThat(description.getTlsInfo().getCertIssuerPublicKey().toByteArray()).containsExactly(3);
     }

@@ -19,7 +19,7 @@ class SettingFlagsTest {
 
     private static final Setting<String> COLOUR =
             Setting.label("Looks", "osmia.colour", ValueType.oneOf("red", "green"))
-                    .flag("--colour").byDefault("red").modes(Modes.REPLICATED).level(9, "a colour")
+                    .flag("--colour").byDefault("red").modes(Modes.REPLICATED)
                     .describe("Paints the tasks.", "green");
 
     private final SettingsTable table = new SettingsTable(
@@ -35,12 +35,11 @@ class SettingFlagsTest {
     }
 
     @Test
-    void oneDeclarationGivesFlagHelpCompletionChecksAndGate() {
+    void oneDeclarationGivesFlagHelpCompletionAndChecks() {
         spec.getReplicatedBuilder();
         assertThat(COLOUR.of(given())).isEqualTo("red");
         assertThat(COLOUR.of(given("--colour", "green"))).isEqualTo("green");
         assertThat(table.problem(spec.build())).isEmpty();
-        assertThat(table.gates(spec.build())).map(Setting.Gate::level).containsExactly(9);
         assertThat(command.getUsageMessage())
                 .containsIgnoringWhitespaces("--colour=red|green Paints the tasks. Default: red.");
         assertThat(command.getCommandSpec().findOption("--colour").completionCandidates()).containsExactly("red",

@@ -1,6 +1,6 @@
 package io.osmia.scheduler.internal.filter;
 
-import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.store.Feature;
 import io.osmia.wire.swarmkit.Task;
@@ -8,29 +8,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The node must be new enough for the task (rule 8.9.3).
+ * Keeps a task from stock workers, which would run it without a feature that it uses (rule 8.9.3).
  *
- * @param feature the one with the highest level among those that the task uses
+ * @param feature the first such feature
  */
-record FeatureFilter(Feature feature) implements Filter {
+record OsmiaNodeFilter(Feature feature) implements Filter {
 
     static Optional<Filter> of(Task task) {
-        return Feature.of(task).stream().findFirst().map(FeatureFilter::new);
+        return Feature.of(task).stream().findFirst().map(OsmiaNodeFilter::new);
     }
 
     @Override
     public String name() {
-        return "feature-level";
+        return "osmia-node";
     }
 
     @Override
     public boolean passes(NodeState node) {
-        return !FeatureLevel.isBelow(node.node(), feature.level());
+        return !NodeSoftware.isStock(node.node());
     }
 
     @Override
     public String explain(List<NodeState> failing) {
-        return Filter.on("upgrade needed", failing) + ": " + feature.requirement();
+        return Filter.on("Docker's swarm mode", failing) + ": " + NodeSoftware.needsOsmia(feature.text());
     }
 
     @Override

@@ -1,8 +1,6 @@
-package io.osmia.volumerecords;
+package io.osmia.migrations;
 
-import com.google.protobuf.Message;
 import io.osmia.model.DataCopy;
-import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
@@ -12,6 +10,11 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.volumerecords.Copy;
+import io.osmia.volumerecords.DataRecord;
+import io.osmia.volumerecords.DataSlots;
+import io.osmia.volumerecords.DataUse;
+import io.osmia.volumerecords.ReportedVolumes;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
@@ -19,49 +22,42 @@ import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.SlotVolumes;
-import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * Converts the records of release 1.0.0 and earlier: the homes of slots, their copies, and the flag {@code outdated} in the reports
- * of nodes (rule 4.9.9). While a manager of such a release could become the leader, the old records are kept as a mirror of the new
- * ones. An old leader that changes one drops its term {@link #MIRROR}, so the next new leader converts it again.
+ * of nodes (rule 4.9.9).
  */
-public final class DataMigration {
+final class SlotHomes {
 
-    public static final RecordKind<SlotVolumes> SLOTS =
+    static final RecordKind<SlotVolumes> SLOTS =
             new RecordKind<>("osmia.slot-volumes", "local volumes of slots", SlotVolumes.getDefaultInstance());
-    public static final RecordKind<LocalData> COPIES =
+    static final RecordKind<LocalData> COPIES =
             new RecordKind<>("osmia.local-data", "local volumes and folders", LocalData.getDefaultInstance());
 
+    /** The term of a copy of a new record, which later releases have kept for managers of 1.0.0. */
     private static final String MIRROR = "mirror";
-    private static final int LEVEL = 6;
+    private static final String EVICTING = "evicting";
 
-    private DataMigration() {}
-
-    /** Whether the old records know something that the new ones do not. Nothing may be decided then. */
-    public static boolean isPending(View view) {
-        return !unconverted(view, SLOTS).isEmpty() || !unconverted(view, COPIES).isEmpty();
-    }
+    private SlotHomes() {}
 
     private static List<String> unconverted(View view, RecordKind<?> kind) {
         Set<String> mirrored = kind.withTerm(view, MIRROR).keySet();
         return kind.keys(view).stream().filter(key -> !mirrored.contains(key)).toList();
     }
 
-    /** The edits that convert the old records. Each is complete in itself, so another leader can go on after any of them. */
-    public static List<Edit> conversions(View view) {
+    static List<Edit> edits(View view) {
         List<Edit> edits = new ArrayList<>();
+        for (RecordKind<?> kind : List.of(COPIES, SLOTS)) {
+            kind.withTerm(view, MIRROR).keySet()
+                    .forEach(key -> edits.add(Edit.of("removal of mirror", key, tx -> kind.remove(tx, key))));
+        }
         unconverted(view, COPIES)
                 .forEach(key -> edits.add(Edit.of("old record of data", key, tx -> convertCopy(tx, key))));
         for (String node : ReportedVolumes.REPORTS.keys(view)) {
@@ -91,11 +87,11 @@ public final class DataMigration {
                 record.put(copy.vanished());
             }
         });
-        mirror(tx, key, old);
+        COPIES.remove(tx, key);
     }
 
-    /** Turns the flags {@code outdated} of a node into stale copies. Call it before the next report replaces them. */
-    public static void convertReport(Tx tx, String nodeId) {
+    /** Turns the flags {@code outdated} of a node into stale copies. */
+    private static void convertReport(Tx tx, String nodeId) {
         NodeVolumeList.Builder report = ReportedVolumes.REPORTS.get(tx, nodeId).toBuilder();
         for (NodeVolume.Builder volume : report.getVolumesBuilderList()) {
             if (volume.getOutdated() && new DataRecord(tx, volume.getName()).on(nodeId).isEmpty()) {
@@ -125,7 +121,7 @@ public final class DataMigration {
                         .addHomeNodeIds(old.getNodeId());
             }
         });
-        mirror(tx, key, old);
+        SLOTS.remove(tx, key);
     }
 
     /**
@@ -143,8 +139,9 @@ public final class DataMigration {
 
     /** The slot's newest task, if it is off the recorded home. An old leader changed the home only once that task ran. */
     private static Optional<Task> leavingTask(View view, SlotVolumes old) {
-        List<String> evicted = SLOTS.withTerm(view, DataSlots.EVICTING).values().stream()
-                .flatMap(slot -> slot.getEvictedTaskIdsList().stream()).toList();
+        List<String> evicted =
+                Stream.concat(SLOTS.withTerm(view, EVICTING).values().stream(), DataSlots.evicting(view).stream())
+                        .flatMap(slot -> slot.getEvictedTaskIdsList().stream()).toList();
         return view.find(Table.TASKS, By.slot(old.getServiceId(), old.getSlot())).stream()
                 .filter(task -> TaskFacts.isAlive(task) && Rejections.isOnNode(task) && !evicted.contains(task.getId()))
                 .max(Comparator.comparing(task -> Times.of(task.getMeta().getCreatedAt())))
@@ -177,67 +174,5 @@ public final class DataMigration {
                 .or(() -> record.on(nodeId))
                 .orElseGet(() -> record.onOrNew(nodeId).foundInEngine("").written()
                         .observedAs(NamedVolumes.isFolder(record.name()) ? Evidence.NOTHING : Evidence.EXISTS));
-    }
-
-    public static boolean hasOldManager(View view) {
-        return view.find(Table.NODES, By.ALL).stream().anyMatch(node -> FeatureLevel.isBelow(node, LEVEL)
-                && (node.getRole() == NodeRole.MANAGER || node.getSpec().getDesiredRole() == NodeRole.MANAGER));
-    }
-
-    /** Brings the mirror up to date, or deletes it. Not while a conversion is pending. */
-    public static List<Edit> mirrorEdits(View view, boolean needed) {
-        SortedMap<String, LocalData> copies = new TreeMap<>();
-        SortedMap<String, SlotVolumes> slots = new TreeMap<>();
-        if (needed) {
-            for (Copy copy : DataRecord.allCopies(view)) {
-                copies.merge(copy.nodeId() + DataRecord.term(copy.name()),
-                        copy.toClaim().toBuilder().clearState().clearEngine().clearKeepsReplaced().build(),
-                        (one, other) -> one.getFormer() ? other : one);
-            }
-            for (SlotVolumes slot : DataSlots.all(view)) {
-                if (slot.getSlot() != 0) {
-                    slots.put(DataSlots.key(slot.getServiceId(), slot.getSlot()),
-                            SlotDescriptions.describe(view, slot.getServiceId(), slot.getSlot()).toBuilder()
-                                    .clearFormerNodeIds().build());
-                }
-            }
-        }
-        List<Edit> edits = new ArrayList<>(differences(view, COPIES, copies));
-        edits.addAll(differences(view, SLOTS, slots));
-        return edits;
-    }
-
-    private static <T extends Message> List<Edit> differences(View view, RecordKind<T> kind,
-            SortedMap<String, T> wanted) {
-        List<Edit> edits = new ArrayList<>();
-        for (String key : kind.keys(view)) {
-            if (!wanted.containsKey(key)) {
-                edits.add(Edit.of("end of the old record", key, tx -> kind.remove(tx, key)));
-            }
-        }
-        wanted.forEach((key, record) -> {
-            if (!kind.get(view, key).equals(record)) {
-                edits.add(Edit.of("record for older managers", key, tx -> mirror(tx, key, record)));
-            }
-        });
-        return edits;
-    }
-
-    /** Stores the record with the terms by which 1.0.0 looks for it. */
-    private static void mirror(Tx tx, String key, Message record) {
-        if (record instanceof LocalData old) {
-            COPIES.put(tx, key, old, List.of(MIRROR, old.getNodeId(), DataRecord.term(old.getName())));
-        } else if (record instanceof SlotVolumes slot) {
-            SortedSet<String> terms = new TreeSet<>(DataSlots.terms(slot));
-            terms.add(MIRROR);
-            slot.getVolumesList().forEach(name -> terms.add("volume " + name));
-            for (String node : Stream.of(slot.getNodeId(), slot.getLeftOnNodeId()).filter(id -> !id.isEmpty())
-                    .toList()) {
-                terms.add("node " + node);
-                slot.getVolumesList()
-                        .forEach(name -> terms.add(String.join(" ", "claim", slot.getServiceId(), node, name)));
-            }
-            SLOTS.put(tx, key, slot, List.copyOf(terms));
-        }
     }
 }
