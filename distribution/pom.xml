@@ -301,7 +301,7 @@
                   <mapper><type>perm</type><prefix>/usr/share</prefix></mapper>
                 </data>
                 <data>
-                  <type>directory</type><src>${osmia.home}</src><includes>README.md,LICENSE,NOTICE,licenses/**,doc/**,examples/**,proto/**</includes>
+                  <type>directory</type><src>${osmia.home}</src><includes>README.md,CHANGELOG.md,LICENSE,NOTICE,licenses/**,doc/**,examples/**,proto/**</includes>
                   <mapper><type>perm</type><prefix>/usr/share/doc/osmia</prefix></mapper>
                 </data>
                 <data><type>link</type><linkName>/usr/bin/osmia</linkName><linkTarget>/usr/lib/osmia/bin/osmia</linkTarget><symlink>true</symlink></data>

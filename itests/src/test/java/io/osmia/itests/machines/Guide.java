@@ -13,6 +13,7 @@ record Guide(Path file) {
 
     static final Guide PRODUCTION = named("production.md");
     static final Guide CLUSTER = named("cluster.md");
+    static final Guide CHANGELOG = new Guide(Path.of("../CHANGELOG.md"));
 
     private static final Pattern BLOCK = Pattern.compile("(?m)^    # on (.*)\n((?:    .*\n)+)");
 

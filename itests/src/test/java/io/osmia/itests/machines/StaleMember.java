@@ -20,10 +20,10 @@ final class StaleMember {
 
     StaleMember(DatabaseCluster cluster) throws IOException {
         this.cluster = cluster;
-        upgradeStep = Guide.named("upgrades.md").commands("From 1.2.0", 0);
+        upgradeStep = Guide.CHANGELOG.commands("The example database", 0);
     }
 
-    /** Shows the growth without the limit, as in release 1.2.0, and then follows the manual. */
+    /** Shows the growth without the limit, and then follows the changelog. */
     void play() throws Exception {
         String shipped = query("show " + LIMIT);
         assertThat(upgradeStep).contains(LIMIT + "=" + shipped);

@@ -29,7 +29,7 @@ class ManualIT {
     @Test
     void everyLinkInTheArchiveLeadsToAFileOfTheArchive() throws Exception {
         assertThat(Page.read(Distribution.HOME.resolve("README.md")).links())
-                .contains("doc/README.md", "examples/README.md");
+                .contains("doc/README.md", "examples/README.md", "CHANGELOG.md");
         assertThat(deadLinks(Distribution.HOME)).isEmpty();
     }
 

@@ -25,7 +25,7 @@ public final class Transcript {
     private static final String EXIT_CODE = "echo $?";
     private static final Pattern VARYING = Pattern.compile(String.join("|",
             "\\b[0-9a-z]{25}\\b", "^[0-9a-z]{12}\\b", "\\d{4}-\\d\\d-\\d\\d([ T][\\d:]+Z?)?",
-            "\\b(\\d+|an?) (second|minute|hour|day)s?( ago)?", "just now", "level \\d+", "GMT\\S*",
+            "\\b(\\d+|an?) (second|minute|hour|day)s?( ago)?", "just now", "GMT\\S*",
             "\\b[\\d.]+ ?m?s\\b",
             "(?<![\\d.])\\d+\\.\\d+\\.\\d+(\\.\\d{12}|-SNAPSHOT)?(?![.\\d])", "--+"));
 
