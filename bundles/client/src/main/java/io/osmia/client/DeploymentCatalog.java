@@ -44,12 +44,12 @@ public final class DeploymentCatalog {
         return ExpectedStatus.emptyOn(() -> get(request(stack, id)), Status.Code.NOT_FOUND, Status.Code.UNIMPLEMENTED);
     }
 
-    /** {@return the kept deployments of a stack, the oldest first; none under a leader older than 1.2} */
+    /** {@return the kept deployments of a stack, the oldest first; none under a SwarmKit leader} */
     public List<Deployment> list(String stack) {
         return list(ListDeploymentsRequest.newBuilder().setStack(stack).build());
     }
 
-    /** {@return the last deployment of each stack, without its changes and mounts; none under a leader older than 1.2} */
+    /** {@return the last deployment of each stack, without its changes and mounts; none under a SwarmKit leader} */
     public List<Deployment> latest() {
         return list(ListDeploymentsRequest.getDefaultInstance());
     }

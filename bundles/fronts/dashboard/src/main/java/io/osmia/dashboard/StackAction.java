@@ -4,8 +4,6 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.TextFormat;
 import io.grpc.Channel;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackOperation;
@@ -133,21 +131,7 @@ final class StackAction {
     }
 
     private void deploy(StackChanges changes) {
-        SubmitDeploymentRequest.Builder settings = SubmitDeploymentRequest.newBuilder().setSource("dashboard");
-        if (!request.getAtomic()) {
-            operation.deploy(changes, settings);
-            return;
-        }
-        try {
-            operation.deployOnLeader(changes, settings.setAtomic(true));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                throw Status.FAILED_PRECONDITION
-                        .withDescription("no service was changed: taking a deployment back needs"
-                                + " Osmia 1.2 on all managers; upgrade them, or deploy without that option")
-                        .asRuntimeException();
-            }
-            throw e;
-        }
+        operation.deploy(changes,
+                SubmitDeploymentRequest.newBuilder().setSource("dashboard").setAtomic(request.getAtomic()));
     }
 }

@@ -54,7 +54,9 @@ final class LeaderVerdict {
         try {
             rollout.awaitServices(true);
         } catch (Failure failure) {
-            throw notTakenBack(steps.name(), failure);
+            throw Failure.refused(failure.getMessage()
+                    + "; the stack was not taken back, because somebody else has changed it meanwhile;"
+                    + " see 'osmia stack history " + steps.name() + "'");
         }
     }
 
@@ -105,11 +107,5 @@ final class LeaderVerdict {
 
     static String failureText(Deployment failed) {
         return "the deployment of stack " + failed.getStack() + " has failed: " + failed.getFailure().getReason();
-    }
-
-    static Failure notTakenBack(String stack, Failure cause) {
-        return Failure.refused(
-                cause.getMessage() + "; the stack was not taken back, because somebody else has changed it meanwhile;"
-                        + " see 'osmia stack history " + stack + "'");
     }
 }

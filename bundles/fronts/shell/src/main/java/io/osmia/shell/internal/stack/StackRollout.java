@@ -19,7 +19,6 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Submits the deployment of {@code stack deploy}, and waits as its flags ask. */
@@ -34,7 +33,7 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
             settings.addAllWatched(declared());
         }
         if (settings.getAtomic()) {
-            runAtomic(settings.setId(UUID.randomUUID().toString()));
+            runAtomic(settings);
             return;
         }
         Optional<Deployment> submitted = submit(settings);
@@ -44,11 +43,13 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
     }
 
     private void runAtomic(SubmitDeploymentRequest.Builder settings) {
+        steps.history(); // SwarmKit refuses this read, before a network or secret is written
         waits.timeout().map(Times::of).ifPresent(settings::setTimeout);
-        new AtomicFallback(this).submit(settings).ifPresent(new LeaderVerdict(this)::show);
+        // There is no deployment if no service has to change.
+        submit(settings).ifPresentOrElse(new LeaderVerdict(this)::show, () -> awaitServices(true));
     }
 
-    Optional<Deployment> submit(SubmitDeploymentRequest.Builder settings) {
+    private Optional<Deployment> submit(SubmitDeploymentRequest.Builder settings) {
         return steps.deploy(changes, settings, "deploy again to make them");
     }
 
