@@ -30,8 +30,6 @@ final class FakeNodePlugins extends NodePluginsGrpc.NodePluginsImplBase {
     /** The changes that nodes were asked for, each with the number of bytes sent. */
     final List<String> asked = new CopyOnWriteArrayList<>();
 
-    /** Whether the leader supports rollouts. */
-    volatile boolean rollsOut = true;
     /** The number of nodes after which the leader loses its leadership during a rollout. */
     volatile int leadsFor = Integer.MAX_VALUE;
     /** If not empty, the reason with which the leader refuses to start a rollout. */
@@ -44,9 +42,6 @@ final class FakeNodePlugins extends NodePluginsGrpc.NodePluginsImplBase {
 
     @Override
     public StreamObserver<RollOutRequest> rollOut(StreamObserver<RollOutProgress> watcher) {
-        if (!rollsOut) {
-            return super.rollOut(watcher);
-        }
         return new StreamObserver<>() {
             private final List<RollOutRequest> parts = new ArrayList<>();
 

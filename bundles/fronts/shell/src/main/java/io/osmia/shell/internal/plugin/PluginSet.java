@@ -1,7 +1,5 @@
 package io.osmia.shell.internal.plugin;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.model.PluginImpacts;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -9,7 +7,6 @@ import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.osmia.ChangePluginSettingsRequest;
 import io.osmia.wire.osmia.PluginImpact;
 import io.osmia.wire.osmia.PluginSettingsGrpc;
-import io.osmia.wire.osmia.PluginValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,17 +62,7 @@ final class PluginSet extends SessionCommand {
     }
 
     private List<PluginImpact> send(ChangePluginSettingsRequest change) {
-        var leader = PluginSettingsGrpc.newBlockingStub(session.client().channel()).withDeadlineAfter(ALL_NODES);
-        try {
-            return leader.changePluginSettings(change).getImpactsList();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED || change.getDryRun()) {
-                throw e;
-            }
-            // An older manager has only this call.
-            leader.setPluginSettings(
-                    PluginValues.newBuilder().setName(plugin).putAllValues(change.getValuesMap()).build());
-            return List.of();
-        }
+        return PluginSettingsGrpc.newBlockingStub(session.client().channel()).withDeadlineAfter(ALL_NODES)
+                .changePluginSettings(change).getImpactsList();
     }
 }

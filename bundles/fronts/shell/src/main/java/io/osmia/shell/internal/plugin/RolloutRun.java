@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.plugin;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -37,7 +36,7 @@ final class RolloutRun {
             return Path.of("");
         }
 
-        /** Changes the node directly, for a leader without rollouts. */
+        /** Sends the change to one node, for the dry run that precedes a confirmation. */
         PluginChange make(NodeOrders orders, NodePluginList node);
 
         /** The command that undoes the change on the changed nodes. */
@@ -84,7 +83,7 @@ final class RolloutRun {
         if (!wanting.isEmpty()) {
             change(wanting);
         } else if (isForWholeCluster()) {
-            tellLeader();
+            byLeader(List.of()); // records the change for nodes that join later
         }
         finish();
     }
@@ -94,26 +93,13 @@ final class RolloutRun {
         return options.nodes.isAll() && !options.trial.dryRun;
     }
 
-    /** Records the change on the leader, for nodes that join later. */
-    private void tellLeader() {
-        try {
-            byLeader(List.of());
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED
-                    && e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) { // an older leader does not record changes
-                throw e;
-            }
-        }
-    }
-
     private void change(List<NodePluginList> nodes) {
         try {
             byLeader(nodes);
         } catch (StatusRuntimeException e) {
             switch (e.getStatus().getCode()) {
-                case UNIMPLEMENTED ->
-                    new ClientSideRollout(new NodeOrders(session), change, this).over(nodes, options.parallelism());
-                case FAILED_PRECONDITION, INVALID_ARGUMENT, PERMISSION_DENIED -> throw e; // the rollout has not begun
+                // The rollout has not begun.
+                case FAILED_PRECONDITION, INVALID_ARGUMENT, PERMISSION_DENIED, UNIMPLEMENTED -> throw e;
                 default -> throw lost(String.valueOf(e.getStatus().getDescription()));
             }
         }
@@ -147,12 +133,7 @@ final class RolloutRun {
         return node;
     }
 
-    /** Whether a failure has stopped the rollout. */
-    synchronized boolean isStopped() {
-        return stopped;
-    }
-
-    synchronized void done(NodePluginList node, PluginChange made) {
+    private synchronized void done(NodePluginList node, PluginChange made) {
         passOverUntil(node);
         done.add(node.name());
         results.add(made);
@@ -161,7 +142,7 @@ final class RolloutRun {
         options.trial.print(session, made.getImpactsList());
     }
 
-    synchronized void failed(NodePluginList node, String why) {
+    private synchronized void failed(NodePluginList node, String why) {
         passOverUntil(node);
         failures.add("node " + node.name() + ": " + why);
         stopped |= options.stops();

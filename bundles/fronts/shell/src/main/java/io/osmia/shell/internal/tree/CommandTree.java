@@ -61,9 +61,6 @@ public final class CommandTree {
     /** The built-in group to which a plugin can add commands. */
     static final Entry OPEN_GROUP = DockerCommands.IMAGES;
 
-    /** The only built-in name that a plugin can take over: plugins for release 1.2.0 were free to use it. */
-    static final Entry REPLACEABLE_GROUP = ContextCommands.GROUP;
-
     private final CommandLine root;
     private final Map<CommandSpec, ClientRole> roles = new IdentityHashMap<>();
     private final NodeConnection session;
@@ -125,8 +122,6 @@ public final class CommandTree {
                 entries.add(more);
             } else if (more.name().equals(OPEN_GROUP.name())) {
                 entries.replaceAll(entry -> entry.name().equals(more.name()) ? joined(entry, more) : entry);
-            } else if (more.name().equals(REPLACEABLE_GROUP.name())) {
-                entries.replaceAll(entry -> entry.name().equals(more.name()) ? more : entry);
             }
         }
         return entries;

@@ -4,7 +4,6 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.internal.addon.AddedCommands;
 import io.osmia.shell.internal.command.CommandContext;
-import io.osmia.shell.internal.command.ContextFiles;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.GlobalOptions;
@@ -24,21 +23,17 @@ public final class PluginLookup {
     /** The context in which to parse the words. */
     public static CommandContext contextFor(Surroundings surroundings, CommandContext context, String... words) {
         boolean version = words.length == 1 && Set.of("-V", "--version").contains(words[0]);
-        if (version || isBuiltIn(surroundings, context, words)) {
+        if (version || isBuiltIn(context, words)) {
             return context;
         }
         return context.with(commands(connection(surroundings, words)));
     }
 
-    private static boolean isBuiltIn(Surroundings surroundings, CommandContext context, String... words) {
+    private static boolean isBuiltIn(CommandContext context, String... words) {
         int first = GlobalOptions.commandIndex(words);
         Set<String> command = first < words.length ? Set.of(words[first]) : Set.of();
         if (CommandTree.OPEN_GROUP.isIn(command)) {
             return CommandTree.OPEN_GROUP.hasChildIn(Set.copyOf(List.of(words)));
-        }
-        if (CommandTree.REPLACEABLE_GROUP.isIn(command)) {
-            // A user with contexts must be able to leave a cluster that does not answer.
-            return !context.isInNode() && !new ContextFiles(surroundings.environment()).names().isEmpty();
         }
         return CommandTree.entries(context).stream().anyMatch(entry -> entry.isIn(command));
     }
