@@ -63,21 +63,10 @@ public abstract class SimpleExecutor implements Executor {
         }
     }
 
-    /** Refuses an invalid id with the exception that {@link Executor#handle} declares. */
     @Override
-    public final TaskHandle handle(ExecutorTask task, String specDigest) {
-        try {
-            WorkloadFiles.Id id = WorkloadFiles.Id.of(task.nodeId(), task.id());
-            return handle(id.node(), id.task(), specDigest);
-        } catch (ExecutorException refusal) {
-            return throwUndeclared(refusal);
-        }
-    }
-
-    /** The released signature has no throws clause, and with one its callers would no longer compile. */
-    @SuppressWarnings("unchecked")
-    private static <E extends Exception> TaskHandle throwUndeclared(ExecutorException refusal) throws E {
-        throw (E) refusal;
+    public final TaskHandle handle(ExecutorTask task, String specDigest) throws ExecutorException {
+        WorkloadFiles.Id id = WorkloadFiles.Id.of(task.nodeId(), task.id());
+        return handle(id.node(), id.task(), specDigest);
     }
 
     /** Contains the node, because the task in later calls may not have it. */

@@ -23,7 +23,7 @@ public record TaskExit(OptionalInt code, String message, Instant at, boolean wit
     /** Message for a workload that ended with its engine. */
     public static final String ENGINE_STOPPED = "its engine has stopped";
 
-    /** An end that counts as {@link #withEngine} if its message is {@link #ENGINE_STOPPED}, as released executors expect. */
+    /** An end that counts as {@link #withEngine} if its message is {@link #ENGINE_STOPPED}. */
     public TaskExit(OptionalInt code, String message, Instant at) {
         this(code, message, at, ENGINE_STOPPED.equals(message));
     }

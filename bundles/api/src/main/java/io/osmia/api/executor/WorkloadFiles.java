@@ -41,7 +41,7 @@ final class WorkloadFiles {
         return folder.resolve(id.node()).resolve(id.task());
     }
 
-    /** A separate, hidden file, so that release 1.0.0 can still read the folder. */
+    /** Hidden, so that it is not listed as a workload. */
     private Path startFile(Id id) {
         return file(id).resolveSibling("." + id.task() + ".started");
     }
@@ -56,7 +56,7 @@ final class WorkloadFiles {
             if (Files.exists(startFile(id))) {
                 return Instant.parse(Files.readString(startFile(id)));
             }
-            // Release 1.0.0 wrote only the state at a start.
+            // Only a workload that still runs can lack the start file. Its state was written at its start.
             return state(id) instanceof Recovery.Running ? Files.getLastModifiedTime(file(id)).toInstant()
                     : Instant.EPOCH;
         } catch (IOException | ExecutorException | DateTimeParseException e) {

@@ -8,8 +8,6 @@ import org.osgi.annotation.versioning.ConsumerType;
  * possible node, and offers those sets whose highest priority is the lowest. Each of them makes enough room and may be stopped. In a
  * combination, the first strategy with this interface chooses.
  *
- * <p>For nodes before release 1.3, register it with {@code @Component(service = SchedulingStrategy.class)}.
- *
  * @since 1.6
  */
 @ConsumerType

@@ -6,8 +6,6 @@ import org.osgi.annotation.versioning.ConsumerType;
 /**
  * A strategy that expresses its preference as a number for each node. The scheduler keeps the nodes sorted by this number,
  * so the time to place a task hardly depends on the size of the cluster. For other strategies it looks at all nodes.
- *
- * <p>For nodes before release 1.3, register it with {@code @Component(service = SchedulingStrategy.class)}.
  */
 @ConsumerType
 public interface RankingStrategy extends SchedulingStrategy {

@@ -8,8 +8,6 @@ import org.osgi.annotation.versioning.ConsumerType;
  * its ranks (rule 4.4.11), so a small difference yields to the other strategies, and a large one does not. A strategy that is used alone
  * is only asked for its order.
  *
- * <p>For nodes before release 1.3, register it with {@code @Component(service = SchedulingStrategy.class)}.
- *
  * @since 1.6
  */
 @ConsumerType

@@ -81,7 +81,7 @@ class SimpleExecutorTest extends ExecutorTck {
         assertThat(state).doesNotExist();
     }
 
-    /** Release 1.0.0 asked {@code stop} to remove all traces. */
+    /** Removes all traces in {@code stop}, including the exit code. */
     private static final class ForgetsAtStop extends SimpleExecutor {
 
         private boolean stopped;

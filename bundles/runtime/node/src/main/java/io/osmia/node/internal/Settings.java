@@ -120,8 +120,7 @@ public final class Settings implements NodeSettings {
     private void requireValid(NodeSetting setting) {
         Optional<String> invalid =
                 Optional.ofNullable(given(setting)).flatMap(value -> setting.syntax().fault("", value));
-        // Released embedded workers start with the SSH setting and no console. ConsoleLoader refuses that on managers.
-        invalid.or(() -> missingBundle(setting).filter(_ -> setting != NodeSetting.LISTEN_SSH)).ifPresent(rule -> {
+        invalid.or(() -> missingBundle(setting)).ifPresent(rule -> {
             throw conf.setting(PID, setting.key()).filter(_ -> !flags.containsKey(setting))
                     .map(line -> new StateException(line.file(), setting.key() + rule + " (line " + line.line() + ")"))
                     .orElseGet(() -> new StateException(setting.flag().isEmpty() ? setting.key() : setting.flag(),
