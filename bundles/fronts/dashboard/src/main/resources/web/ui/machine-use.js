@@ -16,7 +16,7 @@ const CONDITIONS = {
   'disk-low': 'low on disk',
 };
 
-/** By node id. Empty for a member of a team, and with an older leader. @param {number} nodes */
+/** By node id. Empty for a member of a team. @param {number} nodes */
 export function useLoads(nodes) {
   const period = Math.max(SHORTEST_PERIOD_MILLIS, PERIOD_MILLIS_PER_NODE * nodes);
   const { data } = useCall('Statistics/ListMachineLoads', {}, period, period);

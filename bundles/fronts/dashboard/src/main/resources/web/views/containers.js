@@ -58,7 +58,6 @@ const useContainers = () =>
     async () =>
       (await collect('Containers/ListContainers', { all: true, withoutServices: true }))
         .flatMap((part) => part.containers)
-        .filter((container) => !container.serviceId) // an older leader sends them
         .map((container) => ({ ...container, id: container.taskId || container.engine.id })),
     [],
     PERIOD_MILLIS,

@@ -71,12 +71,7 @@ function All({ nodes, onChanged }) {
   ]
     .map(([id, copies]) => ({ id, copies }))
     .sort((a, b) => byName(a.copies[0].kind, b.copies[0].kind) || byName(a.id, b.id));
-  // A node before 1.3 calls none of its jars shipped, so only the others count.
-  const informed = nodes
-    .filter((node) => node.plugins.some((plugin) => plugin.shipped))
-    .flatMap((node) => node.plugins);
-  const own = new Set(informed.filter((plugin) => !plugin.shipped).map((plugin) => plugin.name));
-  const added = rows.filter(({ id, copies }) => own.has(id) || !copies.some((copy) => copy.shipped));
+  const added = rows.filter(({ copies }) => copies.some((copy) => !copy.shipped));
   const shipped = rows.filter((row) => !added.includes(row));
   const away = nodes.filter((node) => node.away);
   const actions = html`

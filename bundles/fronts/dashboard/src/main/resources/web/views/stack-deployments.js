@@ -21,7 +21,7 @@ const TONES = {
   SUPERSEDED: 'idle',
 };
 
-/** None with a leader before 1.2. @param {string} stack */
+/** @param {string} stack */
 export const useDeployments = (stack) =>
   useCall('Deployments/ListDeployments', { stack }, undefined, PERIOD_MILLIS).data?.deployments ?? [];
 

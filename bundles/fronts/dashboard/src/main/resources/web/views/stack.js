@@ -39,7 +39,7 @@ export function Stack({ id, tab, summary }) {
       ${
         exists
           ? html`
-            <${Tabs} base=${['stacks', id]} names=${['Overview', 'File', 'Logs', 'History']} current=${tab === 'deployments' ? 'history' : tab} />
+            <${Tabs} base=${['stacks', id]} names=${['Overview', 'File', 'Logs', 'History']} current=${tab} />
             ${explained && html`<${ProblemCause} key=${explained.id} problem=${explained} stack=${id} />`}
             ${failed && html`<${DeploymentCause} deployment=${deployment} />`}
             <${Tab} tab=${tab} stack=${id} services=${services} origin=${origin} />`
@@ -51,8 +51,7 @@ export function Stack({ id, tab, summary }) {
 /** @param {{tab?: string, stack: string, services: Wire.ServiceSummary[], origin: unknown}} props */
 function Tab({ tab, stack, services, origin }) {
   if (tab === 'file') return html`<${StackFile} stack=${stack} />`;
-  // Release 1.2 had a tab of that name, whose links still work.
-  if (tab === 'history' || tab === 'deployments') return html`<${StackHistory} stack=${stack} services=${services} />`;
+  if (tab === 'history') return html`<${StackHistory} stack=${stack} services=${services} />`;
   const serviceIds = services.map((service) => service.id);
   const running = services.reduce((sum, service) => sum + service.tasks.running, 0);
   const tasks = services.reduce((sum, service) => sum + active(service.tasks), 0);

@@ -5,7 +5,6 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
-import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.EngineAnswer;
 import io.osmia.wire.osmia.EngineInput;
 import io.osmia.wire.osmia.EngineOutput;
@@ -159,10 +158,7 @@ public final class EngineCall implements AutoCloseable {
             complete = message == null || message.getEnd();
             return message;
         } catch (StatusException e) {
-            throw (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED && RefusalCode.UNKNOWN_METHOD.is(e)
-                    ? Status.UNIMPLEMENTED
-                            .withDescription("the cluster's leader is too old to reach engines; upgrade it")
-                    : e.getStatus()).asRuntimeException(e.getTrailers());
+            throw e.getStatus().asRuntimeException(e.getTrailers());
         } catch (InterruptedException e) {
             throw interrupted();
         }

@@ -9,6 +9,7 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.osmia.client.text.MissingCall;
 import io.osmia.transport.memory.CountedAnswers;
 import io.osmia.transport.memory.MemoryBudget;
 import io.osmia.transport.memory.MemoryLease;
@@ -152,7 +153,7 @@ final class BridgedCall extends ClientCall.Listener<ByteString> implements PageC
         frame.addProperty("id", id);
         frame.addProperty("code", status.getCode().name());
         frame.addProperty("reason", RefusalReason.of(status).code().name());
-        frame.addProperty("description", Objects.requireNonNullElse(status.getDescription(), ""));
+        frame.addProperty("description", Objects.requireNonNullElse(MissingCall.explained(status).getDescription(), ""));
         return frame.toString();
     }
 }

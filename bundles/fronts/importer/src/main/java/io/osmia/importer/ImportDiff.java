@@ -168,7 +168,7 @@ final class ImportDiff {
             return;
         }
         List<String> differences = Differences.between(resolved(portable, trialIds), existing.getSpec());
-        boolean isStopped = Stream.of(waiting, withoutTasks) // earlier versions kept all ports
+        boolean isStopped = Stream.of(waiting, withoutTasks) // a stopped import may have all ports
                 .anyMatch(spec -> Differences.between(resolved(spec, trialIds), existing.getSpec()).isEmpty());
         if (differences.isEmpty() || (isStopped && wanted.equals(waiting))) {
             report(source, Outcome.UNCHANGED, "");
@@ -262,7 +262,7 @@ final class ImportDiff {
     private TrialResponse tried(Message request) {
         return trial.run(ControlRequests.wrap(request)).orElseThrow(
                 () -> Status.FAILED_PRECONDITION.withDescription(
-                        "the manager or its leader is too old to check an import; upgrade the managers first")
+                        "the manager runs SwarmKit, which cannot check an import; connect to a manager of Osmia")
                         .asRuntimeException());
     }
 }

@@ -49,6 +49,25 @@ class ErrorsTest {
     }
 
     @Test
+    void aCallThatTheManagerLacksIsNamedWithTheRemedy() {
+        assertThat(fails(1, "problem", "ls")).isEqualTo("the manager or its leader does not have this call"
+                + " (Method not found: osmia.v1.Problems/ListProblems): it runs SwarmKit or the previous release of Osmia;"
+                + " upgrade the managers");
+    }
+
+    @Test
+    void swarmKitGetsAStackButNoAtomicDeployment() throws IOException {
+        String file = Files.writeString(cli.folder().resolve("stack.yml"), "services: {web: {image: nginx}}").toString();
+
+        assertThat(fails(1, "stack", "deploy", "--atomic", "-c", file, "shop")).contains("it runs SwarmKit");
+        assertThat(cli.control.changes).isEmpty();
+
+        Cli.Result plain = cli.run("stack", "deploy", "-c", file, "shop");
+        assertThat(plain.code()).as(plain.err()).isZero();
+        assertThat(plain.out()).contains("service shop_web created");
+    }
+
+    @Test
     void aNameThatIsNotAllowedIsShownWithWhatIs() {
         cli.control.refusal = Status.INVALID_ARGUMENT.withDescription("name must be valid as a DNS name component");
         String allowed = "name must be valid as a DNS name component: 'my web' may only have letters, digits, - and _,"

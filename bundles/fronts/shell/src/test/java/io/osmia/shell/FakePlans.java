@@ -7,7 +7,7 @@ import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PlansGrpc;
 import org.jspecify.annotations.Nullable;
 
-/** Records the last request for a plan. Without an answer it behaves as an older manager. */
+/** Records the last request for a plan. Without an answer it behaves as a SwarmKit manager. */
 final class FakePlans extends PlansGrpc.PlansImplBase {
 
     volatile GetPlanRequest asked = GetPlanRequest.getDefaultInstance();

@@ -74,10 +74,10 @@ class PlanFlagsTest {
     }
 
     @Test
-    void anOlderManagerChangesNothing() {
+    void aManagerWithoutPlansChangesNothing() {
         cli.plans.answer = null;
 
-        assertThat(cli.refusal(1, "service", "rm", "web", "--plan")).contains("cannot make plans");
+        assertThat(cli.refusal(1, "service", "rm", "web", "--plan")).contains("does not have this call");
         assertThat(cli.control.changes).isEmpty();
     }
 

@@ -79,9 +79,7 @@ final class BuildKitRoutes {
                         + call.text().strip() + "); " + BuildNode.CLASSIC);
             }
         } catch (StatusRuntimeException e) {
-            HttpException error = Errors.plain(e);
-            throw error.status() == 501 ? new HttpException(501, "node " + NodeName.of(builder.node())
-                    + " has an older version without BuildKit; upgrade it, or " + BuildNode.CLASSIC) : error;
+            throw Errors.plain(e);
         }
     }
 

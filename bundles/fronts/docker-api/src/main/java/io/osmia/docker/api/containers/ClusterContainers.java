@@ -1,6 +1,5 @@
 package io.osmia.docker.api.containers;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.docker.api.routing.Errors;
 import io.osmia.docker.api.routing.Request;
@@ -17,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Asks the leader for containers, as the caller of a request. A leader that is too old for them has none. */
+/** Asks the leader for containers, as the caller of a request. */
 final class ClusterContainers {
 
     private static final Pattern ENGINE_ID = Pattern.compile("\\p{XDigit}{64}");
@@ -51,7 +50,7 @@ final class ClusterContainers {
             if (RefusalCode.BUNDLE_MISSING.is(e)) { // 'docker inspect' tries services only after a 404
                 throw new HttpException(404, "No such container: " + reference + "; " + e.getStatus().getDescription());
             }
-            throw isTooOld(e) ? new HttpException(404, "No such container: " + reference) : Errors.plain(e);
+            throw Errors.plain(e);
         }
     }
 
@@ -78,7 +77,7 @@ final class ClusterContainers {
 
     /** The newest first. */
     List<Container> list(boolean all) throws HttpException {
-        return list(all, ClusterContainers::isTooOld);
+        return list(all, _ -> false);
     }
 
     private List<Container> list(boolean all, Predicate<StatusRuntimeException> meansNone) throws HttpException {
@@ -97,17 +96,13 @@ final class ClusterContainers {
     /** For routes of other objects, which also serve teams, and a leader without the bundle. Both see no containers. */
     List<Container> listIfAllowed(boolean all) throws HttpException {
         try {
-            return list(all, failure -> isTooOld(failure) || RefusalCode.BUNDLE_MISSING.is(failure));
+            return list(all, RefusalCode.BUNDLE_MISSING::is);
         } catch (HttpException e) {
             if (e.status() == 403) {
                 return List.of();
             }
             throw e;
         }
-    }
-
-    private static boolean isTooOld(StatusRuntimeException failure) {
-        return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
     }
 
     /** Waits until the leader knows the effect of a request to the engine, so that the client's next request sees it. */

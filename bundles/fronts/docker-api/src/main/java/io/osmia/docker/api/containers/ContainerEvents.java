@@ -8,7 +8,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.grpc.Context;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
@@ -121,7 +120,7 @@ public final class ContainerEvents implements AutoCloseable {
             Instant answered = Instant.now();
             return there.isBefore(asked) || there.isAfter(answered) ? Duration.between(answered, there) : Duration.ZERO;
         } catch (StatusRuntimeException e) {
-            return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED ? Duration.ZERO : null; // an older node
+            return null;
         }
     }
 

@@ -91,13 +91,13 @@ final class ImagePrune {
                 .toList();
     }
 
-    /** The targets of {@code rollback --to}. None if the service has just been removed, or if the leader is too old to keep them. */
+    /** The targets of {@code rollback --to}. None if the service has just been removed. */
     private static Stream<ServiceSpec> revisions(OsmiaClient client, Service service) {
         return ExpectedStatus.emptyOn(
                 () -> RevisionsGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
                         .listRevisions(ListRevisionsRequest.newBuilder().setServiceId(service.getId()).build())
                         .getRevisionsList().stream().map(ServiceRevision::getSpec),
-                Status.Code.NOT_FOUND, Status.Code.UNIMPLEMENTED)
+                Status.Code.NOT_FOUND)
                 .orElse(Stream.empty());
     }
 

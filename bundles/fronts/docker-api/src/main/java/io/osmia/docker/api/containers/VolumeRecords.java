@@ -1,11 +1,9 @@
 package io.osmia.docker.api.containers;
 
-import io.grpc.Status;
 import io.osmia.docker.api.containers.LocalVolumes.Copy;
 import io.osmia.docker.api.containers.LocalVolumes.Listing;
 import io.osmia.docker.api.routing.Request;
 import io.osmia.http.HttpException;
-import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
@@ -26,10 +24,7 @@ record VolumeRecords(List<LocalData> all, Listing listing) {
     static VolumeRecords ask(Request request, Listing listing) throws HttpException {
         var leader =
                 LocalVolumesGrpc.newBlockingStub(request.client().channel()).withDeadlineAfter(30, TimeUnit.SECONDS);
-        List<LocalData> copies = ExpectedStatus.emptyOn(
-                () -> leader.listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList(),
-                Status.Code.UNIMPLEMENTED)
-                .orElse(List.of()); // an older leader
+        List<LocalData> copies = leader.listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList();
         return new VolumeRecords(copies, listing);
     }
 

@@ -4,8 +4,10 @@ import com.google.common.base.CaseFormat;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.LookupException;
+import io.osmia.client.text.MissingCall;
 import io.osmia.http.HttpException;
 import io.osmia.transport.memory.MemoryRefusal;
+import io.osmia.wire.RefusalReason;
 import java.util.Objects;
 
 /** Docker's statuses and texts for failed gRPC calls. Clients recognize some errors by their text. */
@@ -17,16 +19,20 @@ public final class Errors {
         if (failure.getCause() instanceof MemoryRefusal refusal) {
             return new HttpException(refusal);
         }
-        Status status = failure.getStatus();
+        Status status = explained(failure);
         return new HttpException(httpStatus(status.getCode()),
                 failure instanceof LookupException ? String.valueOf(status.getDescription()) : text(status));
     }
 
     /** For a failed request to an engine, whose errors clients print as they are. */
     public static HttpException plain(StatusRuntimeException failure) {
-        Status status = failure.getStatus();
+        Status status = explained(failure);
         return new HttpException(httpStatus(status.getCode()),
                 Objects.requireNonNullElse(status.getDescription(), text(status)));
+    }
+
+    private static Status explained(StatusRuntimeException failure) {
+        return MissingCall.explained(RefusalReason.of(failure).on(failure.getStatus()));
     }
 
     /** The text that Go's gRPC gives an error. */

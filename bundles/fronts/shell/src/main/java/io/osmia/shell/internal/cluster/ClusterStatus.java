@@ -50,10 +50,8 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
                             .setNodeId(manager.getId())
                             .build())
                     .getStatus();
-            return told.getMember().getNodeId().equals(manager.getId())
-                    ? told.toBuilder().setMember(known.toBuilder().setRaftAddress(told.getMember().getRaftAddress()))
-                            .build()
-                    : silent(known, "it was not asked: the manager that answers cannot ask others");
+            return told.toBuilder().setMember(known.toBuilder().setRaftAddress(told.getMember().getRaftAddress()))
+                    .build();
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
                 throw e;

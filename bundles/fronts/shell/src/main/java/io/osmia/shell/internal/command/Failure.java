@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.LookupException;
 import io.osmia.client.text.Amount;
+import io.osmia.client.text.MissingCall;
 import io.osmia.shell.process.ExitCode;
 import io.osmia.text.Nearest;
 import io.osmia.wire.RefusalCode;
@@ -96,7 +97,7 @@ public final class Failure extends RuntimeException {
                 reason.code() == RefusalCode.LEADER_CHANGED && status.getCode() == Status.Code.UNKNOWN
                         ? "this was not carried out: the leader changed, or was too busy; try again"
                         : "this may or may not have been carried out: the leader changed, or was too busy; check the result before you try again";
-            case UNKNOWN_METHOD -> "this node does not offer that: " + text;
+            case UNKNOWN_METHOD -> String.valueOf(MissingCall.explained(reason.on(status)).getDescription());
             case WRONG_ROLE -> "this certificate does not allow that; the socket of a manager does, or a certificate"
                     + " with another role ('osmia cluster certificate')";
             case CALLER_REMOVED -> "the certificate of " + reason.object()

@@ -1,12 +1,10 @@
 package io.osmia.shell.internal.plan;
 
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.process.ExitCode;
-import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PlanChange;
@@ -65,17 +63,6 @@ public final class PlanOptions {
 
     /** Asks the leader; the request is made again when one of its objects has changed meanwhile. */
     public static GetPlanResponse ask(NodeConnection session, Supplier<GetPlanRequest> request) {
-        return OptimisticUpdate.of(() -> {
-            GetPlanRequest asked = request.get();
-            try {
-                return session.plans().getPlan(asked);
-            } catch (StatusRuntimeException e) {
-                if (RefusalCode.UNKNOWN_METHOD.is(e)) {
-                    throw Failure.refused(
-                            "the managers cannot make plans: they run SwarmKit or an older Osmia; nothing was changed");
-                }
-                throw e;
-            }
-        });
+        return OptimisticUpdate.of(() -> session.plans().getPlan(request.get()));
     }
 }

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.problem;
 
 import io.osmia.model.GoDuration;
-import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Age;
@@ -27,12 +26,8 @@ final class ProblemLs extends ListCommand<Concern> {
 
     @Override
     protected List<Concern> ask() {
-        List<Concern> problems = session.problems()
-                .listProblems(ListProblemsRequest.newBuilder().setEnded(ended).build()).getProblemsList();
-        if (ended && !problems.stream().allMatch(Concern::hasEnded)) {
-            throw Failure.refused("this manager keeps no ended problems; upgrade it");
-        }
-        return problems;
+        return session.problems().listProblems(ListProblemsRequest.newBuilder().setEnded(ended).build())
+                .getProblemsList();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.stack;
 
-import io.grpc.Status;
 import io.osmia.client.DeploymentCatalog;
 import io.osmia.client.OsmiaClient;
 import io.osmia.shell.internal.command.Failure;
@@ -12,7 +11,6 @@ import io.osmia.stack.Stacks;
 import io.osmia.stack.model.StackChange;
 import io.osmia.stack.model.StackException;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Service;
@@ -32,10 +30,7 @@ record StackRun(NodeConnection session, String name) {
     private static final Duration POLL = Duration.ofMillis(100);
 
     StackRollback history() {
-        return ExpectedStatus
-                .emptyOn(() -> new StackRollback(session.client(), StackName.checked(name)), Status.Code.UNIMPLEMENTED)
-                .orElseThrow(() -> Failure.refused(
-                        "the managers keep no history of stacks: they run SwarmKit or an older Osmia; nothing was changed"));
+        return new StackRollback(session.client(), StackName.checked(name));
     }
 
     /** A client that outlasts a change of the leader. */

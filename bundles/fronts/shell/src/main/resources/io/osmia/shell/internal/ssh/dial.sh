@@ -16,7 +16,6 @@ if [ "$(id -u)" != 0 ] && [ ! -w "${socket:-/var/lib/osmia/osmia.sock}" ] && { [
 fi
 $sudo "$osmia" dial-stdio "$socket"
 case $?$sudo in
-2*) echo "(ssh:// needs Osmia 1.3 there; 'osmia cluster upgrade' installs it)" >&2 ;;
 1sudo* | 127sudo*) echo "(log in as root, or let this user run $osmia with sudo and no password)" >&2 ;;
 esac
 exit 1
