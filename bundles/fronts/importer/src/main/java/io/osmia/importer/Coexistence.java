@@ -74,7 +74,7 @@ record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapshot clust
                 .filter(network -> !ImportDiff.isEncrypted(network.getSpec())
                         && vxlanIds(network).anyMatch(taken::contains))
                 .map(network -> warning("network", network.getSpec().getAnnotations().getName(),
-                        "has a VXLAN number of the swarm; upgrade the managers, then remove it and create it again"))
+                        "has a VXLAN number of the swarm; remove it and create it again"))
                 .toList();
     }
 

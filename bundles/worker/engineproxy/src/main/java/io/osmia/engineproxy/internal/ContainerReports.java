@@ -91,7 +91,7 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
                 });
     }
 
-    /** The leader's first message is empty. Without it the engine is left alone: older leaders lack the method. */
+    /** The leader's first message is empty. Without it the engine is left alone: SwarmKit and a leader without the bundle refuse the call. */
     @Override
     protected void take(ContainerOrders orders) {
         if (thread.getState() == Thread.State.NEW) {

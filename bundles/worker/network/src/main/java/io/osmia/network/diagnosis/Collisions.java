@@ -43,6 +43,6 @@ final class Collisions {
                 .map(network -> new Finding("ports",
                         "network " + network.getName() + " has the VXLAN number " + network.getVni()
                                 + ", which the swarm on this machine may use too",
-                        "upgrade the managers, then remove the network and create it again"));
+                        "remove the network and create it again"));
     }
 }

@@ -105,21 +105,8 @@ final class TaskConnector implements AutoCloseable {
     }
 
     void awaitNetworks(Task task) throws ExecutorException, InterruptedException {
-        List<String> nameServers = TaskNetworking.dns(task).getNameserversList();
-        await(task, () -> {
-            if (AddressWait.is(task)) {
-                return true; // the leader sends no facts of such a task
-            }
-            if (links(task).isEmpty()) {
-                return false;
-            }
-            String network = PredefinedNetworks.overlays(task).getFirst().getNetwork().getId();
-            if (!endpoint(network, task).orElseThrow().getNameServersList().equals(nameServers)) {
-                throw new IOException(
-                        "the leader's version does not pass on dns_config.nameservers; upgrade the managers");
-            }
-            return true;
-        });
+        // The leader sends no facts of a task that waits for its address.
+        await(task, () -> AddressWait.is(task) || !links(task).isEmpty());
     }
 
     void connect(Task task, OptionalLong holder, List<PortConfig> ports)

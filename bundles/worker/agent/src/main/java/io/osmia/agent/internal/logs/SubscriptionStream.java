@@ -2,7 +2,6 @@ package io.osmia.agent.internal.logs;
 
 import io.grpc.Status;
 import io.osmia.transport.StandingCall;
-import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.swarmkit.ListenSubscriptionsRequest;
 import io.osmia.wire.swarmkit.LogBrokerGrpc.LogBrokerStub;
 import io.osmia.wire.swarmkit.SubscriptionMessage;
@@ -18,10 +17,6 @@ final class SubscriptionStream extends StandingCall.Call<ListenSubscriptionsRequ
 
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionStream.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** Pause after UNIMPLEMENTED: a leader of an older release does not know the call, but its successor may. */
-    private static final Duration LONG_PAUSE = Duration.ofSeconds(30);
-    private static final Pauses PAUSES =
-            (silent, end) -> end.getCode() == Status.Code.UNIMPLEMENTED ? LONG_PAUSE : PAUSE;
 
     private final Function<SubscriptionMessage, LogPublisher> publishers;
     private final Map<String, LogPublisher> publishing = new HashMap<>();
@@ -32,7 +27,7 @@ final class SubscriptionStream extends StandingCall.Call<ListenSubscriptionsRequ
 
     /** @param publishers starts the publisher of a subscription */
     static StandingCall begin(LogBrokerStub leader, Function<SubscriptionMessage, LogPublisher> publishers) {
-        return StandingCall.begin("log-subscriptions", PAUSES, () -> {
+        return StandingCall.begin("log-subscriptions", (_, _) -> PAUSE, () -> {
             SubscriptionStream call = new SubscriptionStream(publishers);
             leader.listenSubscriptions(ListenSubscriptionsRequest.getDefaultInstance(), call);
             return call;

@@ -34,7 +34,8 @@ final class HostAccessMapping {
             HostAccessLabels labels = HostAccessLabels.of(task.getSpec());
             return Workloads.withHostAccess(workload, labels, labels.devices(task.getAssignedGenericResourcesList()));
         } catch (IllegalArgumentException e) {
-            return workload; // a task that an older version started, for which the labels meant nothing
+            // Only a task that runs already can have invalid labels: refusal() rejects a new one. It was started without that access.
+            return workload;
         }
     }
 }

@@ -72,7 +72,7 @@ final class ViewerSocket implements SocketHandler {
             exchange.api().ifPresent(manager -> AuditGrpc.newBlockingStub(manager).withDeadlineAfter(RECORDING)
                     .refuse(RefuseRequest.newBuilder().setName(exchange.method() + " " + exchange.path()).build()));
         } catch (StatusRuntimeException e) {
-            // The call always fails: with PERMISSION_DENIED, unless the manager is away or has an older version.
+            // The call always fails: with PERMISSION_DENIED, unless the manager is down or runs SwarmKit.
         }
     }
 

@@ -129,15 +129,10 @@ public final class KnownNetwork {
                 : "";
     }
 
-    /**
-     * The smallest MTU of the nodes' links; empty if the leader tells none (rule 5.12). Beside a node of an earlier
-     * version each node keeps its own MTU, since a lower one would drop packets of that node.
-     */
+    /** The smallest MTU of the nodes' links; empty if the leader tells none (rule 5.12). */
     public OptionalInt linkMtu() {
-        List<NetworkPeer> members = peers.values().stream().filter(peer -> !destination(peer).isEmpty())
-                .filter(peer -> encrypted() || !peer.getBehindNat()).toList();
-        boolean allFollow = members.stream().noneMatch(peer -> peer.getKeepsOwnMtu() && !peer.getDown());
-        return (allFollow ? members.stream() : own().stream()).mapToInt(NetworkPeer::getMtu)
+        return peers.values().stream().filter(peer -> !destination(peer).isEmpty())
+                .filter(peer -> encrypted() || !peer.getBehindNat()).mapToInt(NetworkPeer::getMtu)
                 .filter(mtu -> mtu > 0).min();
     }
 

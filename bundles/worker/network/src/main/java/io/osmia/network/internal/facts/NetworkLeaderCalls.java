@@ -35,12 +35,6 @@ public final class NetworkLeaderCalls implements AutoCloseable {
     private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(200), Duration.ofMinutes(1));
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
-    /**
-     * Entries in a full message. Leaders of earlier versions do not mark a message as continued, so this size implies
-     * it.
-     */
-    private static final int FULL_MESSAGE = 1_000;
-
     private final Channel manager;
     private final BiConsumer<List<NetworkNews>, LongConsumer> listener;
     private final StandingCall following;
@@ -69,7 +63,7 @@ public final class NetworkLeaderCalls implements AutoCloseable {
         @Override
         protected void take(NetworkNews news) {
             collected.add(news);
-            if (!news.getContinued() && news.getFactsCount() + news.getGoneCount() != FULL_MESSAGE) {
+            if (!news.getContinued()) {
                 listener.accept(List.copyOf(collected), NetworkLeaderCalls.this::confirm);
                 collected.clear();
             }
@@ -114,7 +108,7 @@ public final class NetworkLeaderCalls implements AutoCloseable {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            // A leader of an earlier version does not know the call.
+            // A SwarmKit leader does not have the call.
             return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED ? Optional.of(StopDelay.USUAL)
                     : Optional.empty();
         }

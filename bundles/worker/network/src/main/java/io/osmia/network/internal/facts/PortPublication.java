@@ -94,7 +94,7 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
                 backends.getOrDefault(key, List.of()));
     }
 
-    /** Leaves out the ports that earlier versions stored although no kernel can have them. */
+    /** Leaves out ports that no kernel can have, so that one invalid stored service does not block the rules of all. */
     public static List<Port> valid(Stream<PublishedPort> ports) {
         return ports
                 .filter(port -> port.getProtocol() != PublishedPort.Protocol.UNRECOGNIZED

@@ -59,7 +59,7 @@ public final class Tunnel {
         this.self = self;
     }
 
-    /** @param port 0 when it is not set, as by nodes of earlier versions */
+    /** @param port 0 when it is not set */
     public static int portOrDefault(int port) {
         return port == 0 ? DEFAULT_PORT : port;
     }
@@ -147,7 +147,7 @@ public final class Tunnel {
         }
     }
 
-    /** The name of the device in a namespace. Earlier versions named it after an address of the machine. */
+    /** The name of the device in a namespace. It is searched, because one that the kernel has kept may have another name. */
     private static Optional<String> find(Machine namespace) throws InterruptedException {
         return DEVICE.matcher(namespace.shows("ip", "-o", "link", "show")).results().map(found -> found.group(1))
                 .findFirst();
@@ -163,7 +163,7 @@ public final class Tunnel {
 
     /**
      * Creates the device, with wireguard-go where the kernel has no WireGuard, moves it into the gateway, and returns its name.
-     * A device that an earlier version left on the machine is reused.
+     * A device that the kernel still has in the machine's namespace, as after an interrupted call, is reused.
      */
     private String make() throws IOException, InterruptedException {
         requirePort();

@@ -23,7 +23,10 @@ public final class ForwardChains {
     /** Lists the tables that the legacy backend has loaded. */
     static final Path LEGACY_TABLES = MachineFacts.NET.resolve("ip_tables_names");
 
-    /** Marks the rules of releases up to 1.1.0. It needs the kernel module xt_comment, which RHEL 10 often lacks. */
+    /**
+     * Marks own rules that only the kernel still has, until the machine reboots. They are replaced, because a comment needs the kernel
+     * module xt_comment, which RHEL 10 often lacks.
+     */
     private static final String FORMER_COMMENT = "-m comment --comment osmia";
 
     private static final List<String> RULES = Stream.of("-i", "-o")

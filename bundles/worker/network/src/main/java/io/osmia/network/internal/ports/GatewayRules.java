@@ -28,7 +28,7 @@ public final class GatewayRules {
      * Sets and base chains of the gateway's table. Tasks cannot send VXLAN, since nodes would deliver it into any
      * network. Untracked packets are DNS queries for a spare name server. The relay for IPv6 connects from within the gateway, and
      * gets its orders and the segments of {@code TcpResets} on loopback. TCP's segment size is lowered to the network's MTU, since
-     * a task on a node of an earlier version may announce a larger one.
+     * a task whose link still has a larger MTU announces a larger one.
      * c_hops gives back the hop that the gateway takes from replies with a low TTL, so a task is as near as a container on Docker's
      * bridge. EC2's metadata service admits containers by that distance; the machine still drops a reply with a TTL of 1.
      */

@@ -107,7 +107,7 @@ public final class PortPublisher {
         forwarded.add(Gateway.MACHINE_LINK); // enabled each time, since a change of net.ipv4.ip_forward resets it
         forwarding.enable(forwarded);
         if (!upgraded) {
-            // Removes the tables of earlier versions, which had the networks in the machine's own namespace.
+            // Only the kernel may still have these tables, until the machine reboots. They would compete with the gateway for ports.
             machine.succeeds("nft", "delete", "table", "ip", "osm_mesh");
             machine.succeeds("nft", "delete", "table", "inet", "osm_guard");
             upgraded = true;

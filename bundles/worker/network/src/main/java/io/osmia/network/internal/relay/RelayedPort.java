@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
- * One socket on which the relay listens. A node may find the relay of an earlier version, so the text form has to stay.
+ * One socket on which the relay listens. The relay keeps running during an upgrade of the node, so the text form has to stay.
  *
  * @param protocol {@code tcp} or {@code udp}
  * @param address an IPv6 address of the machine

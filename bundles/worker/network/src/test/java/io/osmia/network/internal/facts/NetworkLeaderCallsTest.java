@@ -21,22 +21,22 @@ import org.junit.jupiter.api.Timeout;
 class NetworkLeaderCallsTest {
 
     @Test
-    void partsOfAStateArriveTogetherAlsoFromALeaderOfAnEarlierVersion() throws Exception {
+    void onlyContinuedMessagesAreCollected() throws Exception {
         NetworkNews marked = Facts.news(Facts.BACK).toBuilder().setContinued(true).build();
-        NetworkNews unmarked = NetworkNews.newBuilder().addAllFacts(Collections.nCopies(1_000, Facts.BACK)).build();
+        NetworkNews full = NetworkNews.newBuilder().addAllFacts(Collections.nCopies(1_000, Facts.BACK)).build();
         NetworkNews last = Facts.news(Facts.INGRESS);
         Server server =
                 InProcessServerBuilder.forName("leader").addService(new NodeNetworksGrpc.NodeNetworksImplBase() {
                     @Override
                     public void follow(FollowNetworksRequest request, StreamObserver<NetworkNews> observer) {
-                        List.of(marked, last, unmarked, last, last).forEach(observer::onNext);
+                        List.of(marked, last, full, last).forEach(observer::onNext);
                     }
                 }).build().start();
         ManagedChannel channel = InProcessChannelBuilder.forName("leader").build();
         BlockingQueue<Integer> sizes = new LinkedBlockingQueue<>();
         try (NetworkLeaderCalls calls =
                 new NetworkLeaderCalls(channel, (messages, confirm) -> sizes.add(messages.size()))) {
-            assertThat(List.of(sizes.take(), sizes.take(), sizes.take())).containsExactly(2, 2, 1);
+            assertThat(List.of(sizes.take(), sizes.take(), sizes.take())).containsExactly(2, 1, 1);
             assertThat(calls.awaitWithdrawal("t", Duration.ofMinutes(1))).contains(Duration.ofSeconds(1));
         } finally {
             channel.shutdownNow();

@@ -74,7 +74,7 @@ class OverlaySwitchesTest {
     }
 
     @Test
-    void theSwitchOfAnEarlierVersionKeepsItsTasksAndGetsAPortInTheGateway() throws Exception {
+    void aSwitchWithoutAPortInTheGatewayGetsOneAndKeepsItsTasks() throws Exception {
         aSwitchExists();
         keep(new OverlaySwitches(machine, new RecordedInterfaces(commands)));
         assertThat(commands).contains("port hp0 to osm-gw osm4096 10.0.0.2/24")
@@ -83,23 +83,23 @@ class OverlaySwitchesTest {
 
     private void reports(String node, String address, int mtu) {
         var fact = Facts.peer("back", node, address, "127.0.0.1").toBuilder();
-        fact.getPeerBuilder().setMtu(mtu).setKeepsOwnMtu(mtu == 0);
+        fact.getPeerBuilder().setMtu(mtu);
         state.learn(Facts.news(fact.build()));
     }
 
     @Test
-    void runningTasksGetTheSmallestMtuOnceAllNodesReportTheirs() throws Exception {
+    void runningTasksGetTheSmallestMtuThatANodeReports() throws Exception {
         aSwitchExists();
         shown.put("osm-gw ip addr show dev osm4096 up", "inet 10.0.0.2/24");
         shown.put("osm-n-4096 ip -o link show type veth", "5: t0a000007@if2: <UP> mtu 1450 link-netns osm-t-a1");
         OverlaySwitches overlay = new OverlaySwitches(machine, new RecordedInterfaces(commands));
         reports("me", "10.0.0.2", 1500);
         reports("other", "10.0.0.3", 0);
-        reports("small", "10.0.0.4", 1400);
         keep(overlay);
         assertThat(commands).noneMatch(command -> command.contains("mtu"));
 
         reports("other", "10.0.0.3", 9000);
+        reports("small", "10.0.0.4", 1400);
         keep(overlay);
         assertThat(commands).startsWith("osm-t-a1 ip link set dev if2 mtu 1350",
                 "osm-n-4096 ip -batch -\nlink set t0a000007 mtu 1350\nlink set br0 mtu 1350",

@@ -95,7 +95,7 @@ class ForwardChainsTest {
     }
 
     @Test
-    void theRulesOfAnEarlierVersionAreReplaced() throws Exception {
+    void rulesWithACommentAreReplaced() throws Exception {
         String former = IN.replace("osm0", "osm0 -m comment --comment osmia");
         assertThat(changes(former, USER)).containsExactly(inserted(IN, 3), inserted(OUT, 4), "iptables -D " + former);
     }
