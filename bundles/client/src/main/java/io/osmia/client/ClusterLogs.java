@@ -58,7 +58,7 @@ final class ClusterLogs {
         this.since = query.since();
     }
 
-    /** Whether the leader has a log broker; older releases have none. The probe selects no tasks, which a broker refuses. */
+    /** Whether the leader's log broker answers. The probe selects no tasks, which a broker refuses. */
     boolean isAvailable() {
         try {
             return client.retry(() -> broker.subscribeLogs(SubscribeLogsRequest.getDefaultInstance()).hasNext());

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The convergence of one service as it changes. It reads the manager's stream; if the manager has none, because it is of an older
- * release or of SwarmKit, it polls the tasks and applies the same rules. For one thread.
+ * The convergence of one service as it changes. It reads the manager's stream; a SwarmKit manager has none, so there it
+ * polls the tasks and applies the same rules. For one thread.
  */
 public final class ConvergenceWatch implements AutoCloseable {
 

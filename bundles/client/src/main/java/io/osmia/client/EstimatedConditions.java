@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Computes conditions for a manager that does not tell them: SwarmKit, or Osmia up to release 1.2.0. A client cannot read the records of
+ * Computes conditions for a SwarmKit manager, which does not report them. A client cannot read the records of
  * local data, so it misses evictions, and takes each running task that writes such data on a DOWN node as kept.
  */
 final class EstimatedConditions {

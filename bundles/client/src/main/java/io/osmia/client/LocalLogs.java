@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads the output of the tasks that run on the connected manager. This serves clusters without a log broker: their leader is of
- * an older release, or they have no leader.
+ * Reads the output of the tasks that run on the connected manager. This serves while the log broker does not answer, as in a
+ * cluster without a leader.
  */
 final class LocalLogs {
 

@@ -165,8 +165,7 @@ public final class OsmiaClient implements AutoCloseable {
     }
 
     /**
-     * Lists tasks with their conditions. For SwarmKit and for managers up to release 1.2.0, the client estimates the conditions from
-     * further reads.
+     * Lists tasks with their conditions. For a SwarmKit manager, the client estimates the conditions from further reads.
      *
      * @param filters as for {@code ListTasks}
      */

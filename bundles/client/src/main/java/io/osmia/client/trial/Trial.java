@@ -33,7 +33,7 @@ public final class Trial implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Empty if the manager has no trials: SwarmKit, or an older version. */
+    /** Empty if the manager runs SwarmKit, which has no trials. */
     public Optional<TrialResponse> run(TrialRequest request) {
         return runAll(List.of(request), false).map(List::getFirst);
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The log broker of a leader. */
 final class FakeLogBroker extends LogsGrpc.LogsImplBase {
 
-    /** False for a leader of an older release. */
+    /** False if no broker answers, so that the command reads the logs of the connected manager. */
     volatile boolean present;
     /** The log lines that each stream begins with. */
     final List<LogMessage> lines = new CopyOnWriteArrayList<>();

@@ -21,7 +21,7 @@ final class ProxyStack {
         return service.getSpec().getAnnotations().getLabelsOrDefault("com.docker.stack.namespace", "").equals("routes");
     }
 
-    /** Osmia 1.0.0 has shipped revision 1 without the label. */
+    /** A proxy without the label has revision 1. */
     static boolean isOutdated(List<Service> services) {
         return services.stream().filter(service -> has(service) && RouteTable.isProxy(service))
                 .map(proxy -> proxy.getSpec().getAnnotations().getLabelsOrDefault("routes.revision", "1"))

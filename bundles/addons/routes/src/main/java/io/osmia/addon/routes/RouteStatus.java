@@ -31,7 +31,7 @@ record RouteStatus(int part, Map<String, Row> routes, String localRoot) {
         return parts;
     }
 
-    /** The first part replaces the single record of earlier versions. */
+    /** The keys are stored, so they must not change. */
     String key() {
         return part == 0 ? "" : Integer.toString(part);
     }

@@ -20,7 +20,7 @@ record StoredCertificate(List<String> names, String pem, String issuer, Attempt 
      * @param key the key for that order
      * @param count attempts since the last success
      * @param next the earliest time of the next one, in seconds since 1970
-     * @param doubt what the check of the names found when the CA refused; null if nothing, and in records of earlier versions
+     * @param doubt what the check of the names found when the CA refused; null if nothing
      */
     record Attempt(int setup, String order, String key, int count, long next, String error, @Nullable String doubt) {
 

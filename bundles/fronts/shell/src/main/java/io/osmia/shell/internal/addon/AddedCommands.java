@@ -36,7 +36,7 @@ public final class AddedCommands {
 
     private AddedCommands() {}
 
-    /** Those of the manager. A manager of an older version, or a worker, has none. */
+    /** Those of the manager. A SwarmKit manager or a worker has none. */
     public static List<Entry> of(Channel manager) {
         return ExpectedStatus.emptyOn(() -> CommandsGrpc.newBlockingStub(manager).withDeadlineAfter(TIME_LIMIT)
                 .listCommands(ListCommandsRequest.getDefaultInstance()).getCommandsList().stream()

@@ -79,7 +79,7 @@ final class ClusterWhatIf extends SessionCommand {
                     .forEach(problem -> Warning.print(session,
                             "plugin " + problem.getName() + ": " + problem.getReason()));
         } catch (StatusRuntimeException unknown) {
-            // An older manager has no problems, and the plan is valid without them.
+            // The plan is valid without this warning.
         }
     }
 

@@ -18,7 +18,7 @@ final class DeploymentNotes {
 
     private DeploymentNotes() {}
 
-    /** Empty if the leader is older than 1.2, or does not answer in time. */
+    /** Empty if the leader runs SwarmKit, or does not answer in time. */
     static List<String> ask(NodeConnection session) {
         try {
             return lines(DeploymentsGrpc.newBlockingStub(session.client().channel()).withDeadlineAfter(TIMEOUT)

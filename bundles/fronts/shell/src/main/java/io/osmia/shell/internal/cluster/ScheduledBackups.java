@@ -81,7 +81,7 @@ record ScheduledBackups(NodeConnection session) {
         return failures;
     }
 
-    /** The line of {@code osmia status}; empty if the manager is older, or the caller may not know. */
+    /** The line of {@code osmia status}; empty if the manager runs SwarmKit, or the caller may not know. */
     Optional<String> summary() {
         ManagerBackups own;
         try {

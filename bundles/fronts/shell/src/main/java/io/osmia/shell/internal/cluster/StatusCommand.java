@@ -142,7 +142,7 @@ public final class StatusCommand extends SessionCommand {
             print(list.get());
             return;
         }
-        // SwarmKit and older managers have no list of problems.
+        // SwarmKit has no list of problems.
         List<String> troubles = nodeTroubles(nodes, managers);
         Map<String, List<Task>> byService =
                 tasks.stream().collect(Collectors.groupingBy(Task::getServiceId));

@@ -23,7 +23,7 @@ final class TransferNotes {
 
     private TransferNotes() {}
 
-    /** Empty if the leader is older than 1.3 or does not answer in time, and for a deployer. */
+    /** Empty if the leader runs SwarmKit or does not answer in time, and for a deployer. */
     static List<Transfer> ask(NodeConnection session) {
         try {
             return TransfersGrpc.newBlockingStub(session.client().channel()).withDeadlineAfter(TIMEOUT)

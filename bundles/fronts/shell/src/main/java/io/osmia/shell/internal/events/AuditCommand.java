@@ -57,7 +57,7 @@ public final class AuditCommand extends SessionCommand {
         }
         for (String manager : answer.getMissingManagersList()) {
             Words.print(session.err(), "", "osmia: the records of manager " + manager
-                    + " are missing: it does not answer, or has an older version");
+                    + " are missing: it does not answer");
         }
     }
 

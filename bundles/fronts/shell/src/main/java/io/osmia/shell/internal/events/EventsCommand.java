@@ -151,7 +151,7 @@ public final class EventsCommand extends SessionCommand {
         }
     }
 
-    /** Removes the join tokens, which older managers send and JSON would show. */
+    /** Removes the join tokens, which SwarmKit managers send and JSON would show. */
     private static WatchMessage.Event withoutTokens(WatchMessage.Event event) {
         if (!event.getObject().hasCluster()) {
             return event;

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads a cluster with the command line of one of its managers, which may be too old for {@code ssh://}. */
+/** Reads a cluster with the command line of one of its managers, over the SSH login that the upgrade has. */
 record ManagerCommands(Machine manager) {
 
     List<Node> nodes() {

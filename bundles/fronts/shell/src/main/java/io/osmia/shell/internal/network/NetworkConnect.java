@@ -47,7 +47,7 @@ final class NetworkConnect extends SessionCommand {
                 .orElseGet(this::connectOnManager));
     }
 
-    /** Uses SwarmKit's calls, which older managers have too. */
+    /** Uses only calls that SwarmKit has too. */
     private String connectOnManager() {
         Network found = session.client().networks().get(network);
         AttachNetworkRequest.Builder request = AttachNetworkRequest.newBuilder().setContainerId(container);

@@ -110,7 +110,7 @@ public final class ImageFlags {
     }
 
     private static ResolveImageResponse resolve(ContainerSpec container, NodeConnection session) {
-        // SwarmKit and older versions take the image as it is written.
+        // SwarmKit takes the image as it is written.
         return ExpectedStatus.emptyOn(() -> session.registries().resolveImage(ResolveImageRequest.newBuilder()
                 .setImage(container.getImage())
                 .setRegistryAuth(container.getPullOptions().getRegistryAuth())

@@ -14,7 +14,7 @@ import io.osmia.wire.swarmkit.UpdateStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The problems of a service, for {@code osmia status} with a manager that has no list of problems: SwarmKit, or an older Osmia. */
+/** The problems of a service, for {@code osmia status} with a SwarmKit manager, which has no list of problems. */
 public final class ServiceTroubles {
 
     private ServiceTroubles() {}

@@ -31,7 +31,7 @@ final class TaskReasons {
         };
     }
 
-    /** The condition, or the state: it says how a task has ended, and older managers tell no condition. */
+    /** The condition; the state if the condition is unknown, or to say how a task has ended. */
     private static String word(WaitingTask task) {
         return task.getCondition().isEmpty() || task.getCondition().equals(TaskCondition.ENDED.word())
                 ? task.getState().name()
