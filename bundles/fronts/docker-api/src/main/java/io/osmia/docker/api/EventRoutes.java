@@ -1,7 +1,6 @@
 package io.osmia.docker.api;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.containers.ContainerEvents;
 import io.osmia.docker.api.routing.Filters;
@@ -24,7 +23,6 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** {@code GET /events}: the changes of a watch and the events of containers, one line for each. */
@@ -90,20 +88,12 @@ final class EventRoutes {
 
     /** Returns the events that the manager remembers, and lets the watch begin after them. */
     private static List<Event> replay(Request request, WatchRequest.Builder watch) throws IOException {
-        try {
-            ListChangesResponse past = OverviewsGrpc.newBlockingStub(request.client().channel())
-                    .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
-                    .listChanges(ListChangesRequest.newBuilder().setWatch(watch).build());
-            watch.setResumeFrom(past.getVersion());
-            return past.getChangesList().stream()
-                    .map(change -> Event.of(change.getEvent(), Times.of(change.getRemovedAt()))).toList();
-        } catch (StatusRuntimeException e) {
-            // The socket of a task on a worker may lead to an older manager.
-            if (Set.of(Status.Code.UNIMPLEMENTED, Status.Code.PERMISSION_DENIED).contains(e.getStatus().getCode())) {
-                return List.of();
-            }
-            throw e;
-        }
+        ListChangesResponse past = OverviewsGrpc.newBlockingStub(request.client().channel())
+                .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                .listChanges(ListChangesRequest.newBuilder().setWatch(watch).build());
+        watch.setResumeFrom(past.getVersion());
+        return past.getChangesList().stream()
+                .map(change -> Event.of(change.getEvent(), Times.of(change.getRemovedAt()))).toList();
     }
 
     private static boolean hasNext(Iterator<WatchMessage> messages) {
