@@ -57,17 +57,14 @@ class ContextTest {
     }
 
     @Test
-    void aPluginKeepsTheNameContextForAUserWithoutContexts() {
+    void aPluginCannotReplaceTheContextCommands() {
         cli.environment.put("SWARM_SOCKET", cli.socket().toString());
         cli.manager.commands.add(CommandSyntax.newBuilder().setName("context")
                 .addSubcommands(CommandSyntax.newBuilder().setName("ls").setDescription("List the tenants.")).build());
+        cli.run("context", "rm", "prod");
+
         assertThat(cli.run("context", "--help").out()).contains("List the contexts");
         assertThat(cli.reads).as("the calls of the cluster").isEmpty();
-
-        cli.run("context", "rm", "prod");
-        assertThat(cli.run("context", "ls", "--help").out()).contains("List the tenants.");
-        cli.manager.commands.clear();
-        assertThat(cli.run("context", "ls").out()).contains("default *");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.osmia.Plugin;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
