@@ -50,7 +50,7 @@ public interface StackPlan extends AutoCloseable {
      *
      * @param settings such as source, warnings and {@code atomic}; the plan sets stack, id, writes, mounts and {@code unattended}
      * @return empty if the plan is refused, if no service is written or watched, or if the writes were made without a deployment
-     *     because the leader could not store one
+     *     because the leader could not store one; an atomic deployment fails then, and changes no service
      */
     default Optional<Deployment> deploy(SubmitDeploymentRequest settings) {
         throw new UnsupportedOperationException("only the plan of a node can be deployed");

@@ -153,7 +153,8 @@ final class BridgedCall extends ClientCall.Listener<ByteString> implements PageC
         frame.addProperty("id", id);
         frame.addProperty("code", status.getCode().name());
         frame.addProperty("reason", RefusalReason.of(status).code().name());
-        frame.addProperty("description", Objects.requireNonNullElse(MissingCall.explained(status).getDescription(), ""));
+        frame.addProperty("description",
+                Objects.requireNonNullElse(MissingCall.explained(status).getDescription(), ""));
         return frame.toString();
     }
 }

@@ -57,7 +57,8 @@ class ErrorsTest {
 
     @Test
     void swarmKitGetsAStackButNoAtomicDeployment() throws IOException {
-        String file = Files.writeString(cli.folder().resolve("stack.yml"), "services: {web: {image: nginx}}").toString();
+        String file =
+                Files.writeString(cli.folder().resolve("stack.yml"), "services: {web: {image: nginx}}").toString();
 
         assertThat(fails(1, "stack", "deploy", "--atomic", "-c", file, "shop")).contains("it runs SwarmKit");
         assertThat(cli.control.changes).isEmpty();

@@ -90,6 +90,9 @@ final class StackDeploy extends SessionCommand {
         boolean planned = preview.isAsked(wait.isAsked());
         Stack stack = read();
         name = stack.name();
+        if (atomic) {
+            steps().history(); // SwarmKit has no deployments, and refuses this read before anything is written
+        }
         session.readAhead(stack.reads(session.client()));
         MovedTags tags = new MovedTags(steps());
         if (!planned) {

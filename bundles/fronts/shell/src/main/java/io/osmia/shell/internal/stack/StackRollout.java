@@ -43,7 +43,6 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
     }
 
     private void runAtomic(SubmitDeploymentRequest.Builder settings) {
-        steps.history(); // SwarmKit refuses this read, before a network or secret is written
         waits.timeout().map(Times::of).ifPresent(settings::setTimeout);
         // There is no deployment if no service has to change.
         submit(settings).ifPresentOrElse(new LeaderVerdict(this)::show, () -> awaitServices(true));
