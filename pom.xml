@@ -280,7 +280,7 @@
       <!-- inside strategies/expression and bundles/fronts/docker-api -->
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-x25519</artifactId><version>${jagged.version}</version></dependency>
-      <!-- inside bundles/stack -->
+      <!-- inside bundles/stack and bundles/base/text -->
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
       <!-- inside bundles/manager/orchestrator -->
 

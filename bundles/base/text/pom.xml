@@ -12,5 +12,15 @@
 
   <artifactId>osmia-text</artifactId>
   <name>osmia-text</name>
-  <description>Text from and for users: files in any encoding, addresses, terminals, spelling suggestions. Uses the JDK alone.</description>
+  <description>Text from and for users: text files, addresses, terminals, spelling suggestions. Needs no other jar.</description>
+
+  <properties>
+    <!-- Only the jar has the class of SnakeYAML, which other modules need in "mvn test". -->
+    <jar.phase>compile</jar.phase>
+  </properties>
+
+  <dependencies>
+    <!-- One class is inside this bundle, see bnd.bnd. -->
+    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><scope>provided</scope></dependency>
+  </dependencies>
 </project>

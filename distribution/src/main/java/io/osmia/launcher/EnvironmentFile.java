@@ -1,6 +1,7 @@
 package io.osmia.launcher;
 
 import io.osmia.os.DurableFiles;
+import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,10 @@ record EnvironmentFile(Path path) {
     }
 
     private String text() throws IOException {
-        return Files.exists(path) ? TextFile.text(path).replace("\r\n", "\n") : "";
+        try {
+            return Files.exists(path) ? TextFile.text(path) : "";
+        } catch (IOException e) {
+            throw new IOException(FileErrors.text(path, e), e);
+        }
     }
 }

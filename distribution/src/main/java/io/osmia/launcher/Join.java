@@ -8,6 +8,7 @@ import io.osmia.model.Sha256;
 import io.osmia.os.DurableFiles;
 import io.osmia.settings.node.NodeSetting;
 import io.osmia.shell.offline.OfflineCommand;
+import io.osmia.text.FileErrors;
 import io.osmia.text.HostPort;
 import io.osmia.text.Terminal;
 import io.osmia.text.TextFile;
@@ -76,9 +77,13 @@ final class Join {
         return joins ? "the node has joined, and is ready" : "the node has initialized a cluster, and is ready";
     }
 
-    private JoinToken token(Map<String, String> env) throws UsageException, IOException {
+    private JoinToken token(Map<String, String> env) throws UsageException {
         if (command.tokenFile.equals("-")) {
-            return JoinToken.parse(TextFile.text(System.in.readNBytes(4096)));
+            try {
+                return JoinToken.parse(TextFile.text(System.in, SecretFlags.LARGEST_KIB));
+            } catch (IOException e) {
+                throw new UsageException(FileErrors.text("standard input", e));
+            }
         }
         Map<NodeSetting, String> secrets = new EnumMap<>(NodeSetting.class);
         if (!command.tokenFile.isEmpty()) {

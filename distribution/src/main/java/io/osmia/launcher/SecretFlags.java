@@ -2,6 +2,7 @@ package io.osmia.launcher;
 
 import io.osmia.embed.flags.UsageException;
 import io.osmia.settings.node.NodeSetting;
+import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
 final class SecretFlags {
 
     /** Limit for the length of a secret; a token has 85 characters. */
-    private static final int LONGEST = 4096;
+    static final int LARGEST_KIB = 4;
 
     /** The same pattern as in {@code PastedText}, which is not on the launcher's class path. */
     private static final Pattern FOREIGN = Pattern.compile("[\\s\\p{Z}\\p{Cf}]+");
@@ -47,9 +48,9 @@ final class SecretFlags {
 
     private static String read(NodeSetting flag, Path file) throws UsageException {
         try (var in = Files.newInputStream(file)) {
-            return TextFile.text(in.readNBytes(LONGEST)).strip();
+            return TextFile.text(in, LARGEST_KIB).strip();
         } catch (IOException e) {
-            throw new UsageException(flag.flag() + ": cannot read " + file + ": " + e.getClass().getSimpleName());
+            throw new UsageException(flag.flag() + ": " + FileErrors.text(file, e));
         }
     }
 }

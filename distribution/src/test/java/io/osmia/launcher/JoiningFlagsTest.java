@@ -76,7 +76,7 @@ class JoiningFlagsTest {
 
         assertThat(parse(Map.of(), "--join-addr=h:1", "--join-token=@" + file))
                 .containsEntry("osmia.join.token", TOKEN);
-        refuses("--unlock-key: cannot read " + folder.resolve("none"), Map.of(),
+        refuses("--unlock-key: there is no file " + folder.resolve("none"), Map.of(),
                 "--unlock-key", "@" + folder.resolve("none"));
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,11 +42,16 @@ class BadInputTest {
         assertThat(folder.warnings).isEmpty();
     }
 
-    @Test
-    void latin1IsReadWithAWarning() {
-        assertThat(folder.read(folder.write("a.yml", CLEAN.getBytes(StandardCharsets.ISO_8859_1))).toYaml())
-                .contains("Zürich");
-        assertThat(folder.warnings).singleElement().asString().startsWith("a.yml, line 5: this is not UTF-8");
+    @ParameterizedTest
+    @CsvSource({"a.yml, true", ".env, true", "web.env, true", "web.env, false"})
+    void latin1IsRefusedWithFileAndLine(String file, boolean compose) {
+        folder.compose = compose;
+        folder.write("web.env", "");
+        Path stack = folder.write("a.yml", StackFolder.service("env_file: web.env"));
+        Path latin1 = folder.write(file, "\nPW=Zürich\n".getBytes(StandardCharsets.ISO_8859_1));
+
+        assertThatThrownBy(() -> folder.read(stack)).hasMessageStartingWith(latin1 + ", line 2: this is not UTF-8")
+                .hasMessageContaining("iconv").hasMessageNotContaining("PW=");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.osmia.settings;
 
+import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import io.osmia.wire.swarmkit.SecretSpec;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class ResticVariables {
                 }
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException(name + " is not text", e);
+            throw new IllegalArgumentException(FileErrors.text(name, e), e);
         }
         if (!variables.keySet().containsAll(Set.of("RESTIC_REPOSITORY", "RESTIC_PASSWORD"))) {
             throw new IllegalArgumentException(name + " needs the lines RESTIC_REPOSITORY=... and RESTIC_PASSWORD=...");

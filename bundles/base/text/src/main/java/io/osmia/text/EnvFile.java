@@ -38,9 +38,6 @@ public final class EnvFile {
             if (!objection.isEmpty()) {
                 throw new IllegalArgumentException(where + objection);
             }
-            if (line.guessed()) {
-                warnings.accept(where + TextFile.GUESSED);
-            }
             if (QUOTED.matcher(variable).matches()) {
                 warnings.accept(
                         where + "the quotes are part of the value of " + key + "; leave them out unless that is meant");

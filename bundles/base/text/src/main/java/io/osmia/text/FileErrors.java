@@ -13,6 +13,7 @@ public final class FileErrors {
     /** @param file the name as the user gave it */
     public static String text(Object file, IOException e) {
         return switch (e) {
+            case EncodingException _ -> file + ", " + e.getMessage();
             case NoSuchFileException _ -> "there is no file " + file;
             case AccessDeniedException _ -> "this user may not read " + file;
             case FileSystemException f when f.getReason() != null -> "cannot read " + file + ": " + f.getReason();

@@ -1,4 +1,4 @@
-/** Text from and for users: files in any encoding, addresses, terminals, spelling suggestions. */
+/** Text from and for users: text files, addresses, terminals, spelling suggestions. */
 @Export
 @NullMarked
 @Version("0.1.0")

@@ -1,5 +1,6 @@
 package io.osmia.client.connect;
 
+import io.osmia.text.EncodingException;
 import io.osmia.text.FileErrors;
 import io.osmia.text.HostPort;
 import io.osmia.text.TextFile;
@@ -26,6 +27,8 @@ final class ManagersFile {
                 throw new NotReachableException(file + " names no manager" + REMEDY);
             }
             return managers;
+        } catch (EncodingException e) {
+            throw new NotReachableException(FileErrors.text(file, e));
         } catch (IOException e) {
             throw new NotReachableException(FileErrors.text(file, e) + REMEDY);
         }

@@ -55,11 +55,12 @@ public interface ControllerContext {
     }
 
     /**
-     * As {@link #secret}, for a file that a person has written: UTF-8, UTF-16 or UTF-32, with or without a byte order mark. A line that is
-     * not valid UTF-8 is read as Windows-1252, with a warning that names its number.
+     * As {@link #secret}, for a file that a person has written: UTF-8, or UTF-16 or UTF-32 with a byte order mark.
      *
+     * @param warnings is not called
      * @return the lines, joined by LF
-     * @throws IllegalArgumentException if the data are no text
+     * @throws IllegalArgumentException for other data. The message has the line and how to convert the data, but neither their content
+     *     nor the name of the secret.
      */
     default Optional<String> secretText(String name, Consumer<String> warnings) {
         return secret(name);

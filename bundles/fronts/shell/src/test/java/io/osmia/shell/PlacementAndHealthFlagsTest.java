@@ -77,14 +77,20 @@ class PlacementAndHealthFlagsTest {
     }
 
     @Test
-    void quotesAndGuessedLettersInAValueGetAWarning() throws IOException {
-        String file = file("# für\rA=\"s3cret\"\rB=für\r".getBytes(StandardCharsets.ISO_8859_1));
+    void quotesInAValueGetAWarning() throws IOException {
+        String file = file("# für\rA=\"s3cret\"\rB=für\r");
         Cli.Result result = cli.run("service", "create", "--name", "a", "--env-file", file, "i");
         assertThat(container(cli.control.onlyChange(CreateServiceRequest.class).getSpec()).getEnvList())
                 .containsExactly("A=\"s3cret\"", "B=für");
-        assertThat(result.err()).hasLineCount(2)
-                .contains("line 2: the quotes are part of the value of A", "line 3: this is not UTF-8")
+        assertThat(result.err()).hasLineCount(1).contains("line 2: the quotes are part of the value of A")
                 .doesNotContain("s3cret");
+    }
+
+    @Test
+    void aFileInLatin1IsRefused() throws IOException {
+        String file = file("A=1\nB=s3cretü\n".getBytes(StandardCharsets.ISO_8859_1));
+        assertThat(refused("service", "create", "--name", "a", "--image", "i", "--env-file", file))
+                .contains(file + ", line 2: this is not UTF-8").doesNotContain("s3cret");
     }
 
     @Test

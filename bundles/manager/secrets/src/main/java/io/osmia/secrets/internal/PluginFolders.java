@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.osmia.secrets.DriverException;
+import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +24,7 @@ record PluginFolders(List<Path> folders) {
     /** Excludes names that could lead out of the plugin folders. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]*");
 
-    private static final int LARGEST_FILE = 16 << 10;
+    private static final int LARGEST_FILE_KIB = 16;
 
     /** The socket of the plugin, if there is such a file. */
     Optional<Path> socket(String plugin) throws DriverException {
@@ -48,9 +49,9 @@ record PluginFolders(List<Path> folders) {
 
     private static String text(Path file) throws DriverException {
         try (InputStream in = Files.newInputStream(file)) {
-            return TextFile.text(in.readNBytes(LARGEST_FILE));
+            return TextFile.text(in, LARGEST_FILE_KIB);
         } catch (IOException e) {
-            throw new DriverException(file + " cannot be read: " + e.getClass().getSimpleName());
+            throw new DriverException(FileErrors.text(file, e));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.node.internal;
 
 import io.osmia.raft.StateException;
+import io.osmia.text.EncodingException;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
@@ -9,16 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings of one file, with their line numbers. {@link Properties} interprets the lines. A backslash before a
  * letter or a digit is kept, as in the name of a Windows account.
  */
 final class ConfText {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ConfText.class);
 
     /** A backslash, and in the group what it escapes: punctuation, white space, the line end, or a character's number. */
     private static final Pattern BACKSLASH = Pattern.compile("\\\\([\\p{Punct}\\s]|u\\d|u\\p{XDigit}{4}|\\z)?");
@@ -30,10 +27,9 @@ final class ConfText {
      */
     static List<Setting> read(Path file) {
         try {
-            List<TextFile.Line> lines = TextFile.lines(file);
-            lines.stream().filter(line -> line.guessed() && !isComment(line.text()))
-                    .forEach(line -> LOG.warn("settings: {}, line {}: {}", file, line.number(), TextFile.GUESSED));
-            return settings(file, lines.stream().map(TextFile.Line::text).toList());
+            return settings(file, TextFile.lines(file).stream().map(TextFile.Line::text).toList());
+        } catch (EncodingException e) {
+            throw new StateException(file, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new StateException(file, "cannot be read: " + e, e);
         }

@@ -75,10 +75,18 @@ class ConfFilesTest {
     }
 
     @Test
+    void latin1IsRefusedWithFileAndLine() throws IOException {
+        Path file = Files.writeString(own.resolve("a.cfg"), "one = 1\ntwo = für\n", StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> ConfFiles.read(shipped, own))
+                .isInstanceOf(StateException.class)
+                .hasMessageStartingWith(file + ": line 2: this is not UTF-8");
+    }
+
+    @Test
     void aBackslashBeforeALetterStays() throws IOException {
         Files.writeString(own.resolve("a.cfg"),
-                "# für\rone = CORP\\anna,CORP\\tom,CORP\\ulla\rtwo = a\\\\b\\u00e4\\:\\\r  c\r",
-                StandardCharsets.ISO_8859_1);
+                "# für\rone = CORP\\anna,CORP\\tom,CORP\\ulla\rtwo = a\\\\b\\u00e4\\:\\\r  c\r");
         ConfFiles conf = ConfFiles.read(shipped, own);
         assertThat(conf.value("a", "one", "-")).isEqualTo("CORP\\anna,CORP\\tom,CORP\\ulla");
         assertThat(conf.value("a", "two", "-")).isEqualTo("a\\bä:c");

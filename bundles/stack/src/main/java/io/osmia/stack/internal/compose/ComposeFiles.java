@@ -49,7 +49,7 @@ public final class ComposeFiles {
         this.variables = new Variables(environment, findings, budget, input.compose());
         for (Path file : envFiles) {
             DotEnv.read(file.toString(),
-                    InputFiles.lines(file.toString(), InputFiles.bytes(input.source(), file, ""), findings),
+                    InputFiles.lines(file.toString(), InputFiles.bytes(input.source(), file, "")),
                     environment, variables, false);
         }
     }

@@ -35,7 +35,7 @@ public final class DotEnv {
      */
     public static Map<String, String> readSecret(String text, Consumer<String> warnings) {
         List<TextFile.Line> lines = new ArrayList<>();
-        text.lines().forEach(line -> lines.add(new TextFile.Line(lines.size() + 1, line, false)));
+        text.lines().forEach(line -> lines.add(new TextFile.Line(lines.size() + 1, line)));
         Findings findings = new Findings(warning -> warnings.accept(lineOf(warning)
                 + ": a '$' names a variable that is not set and counts as empty; single quotes keep a value as it is"));
         try {

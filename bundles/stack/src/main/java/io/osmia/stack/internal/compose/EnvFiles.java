@@ -37,7 +37,7 @@ record EnvFiles(FileSource source, StackBudget budget, Map<String, String> proje
                     + " it, or write {path: " + path.getFileName() + ", required: false}");
         }
         List<TextFile.Line> lines =
-                InputFiles.lines(path.toString(), InputFiles.bytes(source, path, file.position() + ": "), findings);
+                InputFiles.lines(path.toString(), InputFiles.bytes(source, path, file.position() + ": "));
         if (!file.has("format")) {
             return DotEnv.read(path.toString(), lines, known, variables, true);
         }

@@ -37,19 +37,16 @@ public final class InputFiles {
         return content;
     }
 
-    static List<TextFile.Line> lines(String file, byte[] content, Findings findings) {
+    static List<TextFile.Line> lines(String file, byte[] content) {
         try {
-            List<TextFile.Line> lines = TextFile.lines(content);
-            lines.stream().filter(TextFile.Line::guessed).findFirst()
-                    .ifPresent(line -> findings.warn(file + ", line " + line.number() + ": " + TextFile.GUESSED));
-            return lines;
+            return TextFile.lines(content);
         } catch (IOException e) {
             throw new StackException(FileErrors.text(file, e));
         }
     }
 
     static Value yaml(String file, byte[] content, Findings findings) {
-        List<TextFile.Line> lines = lines(file, content, findings);
+        List<TextFile.Line> lines = lines(file, content);
         lines.stream().filter(line -> line.text().contains("\u00a0") && !line.text().stripLeading().startsWith("#"))
                 .findFirst()
                 .ifPresent(line -> findings.warn(file + ", line " + line.number()

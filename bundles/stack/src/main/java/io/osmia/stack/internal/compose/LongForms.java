@@ -242,7 +242,7 @@ public final class LongForms {
     private List<String> pairsIn(Path path, Value at) {
         byte[] content = InputFiles.bytes(fileSource, path, at.position() + ": ");
         try {
-            return EnvFile.variables(path.toString(), InputFiles.lines(path.toString(), content, findings), variables,
+            return EnvFile.variables(path.toString(), InputFiles.lines(path.toString(), content), variables,
                     findings::warn);
         } catch (IllegalArgumentException e) {
             throw new StackException(String.valueOf(e.getMessage()));

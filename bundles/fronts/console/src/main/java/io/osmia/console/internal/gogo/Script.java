@@ -1,6 +1,8 @@
 package io.osmia.console.internal.gogo;
 
 import io.osmia.shell.process.ExitCode;
+import io.osmia.text.EncodingException;
+import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +15,7 @@ final class Script {
 
     private Script() {}
 
-    /** Stops at a syntax error, an interruption or {@code exit}. Returns the exit code of the last statement. */
+    /** Stops at a syntax or encoding error, an interruption or {@code exit}. Returns the exit code of the last statement. */
     static int run(Console console, InputStream input) throws IOException {
         TextFile.LineReader lines = TextFile.reader(console.limited(input));
         int number = 1;
@@ -27,6 +29,8 @@ final class Script {
             }
         } catch (LineRefusal e) {
             console.refuse(e);
+        } catch (EncodingException e) {
+            console.refuse(new LineRefusal(ExitCode.USAGE, FileErrors.text("standard input", e)));
         }
         return console.lastCode();
     }

@@ -1,5 +1,6 @@
 package io.osmia.console.internal.ssh;
 
+import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import io.osmia.wire.ClientRole;
 import java.io.IOException;
@@ -50,13 +51,21 @@ record AuthorizedKeys(List<Key> keys) {
                     + "), who could add their own keys; run 'chmod go-w' on it");
         }
         List<Key> keys = new ArrayList<>();
-        for (TextFile.Line typed : TextFile.lines(file)) {
+        for (TextFile.Line typed : lines(file)) {
             String line = typed.text().strip();
             if (!line.isEmpty() && !line.startsWith("#")) {
                 keys.add(key(file + ", line " + typed.number(), line));
             }
         }
         return new AuthorizedKeys(keys);
+    }
+
+    private static List<TextFile.Line> lines(Path file) throws IOException {
+        try {
+            return TextFile.lines(file);
+        } catch (IOException e) {
+            throw new IOException(FileErrors.text(file, e), e);
+        }
     }
 
     private static Key key(String where, String line) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.console.internal.gogo.TestConsoles.Result;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -43,11 +44,31 @@ class ScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ISO-8859-1", "UTF-8", "UTF-16", "UTF-16LE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
     void aSourcedFileMayHaveTheUsualEncodingsAndLineEnds(String encoding) throws IOException {
         Files.writeString(folder.resolve("lib"), "# a comment\rcity = 'Zürich'\recho $city\r",
                 Charset.forName(encoding));
         assertThat(script("source lib")).isEqualTo(new Result(0, "Zürich\n", ""));
+    }
+
+    @Test
+    void aSourcedFileInLatin1EndsTheScript() throws IOException {
+        Path file = Files.writeString(folder.resolve("lib"), "\ncity = 'Zürich'\n", StandardCharsets.ISO_8859_1);
+
+        Result result = script("source lib\nservice rm db\n");
+
+        assertThat(result.err()).contains(file + ", line 2: this is not UTF-8");
+        assertThat(manager.services).hasSize(2);
+    }
+
+    @Test
+    void aScriptEndsAtALineThatIsNoText() throws IOException {
+        Result result = script("echo a\necho \0\nservice rm db\n");
+
+        assertThat(result.out()).isEqualTo("a\n");
+        assertThat(result.err()).startsWith("osmia: standard input, line 2: this has a NUL");
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(manager.services).hasSize(2);
     }
 
     private Result script(String text) throws IOException {

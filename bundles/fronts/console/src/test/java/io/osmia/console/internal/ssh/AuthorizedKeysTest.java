@@ -92,9 +92,9 @@ class AuthorizedKeysTest {
     }
 
     @Test
-    void aCommentMayHaveLatin1Letters() throws Exception {
-        String text = "# für\rosmia-role=\"viewer\" " + PublicKeyEntry.toString(pair().getPublic()) + " jürgen\r";
+    void latin1IsRefusedWithFileAndLine() throws Exception {
+        String text = "# keys\rosmia-role=\"viewer\" " + PublicKeyEntry.toString(pair().getPublic()) + " jürgen\r";
         Path file = Files.writeString(file(""), text, StandardCharsets.ISO_8859_1);
-        assertThat(AuthorizedKeys.read(file).keys()).extracting(AuthorizedKeys.Key::comment).containsExactly("jürgen");
+        assertThatThrownBy(() -> AuthorizedKeys.read(file)).hasMessageStartingWith(file + ", line 2: this is not UTF-8");
     }
 }

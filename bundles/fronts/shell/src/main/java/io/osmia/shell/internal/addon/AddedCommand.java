@@ -34,7 +34,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /** Parses the words of a plugin's command, has the manager run it, and prints its output. */
 final class AddedCommand extends SessionCommand {
 
-    private static final int LARGEST_FILE = 1 << 20;
+    private static final int LARGEST_FILE_KIB = 1024;
 
     private final CommandSyntax syntax;
     private final RunCommandRequest.Builder request;
@@ -107,13 +107,9 @@ final class AddedCommand extends SessionCommand {
             throw Failure.refused("in a shell of the node this command reads no file; give - and pipe the content in");
         }
         try (InputStream in = file.equals("-") ? session.surroundings().in() : Files.newInputStream(Path.of(file))) {
-            byte[] bytes = in.readNBytes(LARGEST_FILE + 1);
-            if (bytes.length > LARGEST_FILE) {
-                throw new IOException("it is larger than 1 MiB");
-            }
-            return TextFile.text(bytes);
+            return TextFile.text(in, LARGEST_FILE_KIB);
         } catch (IOException e) {
-            throw Failure.refused(FileErrors.text(file, e));
+            throw Failure.refused(FileErrors.text(file.equals("-") ? "standard input" : file, e));
         }
     }
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     "Objects that exist are kept, so the command can be repeated. Exits with 1 if an object is refused or differs."})
 final class ClusterImport extends SessionCommand {
 
-    private static final int KEY_FILE_BYTES = 4096;
+    private static final int KEY_FILE_KIB = 4;
 
     @Parameters(paramLabel = "DIR", description = "A copy of /var/lib/docker/swarm of a manager; it is only read.")
     private Path directory = Path.of("");
@@ -76,7 +76,7 @@ final class ClusterImport extends SessionCommand {
 
     private static String read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return TextFile.text(in.readNBytes(KEY_FILE_BYTES));
+            return TextFile.text(in, KEY_FILE_KIB);
         } catch (IOException e) {
             throw Failure.usage("--unlock-key: " + FileErrors.text(file, e));
         }

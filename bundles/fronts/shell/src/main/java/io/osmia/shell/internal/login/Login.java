@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
     "  osmia login --host m1:4242 --certificates ./me --ca ca.pem --token token.txt"})
 final class Login extends SessionCommand {
 
-    private static final int MORE_THAN_ENOUGH = 1 << 18;
+    private static final int LARGEST_TOKEN_KIB = 256;
 
     /** Marks a folder whose key the next login may replace. */
     private static final String MARK = "login";
@@ -106,9 +106,9 @@ final class Login extends SessionCommand {
             throw Failure.usage("--token takes a file, or - for standard input, and not the token itself");
         }
         try (InputStream in = file.equals("-") ? session.surroundings().in() : Files.newInputStream(Path.of(file))) {
-            return TextFile.text(in.readNBytes(MORE_THAN_ENOUGH)).strip();
+            return TextFile.text(in, LARGEST_TOKEN_KIB).strip();
         } catch (IOException e) {
-            throw Failure.refused(FileErrors.text(file, e));
+            throw Failure.refused(FileErrors.text(file.equals("-") ? "standard input" : file, e));
         }
     }
 }

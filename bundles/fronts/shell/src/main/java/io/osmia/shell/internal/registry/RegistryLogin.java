@@ -7,6 +7,7 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import io.osmia.wire.osmia.LoginRequest;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
 final class RegistryLogin extends SessionCommand {
 
     /** Exceeds a manager's limit, and bounds the reading of an endless stream. */
-    private static final int LONGEST_PASSWORD = 64 << 10;
+    private static final int LARGEST_PASSWORD_KIB = 64;
 
     @Parameters(arity = "0..1", paramLabel = "REGISTRY", description = "Host name, with a port if necessary. Default: docker.io.")
     private String given = ImageReference.DEFAULT_DOMAIN;
@@ -42,7 +43,7 @@ final class RegistryLogin extends SessionCommand {
     }
 
     @Override
-    protected void run() throws IOException {
+    protected void run() {
         String registry = RegistryCommands.registry(given);
         if (username.isEmpty() == passwordStdin) {
             throw Failure.usage("--username and --password-stdin have to be given together");
@@ -58,13 +59,17 @@ final class RegistryLogin extends SessionCommand {
         output.print(session, id, registry, "new tasks pull from " + registry + " with these credentials");
     }
 
-    private String password() throws IOException {
+    private String password() {
         Prompt.forInput(session, "password");
-        String password = TextFile.text(session.surroundings().in().readNBytes(LONGEST_PASSWORD));
-        if (password.isEmpty()) {
-            throw Failure.usage("--password-stdin: standard input has no password");
+        try {
+            String password = TextFile.text(session.surroundings().in(), LARGEST_PASSWORD_KIB);
+            if (password.isEmpty()) {
+                throw Failure.usage("--password-stdin: standard input has no password");
+            }
+            return password;
+        } catch (IOException e) {
+            throw Failure.usage("--password-stdin: " + FileErrors.text("standard input", e));
         }
-        return password;
     }
 
     private RegistryAuth stored(String registry) {

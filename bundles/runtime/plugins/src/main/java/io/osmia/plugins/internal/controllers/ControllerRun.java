@@ -124,7 +124,7 @@ final class ControllerRun implements ControllerContext {
     public Optional<String> secretText(String name, Consumer<String> warnings) {
         return access.secret(name).map(data -> {
             try {
-                return TextFile.text(data.toByteArray(), warnings);
+                return TextFile.text(data.toByteArray());
             } catch (IOException e) {
                 throw new IllegalArgumentException(e.getMessage(), e);
             }
