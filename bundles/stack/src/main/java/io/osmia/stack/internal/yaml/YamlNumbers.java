@@ -17,6 +17,7 @@ public final class YamlNumbers {
             Pattern.compile("([-+]?)(?:0[xX](\\p{XDigit}+)|0[oO]?([0-7]+)|0[bB]([01]+)|(0|[1-9][0-9]*))");
     private static final List<Integer> RADIX_OF_GROUP = List.of(0, 0, 16, 8, 2, 10);
     private static final Pattern FLOAT = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
+    private static final Pattern NOT_FINITE = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
 
     /** Go prints a float without an exponent if that would be in this range. */
     private static final int LEAST_PLAIN_EXPONENT = -4;
@@ -27,6 +28,19 @@ public final class YamlNumbers {
     /** A leading zero means octal, as in {@code mode: 0440}. */
     static Optional<Long> integer(String text) {
         return whole(text).filter(number -> number.bitLength() < Long.SIZE).map(BigInteger::longValue);
+    }
+
+    static boolean isInteger(String text) {
+        return whole(text).filter(number -> number.bitLength() <= Long.SIZE).isPresent();
+    }
+
+    /** The scalar without a tag that means the same as this one with {@code !!float}. Empty if it is no number. */
+    static Optional<String> asFloat(String text) {
+        if (isInteger(text)) {
+            return Optional.of(reprinted(reprinted(text) + ".0"));
+        }
+        return FLOAT.matcher(digits(text)).matches() || NOT_FINITE.matcher(text).matches() ? Optional.of(text)
+                : Optional.empty();
     }
 
     /** The text that a scalar without quotes becomes: {@code 1.10} is {@code 1.1}, {@code 022} is {@code 18}. */

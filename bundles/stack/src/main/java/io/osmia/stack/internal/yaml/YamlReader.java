@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
@@ -32,9 +31,6 @@ public final class YamlReader {
     /** The limit for a document with its aliases expanded. Each node counts as its text and {@link #NODE_SIZE}. */
     private static final long LARGEST = 8 << 20;
     public static final int NODE_SIZE = 32;
-
-    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
-    private static final String MERGE_KEY = "<<";
 
     private record Anchored(Value value, long size, int height) {}
 
@@ -113,17 +109,11 @@ public final class YamlReader {
     }
 
     private static Value tagged(Value here, Optional<String> tag, boolean plain, Object content) {
-        String name = tag.orElse("");
-        if (name.equals("!reset") || name.equals("!override")) {
-            return new Value(here.file(), here.line(), here.key(), name.equals("!reset") ? null : content,
-                    Style.REPLACING);
+        Value written = here.with(content);
+        if (tag.isPresent()) {
+            return YamlTags.apply(tag.get(), written);
         }
-        if (!name.matches("|tag:yaml.org,2002:(str|int|float|bool|map|seq)")) {
-            throw here.problem("this tag is not known; put a text that begins with '!' in quotes");
-        }
-        return plain && name.isEmpty()
-                ? new Value(here.file(), here.line(), here.key(), NULLS.contains(content) ? null : content, Style.PLAIN)
-                : here.with(content);
+        return plain ? YamlTags.plain(written) : written;
     }
 
     private List<Value> items(String key, int depth) {
@@ -143,7 +133,7 @@ public final class YamlReader {
                 throw key.problem("a key has to be a text; put a value that begins with '{{' in quotes");
             }
             Value value = node(events.next(), key.text(), depth + 1);
-            if (key.text().equals(MERGE_KEY) && key.style() == Style.PLAIN) {
+            if (key.text().equals(YamlTags.MERGE_KEY) && key.style() == Style.PLAIN) {
                 (value.isList() ? value.list() : List.of(value))
                         .forEach(base -> base.map().forEach(entries::putIfAbsent));
                 continue;
