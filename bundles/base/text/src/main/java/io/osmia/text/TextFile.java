@@ -57,8 +57,9 @@ public final class TextFile {
             }
             number++;
             if (line.indexOf(0) >= 0) {
-                throw new EncodingException(number, "this has a NUL, so it is binary data, or UTF-16 without a byte order"
-                        + " mark; save it as UTF-8, or convert it with 'iconv -f UTF-16LE -t UTF-8'");
+                throw new EncodingException(number,
+                        "this has a NUL, so it is binary data, or UTF-16 without a byte order"
+                                + " mark; save it as UTF-8, or convert it with 'iconv -f UTF-16LE -t UTF-8'");
             }
             if (line.codePoints().anyMatch(c -> c == MALFORMED)) {
                 throw new EncodingException(number, charset.equals(StandardCharsets.UTF_8)

@@ -95,6 +95,7 @@ class AuthorizedKeysTest {
     void latin1IsRefusedWithFileAndLine() throws Exception {
         String text = "# keys\rosmia-role=\"viewer\" " + PublicKeyEntry.toString(pair().getPublic()) + " jürgen\r";
         Path file = Files.writeString(file(""), text, StandardCharsets.ISO_8859_1);
-        assertThatThrownBy(() -> AuthorizedKeys.read(file)).hasMessageStartingWith(file + ", line 2: this is not UTF-8");
+        assertThatThrownBy(() -> AuthorizedKeys.read(file))
+                .hasMessageStartingWith(file + ", line 2: this is not UTF-8");
     }
 }
