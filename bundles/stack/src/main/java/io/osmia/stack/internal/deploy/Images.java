@@ -89,7 +89,7 @@ public final class Images {
     }
 
     public static ResolveImageResponse resolve(OsmiaClient client, ResolveImageRequest request) {
-        // SwarmKit and older versions take the image as it is written.
+        // SwarmKit takes the image as it is written.
         return ExpectedStatus
                 .emptyOn(() -> RegistriesGrpc.newBlockingStub(client.channel())
                         .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)

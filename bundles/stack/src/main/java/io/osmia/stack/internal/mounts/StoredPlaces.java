@@ -23,7 +23,7 @@ final class StoredPlaces {
 
     private static final Pattern ON_NODE = Pattern.compile("(?s)(FILE|FOLDER|CREATED_FOLDER) (\\w+) (/.*)");
 
-    /** Stored instead of a node id if the records of local data know the node. Release 1.0.0 needs a word there, and ignores it. */
+    /** Stored instead of a node id if the records of local data know the node. */
     static final String RECORDED = "recorded";
 
     private final Namespace namespace;

@@ -152,7 +152,10 @@ public final class ProjectDeployment {
         return values.isEmpty() ? service : service.byDefault(LABELS + setting.key(), String.join(",", values));
     }
 
-    /** Keeps the node that only the first deployment knew, and a boolean that an earlier release has passed on as it was written. */
+    /**
+     * Keeps the node that only the first deployment knew, and a boolean such as {@code False} that the tasks have as it is written. Its
+     * spelling alone must not replace them: see {@link AnonymousVolumes#postponeIfUnchanged}.
+     */
     private Value asDeployed(Value service) {
         ServiceSpec deployed = project.deployed(service);
         Value result = service.get("volumes").list().isEmpty() ? service
@@ -180,13 +183,11 @@ public final class ProjectDeployment {
                 Objects.requireNonNull(choices.get(key)).credentials()
                         .ifPresent(task.getContainerBuilder()::setPullOptions);
             }
-            ServiceSpec deployed = stored.apply(name);
-            volumes.addition(service.build(), deployed).ifPresent(part -> part.postponeIfUnchanged(service, deployed));
-            machine.addition(service.build(), deployed).ifPresent(part -> part.postponeIfUnchanged(service, deployed));
+            volumes.postponeIfUnchanged(service, stored.apply(name));
         }
     }
 
-    /** The change of the project's record that precedes these changes. An unchanged stack of an earlier release stays up to date. */
+    /** The change of the project's record that precedes these changes. An unchanged stack stays up to date, whatever origin is recorded. */
     public List<StackChange> recorded(List<StackChange> changes) {
         List<ServiceSpec> removed = changes.stream().filter(change -> change.request().hasRemoveService())
                 .flatMap(change -> Stream.ofNullable(project.cluster().services().get(change.name())))

@@ -108,7 +108,7 @@ public record ProjectRecord(Namespace namespace, Secret stored) {
                 fields.add(mount.getTarget()).add(mount.getSource());
             }
         }
-        ServiceSettings.PATCHED.find(spec).ifPresent(fields::add); // last and alone, so that release 1.1.0 skips it
+        ServiceSettings.PATCHED.find(spec).ifPresent(fields::add); // the odd number of fields shows that it is there
         return fields.toString();
     }
 
