@@ -24,5 +24,6 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumerecords</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

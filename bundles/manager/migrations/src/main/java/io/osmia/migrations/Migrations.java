@@ -23,11 +23,14 @@ public final class Migrations {
 
     /** In the order in which they run. Add new ones at the end, and remove none. */
     private static final List<Migration> ALL = List.of(
-            new Migration(9, "descriptions of nodes", ExecutorLabels::edits),
+new Migration(9, "descriptions of nodes", ExecutorLabels::edits),
             new Migration(9, "marks in statuses", StatusMarks::edits),
             new Migration(9, "records of local volumes", SlotHomes::edits),
             new Migration(9, "histories of services and stacks", RevisionChecksums::edits),
-            new Migration(9, "warnings of deployments", QuotedWarnings::edits));
+            new Migration(9, "warnings of deployments", QuotedWarnings::edits),
+            new Migration(9, "secrets of git and restic", TextSecrets::edits),
+            new Migration(9, "messages of git stacks", GitMessages::edits),
+            new Migration(9, "unfinished commits of git stacks", GitRollbacks::edits));
 
     private Migrations() {}
 
@@ -51,7 +54,7 @@ public final class Migrations {
     /** A manager of an earlier release may have led since the last conversion, and has then stored its own forms. */
     private static int oldestContent(View view) {
         return view.find(Table.NODES, By.ALL).stream()
-                .filter(node -> Feature.mayLead(node) && NodeSoftware.isOsmia(node))
+.filter(node -> Feature.mayLead(node) && NodeSoftware.isOsmia(node))
                 .mapToInt(FeatureLevel::of).reduce(ContentVersion.of(view), Math::min);
     }
 
