@@ -40,7 +40,7 @@ sealed interface Delivery {
                 } else {
                     sync.endOutage();
                 }
-                controller.report(StackStatus.problems(controller, stored()));
+                controller.report(StackStatus.problems(stored()));
             });
         }
 
@@ -71,7 +71,7 @@ sealed interface Delivery {
 
             @Override
             public Commit other(String otherId) {
-                throw new BrokenRule("only a record of release 1.1.0 needs an earlier commit");
+                throw new BrokenRule("only a record without a checksum needs an earlier commit");
             }
         }
     }

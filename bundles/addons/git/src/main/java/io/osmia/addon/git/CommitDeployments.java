@@ -38,22 +38,12 @@ record CommitDeployments(OsmiaClient client, String stack) {
         return ids.stream().flatMap(id -> client.deployments().find(stack, id).stream()).toList();
     }
 
-    /**
-     * The first verdict after a submission. Earlier commits that are still observed can fail it too.
-     *
-     * @param watched file and line of its services
-     */
-    Verdict begunWith(Deployment submitted, Map<String, String> watched) {
+    /** The first verdict after a submission. Earlier commits that are still observed can fail it too. */
+    Verdict begunWith(Deployment submitted) {
         List<String> ids = client.deployments().list(stack).stream()
                 .filter(other -> other.getId().equals(submitted.getId()) || isUndecided(other)).map(Deployment::getId)
                 .toList();
-        // The leader accepts a rollback that precedes a deployment, but here it has undone a write by release 1.1.0.
-        Map<String, Service> writtenBefore = Fingerprints.stored(client, stack);
-        writtenBefore.keySet().retainAll(watched.keySet());
-        submitted.getChangesList().forEach(change -> writtenBefore.remove(change.getName()));
-        writtenBefore.values().removeIf(service -> !hasRolledBack(service));
-        return new Verdict(ids, false, writtenBefore.keySet().stream().findFirst()
-                .map(name -> position(name, watched) + "service " + name + ": its update was rolled back").orElse(""));
+        return new Verdict(ids, false, "");
     }
 
     private static boolean isUndecided(Deployment deployment) {
@@ -81,7 +71,7 @@ record CommitDeployments(OsmiaClient client, String stack) {
                 failure, service);
     }
 
-    /** Has the leader judge a commit that was written without a deployment, as by release 1.1.0. */
+    /** Has the leader judge a commit that was written without a deployment, as happens when the store is full. */
     private Verdict watch(LastCommit last) {
         Set<String> names = new TreeSet<>(last.watched().keySet());
         names.retainAll(Fingerprints.stored(client, stack).keySet());
@@ -90,8 +80,7 @@ record CommitDeployments(OsmiaClient client, String stack) {
         }
         try {
             return begunWith(client.deployments().submit(
-                    settings(last.commit()).setStack(stack).setId("git-" + last.began()).addAllWatched(names).build()),
-                    last.watched());
+                    settings(last.commit()).setStack(stack).setId("git-" + last.began()).addAllWatched(names).build()));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.RESOURCE_EXHAUSTED) {
                 throw e;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that the cluster stores about a stack that follows git. Commands write the first three parts; the leader answers the request.
- * Older releases share this JSON and drop the fields that they do not know, so the constructors fill those in.
+ * A record that 1.3.0 has stored may lack fields, so the constructors fill those in.
  */
 public record Followed(Source source, boolean paused, Request request, LastCommit deployment, Outage outage,
         Notes notes,
@@ -25,10 +25,6 @@ public record Followed(Source source, boolean paused, Request request, LastCommi
     record Notes(List<String> warnings, List<String> mounts) {
 
         static final Notes NONE = new Notes(List.of(), List.of());
-
-        Notes {
-            warnings = warnings.stream().map(OlderMessages::withoutValues).toList();
-        }
     }
 
     /** The attempts to read a commit that have begun and not ended. A leader that dies leaves its attempt here. */

@@ -72,7 +72,8 @@ public final class GitCommand implements Command {
                         .argument(STACK, STACK_HELP)
                         .flag("--atomic", ATOMIC_HELP)
                         .flag("--no-atomic", "Leave a failed commit as it is.")
-                        .flag("--dotenv", "Read the secret of --variables as a .env, as new stacks do."),
+                        .flag("--dotenv",
+                                "Read the secret of --variables as a .env, also for 'env_file: .env', as new stacks do."),
                 Syntax.command("pause", "Deploy no new commits.", call -> pause(call, true)).argument(STACK,
                         STACK_HELP),
                 Syntax.command("resume", "Deploy new commits again.", call -> pause(call, false)).argument(STACK,
@@ -82,13 +83,9 @@ public final class GitCommand implements Command {
     }
 
     private static void add(Invocation call) {
-        Source source = Source.of(call, OlderManagers.find(call.client()).isEmpty());
+        Source source = Source.of(call);
         Source.require(!call.isSet("--paused") || !call.isSet(OTHER_DATA),
                 "with --paused, give " + OTHER_DATA + " to 'git sync'");
-        OlderManagers.refuseFlags(call, "--atomic", "--tag", OTHER_DATA);
-        if (!source.remote().user().isEmpty()) {
-            OlderManagers.refuse(call, "a user in the URL");
-        }
         Records<Followed> records = Followed.in(call.client()).register("stacks that follow git");
         if (records.find(source.stack()).isPresent()) {
             throw new CommandException("stack " + source.stack() + " follows git already; for other settings, first run"
@@ -137,7 +134,6 @@ public final class GitCommand implements Command {
 
     private void sync(Invocation call) {
         Source.require(!call.isSet("--plan") || !call.isSet("--wait"), "give either --plan or --wait");
-        OlderManagers.refuseFlags(call, "--wait", OTHER_DATA);
         OsmiaClient client = clientForSync(call);
         SyncWait wait = new SyncWait(call, client);
         Request request = newRequest(call);
@@ -162,7 +158,6 @@ public final class GitCommand implements Command {
         boolean dotEnv = call.isSet("--dotenv");
         Source.require(on || off || dotEnv, "give --atomic, --no-atomic or --dotenv");
         Source.require(!on || !off, "give either --atomic or --no-atomic");
-        OlderManagers.refuseFlags(call, "--atomic", "--dotenv");
         records(call, call.client()).update(call.value(STACK), stored -> stored.with(
                 stored.source().with(on || (stored.source().atomic() && !off), dotEnv)));
         call.println("stack " + call.value(STACK) + " gets these settings with its next commit or 'git sync'");

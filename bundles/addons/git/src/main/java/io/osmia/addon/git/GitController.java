@@ -70,7 +70,7 @@ public final class GitController implements Controller {
                     changes.drainPermits();
                     stacks = records.all();
                     context.report(
-                            stacks.stream().flatMap(stack -> StackStatus.problems(context, stack).stream()).toList());
+                            stacks.stream().flatMap(stack -> StackStatus.problems(stack).stream()).toList());
                 } else {
                     stacks.forEach(stack -> StackStatus.copyVerdict(client, stack));
                 }

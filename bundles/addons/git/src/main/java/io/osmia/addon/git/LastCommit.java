@@ -27,7 +27,6 @@ record LastCommit(String commit, long began, State state, String reason, Map<Str
     }
 
     LastCommit {
-        reason = OlderMessages.withoutValues(reason);
         checksum = Objects.requireNonNullElse(checksum, "");
         verdict = Objects.requireNonNullElse(verdict,
                 new Verdict(List.of(), state != State.STARTING, state == State.FAILED ? reason : ""));

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * A branch or a tag, and the way to read it. Stacks with equal remotes share their polls.
  *
- * @param branch or {@code tag:NAME}, which is no valid branch, so release 1.1.0 cannot follow the wrong one
+ * @param branch or {@code tag:NAME}, which is no valid branch
  * @param secret the name of the secret with the token or the private key; empty for a public repository
  * @param hostKey for SSH: the type and the data of the server's key
  * @param ca for HTTPS: the certificate of a private CA; may be empty

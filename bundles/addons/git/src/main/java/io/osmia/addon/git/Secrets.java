@@ -4,6 +4,7 @@ import io.osmia.api.program.Program;
 import io.osmia.client.plugin.ControllerContext;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Reads the secrets that a source names, and keeps their values out of messages. */
@@ -26,7 +27,18 @@ final class Secrets {
                             "secret " + name + " does not exist, or has a driver; 'osmia secret create' makes one"))
                     .strip();
         } catch (IllegalArgumentException e) {
-            throw new GitException("secret " + name + " is not a text; create it again");
+            throw new GitException("secret " + name + ", " + e.getMessage() + "; then create the secret again");
+        }
+    }
+
+    /** The variables of a secret in the syntax of {@code .env}; none for the empty name. */
+    static Map<String, String> variables(ControllerContext context, String name, Consumer<String> warnings) {
+        String text = read(context, name, warnings);
+        String start = "secret " + name + ", ";
+        try {
+            return context.variables(text, warning -> warnings.accept(start + warning));
+        } catch (IllegalArgumentException e) {
+            throw new GitException(start + e.getMessage() + ", and create the secret again");
         }
     }
 

@@ -9,16 +9,17 @@ import java.util.List;
  *
  * @param variables the name of a secret; may be empty
  * @param team empty for the rights of an operator
- * @param dotEnv whether the variables are read as a {@code .env}; see {@link SecretVariables}
- * @param anyEncoding whether their encoding is detected; releases up to 1.2.0 took it for UTF-8
+ * @param dotEnv whether a service with {@code env_file: .env} gets the variables
+ * @param anyEncoding true once the secret has the syntax of {@code .env}. Only the migration and managers of 1.3.0 read it. Those keep
+ *     these two fields, and would drop a new one
  */
 public record Source(String stack, Remote remote, String folder, List<String> files, String variables, String team,
         boolean prune, boolean atomic, boolean dotEnv, boolean anyEncoding) {
 
-    static Source of(Invocation call, boolean dotEnv) {
+    static Source of(Invocation call) {
         Source source = new Source(call.value("STACK"), Remote.of(call), call.option("--path").orElse(""),
                 List.copyOf(call.values("--file")), call.option("--variables").orElse(""),
-                call.option("--team").orElse(""), call.isSet("--prune"), call.isSet("--atomic"), dotEnv, dotEnv);
+                call.option("--team").orElse(""), call.isSet("--prune"), call.isSet("--atomic"), true, true);
         require(source.stack.matches("[A-Za-z0-9][\\w-]*"), "the name of a stack has letters, digits, - and _");
         require(isInside(source.folder) && source.files.stream().allMatch(Source::isInside),
                 "--path and --file are relative paths in the repository, without '..'");
@@ -36,9 +37,9 @@ public record Source(String stack, Remote remote, String folder, List<String> fi
         }
     }
 
-    Source with(boolean nextAtomic, boolean switchesVariables) {
-        return new Source(stack, remote, folder, files, variables, team, prune, nextAtomic, dotEnv || switchesVariables,
-                anyEncoding || switchesVariables);
+    Source with(boolean nextAtomic, boolean setsDotEnv) {
+        return new Source(stack, remote, folder, files, variables, team, prune, nextAtomic, dotEnv || setsDotEnv,
+                anyEncoding || setsDotEnv);
     }
 
     List<String> teams() {

@@ -2,10 +2,8 @@ package io.osmia.addon.git;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.client.OsmiaClient;
-import io.osmia.client.plugin.ControllerContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Copies the leader's verdict into the record of a stack, and derives the stack's problems from that record. */
 public final class StackStatus {
@@ -14,9 +12,6 @@ public final class StackStatus {
 
     /** Problem: three polls in a row could not read or deploy the branch of a stack. */
     private static final String GIT_SYNC_FAILING = "git-sync-failing";
-
-    /** Problem: a stack reads a variable of its secret as an older release did, and a new stack would get another value. */
-    private static final String GIT_VARIABLES_DIFFER = "git-variables-differ";
 
     private StackStatus() {}
 
@@ -30,7 +25,7 @@ public final class StackStatus {
         }
     }
 
-    public static List<Problem> problems(ControllerContext context, Followed stack) {
+    public static List<Problem> problems(Followed stack) {
         List<Problem> problems = new ArrayList<>();
         String name = stack.name();
         LastCommit last = stack.deployment();
@@ -45,17 +40,6 @@ public final class StackStatus {
             String cause = "New commits are not deployed: " + stack.outage().reason();
             problems.add(Problem.warning(GIT_SYNC_FAILING, "stack", name, name, cause)
                     .next("The stack keeps running. Remove the cause; this tries at once.", "osmia git sync " + name));
-        }
-        Set<String> differing = new SecretVariables(context, stack.source()).differing();
-        if (!differing.isEmpty()) {
-            String how = stack.source().dotEnv() ? " is read as UTF-8, and Latin-1"
-                    : " is read literally, and the syntax of .env";
-            String cause = "Secret " + stack.source().variables() + how + " gives another value for "
-                    + String.join(", ", differing) + ".";
-            problems.add(Problem.warning(GIT_VARIABLES_DIFFER, "stack", name, name, cause).next(
-                    "Put a value that has to stay, such as the password of a database, in single quotes,"
-                            + " as the services have it and in UTF-8. Then switch.",
-                    "osmia git set --dotenv " + name));
         }
         return problems;
     }

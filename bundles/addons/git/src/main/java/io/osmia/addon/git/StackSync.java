@@ -61,21 +61,13 @@ public final class StackSync {
 
     public void run(Commit commit) {
         try {
-            readVariables();
+            variables.putAll(Secrets.variables(context, stack.source().variables(), warnings::add));
             sync(commit);
         } catch (GitException e) {
             stop(commit, e.isOfCommit() ? Obstacle.COMMIT : Obstacle.SOURCE, e.getMessage());
         } catch (StatusRuntimeException e) {
             stop(commit, REFUSALS.contains(e.getStatus().getCode()) ? Obstacle.COMMIT : Obstacle.WAIT,
                     String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void readVariables() {
-        SecretVariables secret = new SecretVariables(context, stack.source());
-        variables.putAll(secret.read(warnings::add));
-        if (stack.source().dotEnv() && stack.deployment().began() == 0) {
-            secret.requireSameValues(services());
         }
     }
 
@@ -140,7 +132,10 @@ public final class StackSync {
                 stack.deployment().beginning(commit.id(), clock.instant()), retry, true, source.dotEnv());
     }
 
-    /** Release 1.1.0 has stored none, so its commit is read again. Empty if the server does not send that commit. */
+    /**
+     * Reads the last commit again if its record has no checksum. No migration can add one, because only the repository has the files.
+     * Empty if the server does not send that commit.
+     */
     private String lastChecksum(Commit head) {
         LastCommit last = stack.deployment();
         if (!last.checksum().isEmpty() || !last.isWritten()) {
@@ -227,7 +222,7 @@ public final class StackSync {
                 .setAtomic(stack.source().atomic()).addAllWatched(watched).addAllWarnings(lines(warnings, MOST_LINES))
                 .build();
         CommitDeployments deployments = new CommitDeployments(context.client(), stack.name());
-        return plan.deploy(settings).map(submitted -> deployments.begunWith(submitted, writing.watched()))
+        return plan.deploy(settings).map(deployments::begunWith)
                 .orElse(new Verdict(List.of(), writing.watched().isEmpty(), ""));
     }
 
