@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The last automatic update of a service. A leader of release 1.1.0 reads and writes these records too, without {@code content}.
+ * The last automatic update of a service. A record that 1.3.0 has stored may lack {@code content}.
  *
  * @param began in milliseconds since 1970; the services of one deployment have the same time
- * @param revision of the service before the update
+ * @param revision of the service before the update; only a leader of 1.3.0 reads it
  * @param reason why it is postponed or has failed
  * @param rejected the digests and contents of earlier images that have failed, or were rolled back by hand
  * @param content see {@link NodePlatforms#content}; a failed image returns under a new digest when another platform is rebuilt
@@ -37,7 +37,6 @@ record Attempt(String serviceId, String digest, long began, long revision, Step 
         return new Attempt(serviceId, "", 0, 0, Step.POSTPONED, "", List.of(), "");
     }
 
-    /** Derived from a field that a leader of release 1.1.0 keeps. */
     String deploymentId() {
         return "image-" + began;
     }

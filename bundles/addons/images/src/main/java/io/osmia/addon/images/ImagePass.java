@@ -83,11 +83,11 @@ final class ImagePass {
         moving.add(service.getId());
         Attempt attempt = attempts.of(service);
         Optional<Deployment> deployment = client.deployments().find(Services.stack(service), attempt.deploymentId());
-        FormerUpdate former = new FormerUpdate(client, service, attempt);
         if (deployment.isPresent() && updates(deployment.get(), service)) {
             attempts.put(mirror(service, attempt, deployment.get()));
-        } else if (former.isWritten()) {
-            attempts.put(former.advance(survey.platforms()));
+        } else if (attempt.step() == Step.UPDATING || Services.runs(service, attempt.digest())) {
+            // The leader keeps only the last deployments, and a user may have deployed the image by hand.
+            attempts.put(attempt.at(Step.ENDED, ""));
         } else if (deployment.isPresent()
                 || groups.stream()
                         .noneMatch(group -> group.has(Services.name(service)) && group.veto(attempts).isEmpty())) {
@@ -100,7 +100,7 @@ final class ImagePass {
         }
     }
 
-    /** False also if a user, or a leader of release 1.1.0, has superseded the deployment before its first write. */
+    /** False also if a user has superseded the deployment before its first write. */
     private static boolean updates(Deployment deployment, Service service) {
         return deployment.getChangesList().stream().anyMatch(change -> change.getName().equals(Services.name(service)))
                 && (deployment.getState() != Deployment.State.SUPERSEDED || hasWritten(deployment));

@@ -47,16 +47,12 @@ record ImageUpdate(OsmiaClient client, Attempts attempts, UpdateGroup group) {
                 Status.Code.RESOURCE_EXHAUSTED, Status.Code.ALREADY_EXISTS).contains(e.getStatus().getCode());
     }
 
-    static SubmitDeploymentRequest.Builder request(Service service, String id, String tag) {
-        return SubmitDeploymentRequest.newBuilder().setStack(Services.stack(service)).setId(id)
-                .setSource("image " + tag)
-                .setUnattended(true).setReportsFailure(true);
-    }
-
     private void submit() {
         Service initiator = group.initiator().service();
-        SubmitDeploymentRequest.Builder request =
-                request(initiator, attempts.of(initiator).deploymentId(), group.initiator().image().tag().name());
+        SubmitDeploymentRequest.Builder request = SubmitDeploymentRequest.newBuilder()
+                .setStack(Services.stack(initiator)).setId(attempts.of(initiator).deploymentId())
+                .setSource("image " + group.initiator().image().tag().name()).setUnattended(true)
+                .setReportsFailure(true);
         Map<PinnedImage.Tag, ResolveImageResponse> answers = new HashMap<>();
         for (Member member : group.members()) {
             ResolveImageResponse answer = answers.computeIfAbsent(member.image().tag(),

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
  * The stored form of {@link NewerTags}.
  *
  * @param failures requests for the list of tags that have failed in a row, up to {@link TagState#LASTING}
- * @param withoutPatches false in the records of release 1.2.0
  */
 record NewerVersions(String patch, String minor, String major, int failures, String error, boolean withoutPatches) {
 

@@ -43,7 +43,7 @@ record NodePlatforms(List<String> names) {
                 : names.stream().filter(name -> running.containsKey(name) && !next.containsKey(name)).toList();
     }
 
-    /** Whether the service's placement allows the platform of no node. Release 1.1.0 has deployed such images. */
+    /** Whether the service's placement allows the platform of no node. It cannot get healthy then, except by another image. */
     boolean excludedBy(Service service) {
         List<Platform> allowed = service.getSpec().getTask().getPlacement().getPlatformsList();
         return !allowed.isEmpty() && allowed.stream().noneMatch(platform -> platform.getOs().isEmpty()

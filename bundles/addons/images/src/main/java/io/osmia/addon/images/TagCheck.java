@@ -40,10 +40,7 @@ record TagCheck(OsmiaClient client, Tag tag, TagState before, Instant now) {
             if (image.getDigest().isEmpty() && (image.getUnavailable() || digest.equals(latest))) {
                 return before.failed(image.getProblem());
             }
-            boolean olderLeader = image.getPlatformsCount() > 0 && image.getPlatformDigestsCount() == 0;
-            if (!olderLeader) {
-                platforms.put(digest, image.getPlatformDigestsMap());
-            }
+            platforms.put(digest, image.getPlatformDigestsMap());
         }
         long seen = latest.equals(before.latest()) && before.seen() > 0 ? before.seen() : now.toEpochMilli();
         return new TagState(tag.key(), latest, older, 0, "", seen, platforms, lists ? newer() : before.newer());
@@ -66,9 +63,8 @@ record TagCheck(OsmiaClient client, Tag tag, TagState before, Instant now) {
         return older;
     }
 
-    /** The second flag keeps a leader of release 1.1.0, which ignores the first, from pulling the manifest. */
     private NewerVersions newer() {
         return before.newer().after(
-                tag.resolve(client, "", ResolveImageRequest.newBuilder().setNewerTagsOnly(true).setDigestOnly(true)));
+                tag.resolve(client, "", ResolveImageRequest.newBuilder().setNewerTagsOnly(true)));
     }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a registry has last said about a tag. The records of release 1.1.0 lack the last three components.
+ * What a registry has last said about a tag. A record that 1.3.0 has stored may lack the last three components.
  *
  * @param latest the digest of the last answer; empty before the first
  * @param older the other digests that services have run beside it, with the times of their builds in seconds since 1970, or 0
