@@ -14,7 +14,6 @@ import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
-import io.osmia.itests.harness.Release;
 import io.osmia.itests.problems.Operator;
 import io.osmia.model.RegistryAuth;
 import io.osmia.wire.Times;
@@ -280,43 +279,7 @@ class ImageUpdatesIT {
 
     @Test
     @LongTest
-    void updatesPassBetweenThisLeaderAndOneOfRelease110() throws Exception {
-        Node older = cluster.newcomer("m2", cluster.tokens().getManager()).inJvm(false)
-                .of(Release.named("1.1.0").launcher());
-        older.launch();
-        cluster.awaitManager(older);
-        String first = push("1");
-        registry.images().push("stranded", busybox, "1");
-        String create =
-                "service create --wait --constraint node.hostname==m1 --stop-signal KILL --update-monitor 1s --name ";
-        osmia.runs(create + "stranded " + registry.address() + "/stranded sleep 9999");
-        osmia.runs(create + "web " + app, "sh", "-c", "until [ -e /tmp/crash ]; do sleep 0.2; done; exit 1");
-        osmia.runs("service update web --update-monitor 1h");
-        cluster.leadBy(older);
-        String foreign = registry.images().pushIndex("stranded", busybox, FOREIGN + 2);
-        String second = push("2");
-        deployAtOnce();
-        osmia.awaits("service inspect stranded", foreign);
-        awaitRunning(second);
-
-        cluster.leadBy(osmia.manager());
-        Awaitility.await().atMost(Node.SOON).until(() -> client().deployments().list("").size() == 2);
-        osmia.awaits("task exec web.1 echo reachable", "reachable");
-        osmia.tries("task exec web.1 touch /tmp/crash");
-        osmia.awaits("problem ls", "image-update-failed.*web");
-        assertThat(image("web")).endsWith(first);
-        awaitRunning(registry.images().pushIndex("stranded", busybox, OWN + 3, FOREIGN + 3));
-
-        cluster.leadBy(older);
-        Awaitility.await().atMost(Node.SOON).untilAsserted(
-                () -> assertThat(client().resources("images.update").list().toString()).doesNotContain("PREPARING",
-                        "UPDATING"));
-        osmia.awaits("problem ls", "image-update-failed.*web");
-    }
-
-    @Test
-    @LongTest
-    void anUpdateThatRelease110HasPreparedGoesOnOutsideOfItsWindow() throws Exception {
+    void anUpdateThatAFormerLeaderHasPreparedGoesOnOutsideOfItsWindow() throws Exception {
         push("1");
         up(app, UNOBSERVED, WITH_MIGRATION);
         String second = push("2");
@@ -329,6 +292,23 @@ class ImageUpdatesIT {
                 "osmia.auto-update.schedule=@every 900000h");
 
         assertThat(awaitUpdate(1, State.SUCCEEDED).getChangesCount()).isEqualTo(2);
+    }
+
+    @Test
+    @LongTest
+    void anUpdateWhoseDeploymentIsGoneEndsAndItsImageIsNotTriedAgain() throws Exception {
+        String first = push("1");
+        up(app, UNOBSERVED, WITH_MIGRATION);
+        String second = push("2");
+        String id = client().services().named("shop_web").orElseThrow().getId();
+        new Records<>(client(), "images.update", Object.class, false).register("automatic updates of images")
+                .put(id, Map.of("serviceId", id, "digest", second, "began", System.currentTimeMillis(), "revision", 1,
+                        "step", "UPDATING", "reason", "", "rejected", List.of()));
+
+        deployAtOnce();
+
+        osmia.awaits("problem ls", "image-update-failed.*shop_web.*not tried again");
+        assertThat(image("shop_web")).endsWith(first);
     }
 
     /** Returns the warnings. */
@@ -364,11 +344,6 @@ class ImageUpdatesIT {
         return Awaitility.await().atMost(Node.SOON).pollInterval(Duration.ofMillis(250))
                 .until(this::updates, all -> all.size() >= number && all.get(number - 1).getState() == state)
                 .get(number - 1);
-    }
-
-    private void awaitRunning(String digest) {
-        Awaitility.await().atMost(Node.SOON)
-                .untilAsserted(() -> assertThat(osmia.manager().running()).asString().contains(digest));
     }
 
     /** Waits until the controller has made a whole pass. */

@@ -106,30 +106,29 @@ class StackInputIT {
     }
 
     @Test
-    void variablesMayHaveTheUsualEncodings() throws Exception {
+    void variablesAreUtf8OrHaveAByteOrderMark() throws Exception {
         start();
         git.commit("shop", "compose.yaml", WEB);
-        for (String encoding : List.of("latin1", "utf-8", "utf-16le", "utf-16be")) {
-            boolean guessed = encoding.equals("latin1");
-            createSecret(encoding, (guessed ? "" : "\ufeff") + "PW=Zürich\r\n", encoding);
+        for (String encoding : List.of("utf-8", "utf-16le", "utf-16be")) {
+            createSecret(encoding, "\ufeffPW=Zürich\r\n", encoding);
 
-            String warnings =
-                    osmia.tries("git add " + encoding + " " + git.source("shop") + " --variables " + encoding).err();
+            osmia.runs("git add " + encoding + " " + git.source("shop") + " --variables " + encoding);
 
-            assertThat(environment(encoding)).as(warnings).containsExactly("PW=Zürich");
-            assertThat(warnings.contains("line 1: this is not UTF-8")).as(warnings).isEqualTo(guessed);
+            assertThat(environment(encoding)).containsExactly("PW=Zürich");
         }
+        createSecret("latin1", "PW=Zürich", "latin1");
+        assertThat(osmia.tries("git add shop " + git.source("shop") + " --variables latin1").err())
+                .contains("secret latin1", "line 1", "UTF-8", "was not added");
     }
 
     @Test
-    void aStackOfAnOlderReleaseKeepsItsValuesAndItsWarningsShowNone() throws Exception {
+    void aStackOfRelease120KeepsItsValuesAndItsWarningsShowNone() throws Exception {
         manager.of(Release.named("1.2.0").launcher());
         start();
         createSecret("values", "PW=Zürich", "latin1");
         git.commit("shop", ".env", "OTHER=pass$word4711");
         git.commit("shop", "compose.yaml", WEB);
-        String add = "git add shop " + git.source("shop") + " --variables values";
-        osmia.runs(add);
+        osmia.runs("git add shop " + git.source("shop") + " --variables values");
         git.commit("shop", ".env", "OTHER=pass${word4711!}");
         assertThat(osmia.tries("git sync shop").err()).contains("word4711");
         assertThat(osmia.runs("stack history shop --revision 1")).contains("word4711");
@@ -140,19 +139,9 @@ class StackInputIT {
         for (String command : List.of("stack history shop --revision 1", "git ls", "status")) {
             osmia.awaits(command, "(?s)\\A(?!.*word4711).*\\.env, line 1");
         }
-        osmia.awaits("problem ls --format json", "(?s)another value for PW\\..*osmia git set --dotenv shop");
         git.commit("shop", ".env", "OTHER=a");
         osmia.runs("git sync shop");
         assertThat(environment("shop")).containsExactly("PW=Z\ufffdrich");
-
-        osmia.runs("git set --dotenv shop");
-        osmia.runs("git sync shop");
-        assertThat(environment("shop")).containsExactly("PW=Zürich");
-        osmia.awaits("problem ls", "(?s)\\A(?!.*git-variables-differ)");
-
-        osmia.runs("git rm shop");
-        osmia.runs("service rollback shop_web");
-        assertThat(osmia.tries(add).err()).contains("another value of PW");
     }
 
     private void start() throws IOException {
