@@ -3,6 +3,7 @@ package io.osmia.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.osmia.ca.root.RootCa;
+import io.osmia.model.FeatureLevel;
 import io.osmia.raft.Backup;
 import io.osmia.raft.RaftIdentity;
 import io.osmia.raft.node.RaftState;
@@ -116,10 +117,10 @@ class RestoreTest {
         Files.write(backup, Arrays.copyOf(whole, 6));
         assertThat(restore(backup)).isEqualTo(1);
         refused("no backup of a cluster, or is cut off");
-        whole[7] = 9;
+        whole[7] = FeatureLevel.CURRENT + 1;
         Files.write(backup, whole);
         assertThat(restore(backup)).isEqualTo(1);
-        refused("a backup of format 9");
+        refused("a backup of format " + whole[7]);
         assertThat(run("cluster", "restore", "--state-dir", state.toString())).isEqualTo(1);
         refused("needs the FILE");
     }

@@ -58,7 +58,7 @@ class LastReleaseIT {
     @LongTest
     void itsVendorProjectBuildsWithTheNewVersion() throws Exception {
         assertThat(VendorProject.buildArchetype(dir, PLUGINS, Release.last().home(), Distribution.HOME)
- .resolve("strategy/target/sample-strategy.jar")).exists();
+                .resolve("strategy/target/sample-strategy.jar")).exists();
     }
 
     @Test

@@ -103,7 +103,7 @@ class DataUpgradeIT {
             List<String> tasks = taskIds(cluster);
 
             for (ThrowingConsumer<HostCluster> step : steps) {
- step.accept(cluster);
+                step.accept(cluster);
                 hosts.awaitOutput("volume local", "moved.1 moved n2 n1");
                 hosts.awaitOutput("status", LOSS);
                 assertThat(taskIds(cluster)).isEqualTo(tasks);

@@ -23,7 +23,7 @@ public final class Migrations {
 
     /** In the order in which they run. Add new ones at the end, and remove none. */
     private static final List<Migration> ALL = List.of(
-new Migration(9, "descriptions of nodes", ExecutorLabels::edits),
+            new Migration(9, "descriptions of nodes", ExecutorLabels::edits),
             new Migration(9, "marks in statuses", StatusMarks::edits),
             new Migration(9, "records of local volumes", SlotHomes::edits),
             new Migration(9, "histories of services and stacks", RevisionChecksums::edits),
@@ -54,7 +54,7 @@ new Migration(9, "descriptions of nodes", ExecutorLabels::edits),
     /** A manager of an earlier release may have led since the last conversion, and has then stored its own forms. */
     private static int oldestContent(View view) {
         return view.find(Table.NODES, By.ALL).stream()
-.filter(node -> Feature.mayLead(node) && NodeSoftware.isOsmia(node))
+                .filter(node -> Feature.mayLead(node) && NodeSoftware.isOsmia(node))
                 .mapToInt(FeatureLevel::of).reduce(ContentVersion.of(view), Math::min);
     }
 

@@ -168,7 +168,8 @@ class NodeCallsTest {
     void aNodeOfSwarmKitsStaysAWorker() {
         Node stock = put(engine("w", "engine-1"), NodeStatus.State.READY);
         Node.Builder ours = engine("o", "ours");
-        ours.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL, Integer.toString(FeatureLevel.CURRENT));
+        ours.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL,
+                Integer.toString(FeatureLevel.CURRENT));
         Node own = put(ours, NodeStatus.State.READY);
 
         assertThat(refusalOf(() -> update(stock, stock.getSpec().toBuilder().setDesiredRole(NodeRole.MANAGER))))

@@ -31,7 +31,9 @@ class EngineVersionTest {
     }
 
     private void node(String id, String kind, String version) {
-        scene.node(id, FiltersTest.plugins("Executor/" + kind + "@1.0.0").andThen(node -> node.getDescriptionBuilder().getEngineBuilder()
-.putLabels(ExecutorClaims.ENGINE_VERSION + kind, version)));
+        scene.node(id,
+                FiltersTest.plugins("Executor/" + kind + "@1.0.0")
+                        .andThen(node -> node.getDescriptionBuilder().getEngineBuilder()
+                                .putLabels(ExecutorClaims.ENGINE_VERSION + kind, version)));
     }
 }

@@ -220,7 +220,8 @@ class EngineServingTest {
     void aStockWorkerIsNamed() {
         cluster.changeNode(node -> node.getDescriptionBuilder().getEngineBuilder().setEngineVersion("20.10.24"));
         assertThatThrownBy(() -> cluster.ask(request("GET /info")))
-                .hasMessageContainingAll("UNIMPLEMENTED", "needs an Osmia node, and alpha runs Docker's swarm mode, version 20.10.24");
+                .hasMessageContainingAll("UNIMPLEMENTED",
+                        "needs an Osmia node, and alpha runs Docker's swarm mode, version 20.10.24");
     }
 
     @Test

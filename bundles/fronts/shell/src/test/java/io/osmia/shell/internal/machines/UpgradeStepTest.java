@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.machines;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.model.FeatureLevel;
 import io.osmia.wire.swarmkit.Node;
 import java.util.List;
@@ -13,10 +12,12 @@ class UpgradeStepTest {
     void onlyANodeBeforeThePreviousReleasePreventsAnUpgrade() {
         Node.Builder stock = Node.newBuilder();
         stock.getDescriptionBuilder().getEngineBuilder().setEngineVersion("28.5.1");
-        List<Node> nodes = List.of(stock.build(), node("n1", FeatureLevel.CURRENT), node("n2", FeatureLevel.CURRENT - 1),
-                node("n3", FeatureLevel.CURRENT - 2));
+        List<Node> nodes =
+                List.of(stock.build(), node("n1", FeatureLevel.CURRENT), node("n2", FeatureLevel.CURRENT - 1),
+                        node("n3", FeatureLevel.CURRENT - 2));
 
-        assertThatThrownBy(() -> ClusterUpgrade.requireOneStep(nodes)).hasMessageStartingWith("node n3 runs Osmia 1.2.0")
+        assertThatThrownBy(() -> ClusterUpgrade.requireOneStep(nodes))
+                .hasMessageStartingWith("node n3 runs Osmia 1.2.0")
                 .hasMessageContainingAll("starts from " + FeatureLevel.PREVIOUS_RELEASE, "stop Osmia on all nodes");
     }
 
