@@ -2,7 +2,6 @@ package io.osmia.migrations;
 
 import com.google.protobuf.UnknownFieldSet;
 import io.osmia.model.VolumeWait;
-import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
