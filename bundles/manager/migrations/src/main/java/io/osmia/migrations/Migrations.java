@@ -26,7 +26,7 @@ public final class Migrations {
             new Migration(9, "descriptions of nodes", ExecutorLabels::edits),
             new Migration(9, "marks in statuses", StatusMarks::edits),
             new Migration(9, "records of local volumes", SlotHomes::edits),
-            new Migration(9, "histories of services and stacks", RevisionChecksums::edits),
+            new Migration(9, "histories of removed services", LeftHistories::edits),
             new Migration(9, "warnings of deployments", QuotedWarnings::edits),
             new Migration(9, "secrets of git and restic", TextSecrets::edits),
             new Migration(9, "messages of git stacks", GitMessages::edits),

@@ -7,8 +7,6 @@ import io.osmia.model.ExecutorClaims;
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rejections;
 import io.osmia.model.VolumeWait;
-import io.osmia.orchestrator.SpecHistory;
-import io.osmia.orchestrator.StackHistory;
 import io.osmia.store.ContentVersion;
 import io.osmia.store.RecordKind;
 import io.osmia.store.StoreException;
@@ -22,7 +20,6 @@ import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.ServiceRevision;
 import io.osmia.wire.osmia.ServiceRevisions;
-import io.osmia.wire.osmia.StackRevisions;
 import io.osmia.wire.osmia.StoredDeployment;
 import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Node;
@@ -132,29 +129,16 @@ class MigrationsTest {
     }
 
     @Test
-    void historiesKeepTheirRevisionsUnderNewChecksums() {
-        ServiceSpec first = spec("one");
-        ServiceSpec second = spec("two");
-        assertThat(oldChecksum(first)).isNotEqualTo(SpecHistory.checksum(first));
-        ServiceRevisions revisions = ServiceRevisions.newBuilder()
-                .addRevisions(ServiceRevision.newBuilder().setNumber(1).setChecksum(oldChecksum(first)))
-                .addRevisions(ServiceRevision.newBuilder().setNumber(2).setChecksum(oldChecksum(second))).build();
-        StackRevisions.Builder stack = StackRevisions.newBuilder();
-        stack.addRevisionsBuilder().addChangesBuilder().setService("web").setBefore(oldChecksum(first))
-                .setAfter(oldChecksum(second));
+    void onlyTheHistoryOfARemovedServiceIsDropped() {
+        ServiceRevisions revisions =
+                ServiceRevisions.newBuilder().addRevisions(ServiceRevision.newBuilder().setNumber(1)).build();
         write(tx -> {
-            tx.create(Table.SERVICES, Service.newBuilder().setId("s").setSpec(second).build());
+            tx.create(Table.SERVICES, Service.newBuilder().setId("s").setSpec(spec("one")).build());
             RecordKind.REVISIONS.put(tx, "s", revisions);
             RecordKind.REVISIONS.put(tx, "removed", revisions);
-            RecordKind.FORMER_SPECS.put(tx, "s.1", first);
-            StackHistory.RECORDS.put(tx, StackHistory.key("shop"), stack.build());
         });
 
-        View view = migrated();
-        assertThat(RecordKind.REVISIONS.keys(view)).containsExactly("s");
-        assertThat(SpecHistory.of(view, view.get(Table.SERVICES, "s"))).map(ServiceRevision::getSpec)
-                .containsExactly(first, second);
-        assertThat(StackHistory.of(view, "shop").getRevisions(0).getChanges(0).getFormer()).isEqualTo(first);
+        assertThat(RecordKind.REVISIONS.keys(migrated())).containsExactly("s");
     }
 
     @Test
@@ -188,14 +172,9 @@ class MigrationsTest {
 
     private static ServiceSpec spec(String image) {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
-        spec.getAnnotationsBuilder().setName("web").putLabels("com.docker.stack.namespace", "shop");
+        spec.getAnnotationsBuilder().setName("web");
         spec.getTaskBuilder().getContainerBuilder().setImage(image);
-        spec.getUpdateBuilder().setParallelism(1);
         return spec.build();
-    }
-
-    private static int oldChecksum(ServiceSpec spec) {
-        return SpecHistory.crc(SpecHistory.comparable(spec));
     }
 
     private static void addTask(Tx tx, String id, TaskStatus.Builder status) {

@@ -44,10 +44,14 @@ public final class SpecHistory {
 
     /** Records that the spec replaces that of the service, unless they differ only by 'stack stop', or in replicas, credentials or empty parts. */
     public static void add(Tx tx, Service former, ServiceSpec spec, String author) {
-        if (filled(former.getSpec()).equals(filled(spec))) {
+        if (comparable(former.getSpec()).equals(comparable(spec))) {
             return;
         }
         List<ServiceRevision> revisions = index(tx, former);
+        // A checksum without the empty parts may fit only the former spelling of the spec.
+        if (filled(former.getSpec()).equals(filled(spec)) && hasChecksum(spec, revisions.getLast().getChecksum())) {
+            return;
+        }
         long last = revisions.getLast().getNumber();
         if (former.getSpec().getSerializedSize() <= MOST_BYTES) {
             FORMER_SPECS.putIfRoom(tx, key(former.getId(), last),
@@ -132,8 +136,7 @@ public final class SpecHistory {
         return spec.toBuilder().setTask(TaskCredentials.removed(spec.getTask())).build();
     }
 
-    /** The parts of a spec that make a revision. */
-    public static ServiceSpec comparable(ServiceSpec spec) {
+    private static ServiceSpec comparable(ServiceSpec spec) {
         ServiceSpec.Builder rest = withoutCredentials(StoppedSpecs.started(spec)).toBuilder().clearReplicated();
         if (spec.getTask().hasContainer()) {
             rest.getTaskBuilder().getContainerBuilder().clearPullOptions();
@@ -151,12 +154,13 @@ public final class SpecHistory {
         return crc(filled(spec));
     }
 
+    /** A stored checksum may leave out the empty parts. No migration converts it, since clients see it as the name of a revision. */
     static boolean hasChecksum(ServiceSpec spec, int checksum) {
-        return checksum(spec) == checksum;
+        return checksum(spec) == checksum || crc(comparable(spec)) == checksum;
     }
 
     /** The same on all managers: the entries of maps are written in sorted order. */
-    public static int crc(ServiceSpec comparable) {
+    private static int crc(ServiceSpec comparable) {
         byte[] bytes = new byte[comparable.getSerializedSize()];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         out.useDeterministicSerialization();

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StackHistory(String author, String deployment) {
 
-    public static final RecordKind<StackRevisions> RECORDS =
+    private static final RecordKind<StackRevisions> RECORDS =
             new RecordKind<>("osmia.stack-revisions", "histories of stacks", StackRevisions.getDefaultInstance());
     /** Follows the id of a deployment in the revision of its rollback. */
     public static final String ROLLBACK = ".rollback";
