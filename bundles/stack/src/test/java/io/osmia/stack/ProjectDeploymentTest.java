@@ -242,20 +242,20 @@ class ProjectDeploymentTest {
     }
 
     @Test
-    void aServiceWithoutTheVolumeOfItsImageRunsOnAndKeepsItsFilesAtTheNextChange() {
-        ServiceSpec.Builder running = folder.spec("environment: {A: 'False'}").toBuilder();
-        running.getTaskBuilder().getContainerBuilder().setImage("nginx:latest@" + digest(16));
-        services.put("s_web", Service.newBuilder().setSpec(running).build());
+    void aServiceOfAnEarlierReleaseRunsOnAndKeepsItsFilesAtTheNextChange() {
+        ServiceSpec.Builder released = folder.spec("environment: {A: 'False'}").toBuilder();
+        released.getTaskBuilder().getContainerBuilder().setImage("nginx:latest@" + digest(16));
+        services.put("s_web", Service.newBuilder().setSpec(released).build());
         Task.Builder task =
-                Task.newBuilder().setNodeId("n1").setSlot(1).setServiceAnnotations(running.getAnnotations());
+                Task.newBuilder().setNodeId("n1").setSlot(1).setServiceAnnotations(released.getAnnotations());
         task.getStatusBuilder().getContainerBuilder().setContainerId("c1");
         tasks.add(task.build());
         engine.put("/containers/c1/json", "{'Mounts': [{'Destination': '/data', 'Name': '" + ANONYMOUS + "'}]}");
-        assertThat(deploy("environment: {A: False}")).isEqualTo(running.build());
+        assertThat(deploy("environment: {A: False}")).isEqualTo(released.build());
         assertThat(warnings).singleElement().asString().contains("loses the files in /data");
         ServiceSpec labelled = deploy("environment: {A: False}\ndeploy: {labels: {osmia.volumes: stay}}");
         assertThat(labelled.getAnnotations().getLabelsMap()).containsEntry("osmia.volumes", "stay");
-        assertThat(labelled.getTask()).isEqualTo(running.getTask());
+        assertThat(labelled.getTask()).isEqualTo(released.getTask());
         assertThat(volumes(deploy("user: other"), 1)).containsExactly(ANONYMOUS);
 
         remove();
@@ -305,19 +305,17 @@ class ProjectDeploymentTest {
                 .containsExactly(own, other);
     }
 
-    @Test
-    void aRunningServiceIsPinnedWhereItRunsAndKeepsItsTask() {
+    @ParameterizedTest
+    @CsvSource({"'', ''", "'user: other', node.id==n1"})
+    void aServiceOfAnEarlierReleaseIsPinnedOnlyWithAChange(String change, String constraints) {
         String lines = "labels: [traefik.enable=true]\n";
-        ServiceSpec.Builder free = deploy(lines).toBuilder();
-        free.getTaskBuilder().getPlacementBuilder().clearConstraints();
-        services.put("s_web", Service.newBuilder().setSpec(free).build());
-        tasks.add(Task.newBuilder().setNodeId("n2").setSlot(1).setServiceAnnotations(free.getAnnotations()).build());
+        ServiceSpec.Builder released = deploy(lines).toBuilder();
+        released.getTaskBuilder().getPlacementBuilder().clearConstraints();
+        services.put("s_web", Service.newBuilder().setSpec(released).build());
         record = new ProjectRecord(STACK, Secret.getDefaultInstance());
 
-        ServiceSpec pinned = deploy(lines);
-
-        free.getTaskBuilder().getPlacementBuilder().addConstraints("node.id==n2");
-        assertThat(pinned.getTask()).isEqualTo(free.getTask());
+        assertThat(String.join(",", deploy(lines + change).getTask().getPlacement().getConstraintsList()))
+                .isEqualTo(constraints);
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.osmia.stack.internal.project;
 
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.mounts.ProjectMounts;
 import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.translate.VolumeKeys;
@@ -186,31 +185,29 @@ final class AnonymousVolumes {
     }
 
     /**
-     * Leaves out the image's volumes that running tasks lack, unless the tasks are replaced anyway, as for a job or a change of ports.
-     * Only their containers have the files at those paths, and a restart could lose them.
+     * The volumes of the image that running tasks lack. Only their containers have the files at those paths, and a restart could lose
+     * them. A job and a change of ports get new tasks anyway.
      */
-    void postponeIfUnchanged(ServiceSpec.Builder wanted, ServiceSpec deployed) {
+    Optional<Addition> addition(ServiceSpec wanted, ServiceSpec deployed) {
         String name = wanted.getAnnotations().getName();
         List<String> added = ofImages.getOrDefault(name, List.of()).stream().map(AnonymousVolumes::target)
                 .filter(target -> mountAt(deployed, target).isEmpty()).toList();
         if (added.isEmpty() || project.nodes().tasksOf(name).isEmpty() || deployed.hasReplicatedJob()
                 || deployed.hasGlobalJob()
                 || !NormalForm.differences(wanted.getEndpoint(), deployed.getEndpoint()).isEmpty()) {
-            return;
+            return Optional.empty();
         }
-        ServiceSpec.Builder without = wanted.clone();
+        ServiceSpec.Builder without = wanted.toBuilder();
         without.getTaskBuilder().getContainerBuilder().removeLabels(ServiceSettings.ADOPTED_VOLUMES.key()).clearMounts()
-                .addAllMounts(
-                        mounts(wanted.build()).stream().filter(mount -> !added.contains(mount.getTarget())).toList());
+                .addAllMounts(mounts(wanted).stream().filter(mount -> !added.contains(mount.getTarget())).toList());
         Stream.of(ServiceSettings.VOLUMES, ServiceSettings.FIRST_NODE).filter(label -> !label.isSet(deployed))
                 .filter(label -> !ownLabels.getOrDefault(name, Set.of()).contains(label.key()))
                 .forEach(label -> without.getAnnotationsBuilder().removeLabels(label.key()));
-        if (StackDiff.keepsTasks(without.getTask(), deployed.getTask())) {
-            wanted.clear().mergeFrom(without.build());
+        return Optional.of(new Addition(without.build(), () -> {
             report.remove(name);
             project.findings().warn("service " + name + " loses the files in " + String.join(", ", added)
                     + " with its task; list that under 'volumes' and deploy as an operator, which keeps them and restarts it once");
-        }
+        }));
     }
 
     private static List<Mount> mounts(ServiceSpec spec) {

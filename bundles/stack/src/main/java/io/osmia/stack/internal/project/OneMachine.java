@@ -5,6 +5,7 @@ import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -96,6 +97,18 @@ final class OneMachine {
     private List<String> presentNodes(Value service) {
         Value first = service.get("deploy").get("labels").get(ServiceSettings.FIRST_NODE.key());
         return project.nodesOf(service).isEmpty() && first.isSet() ? List.of(first.text()) : project.nodesOf(service);
+    }
+
+    /** The constraint, for a service that was deployed without one, in a stack without a recorded origin. */
+    Optional<Addition> addition(ServiceSpec wanted, ServiceSpec deployed) {
+        String name = wanted.getAnnotations().getName();
+        if (!pinned.containsKey(name) || project.record().origin().isPresent() || !deployed.hasTask()
+                || deployed.getTask().getPlacement().getConstraintsCount() > 0) {
+            return Optional.empty();
+        }
+        ServiceSpec.Builder without = wanted.toBuilder();
+        without.getTaskBuilder().getPlacementBuilder().clearConstraints();
+        return Optional.of(new Addition(without.build(), () -> pinned.remove(name)));
     }
 
     Collection<String> report() {

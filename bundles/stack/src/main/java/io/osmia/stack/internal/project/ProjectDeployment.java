@@ -152,10 +152,7 @@ public final class ProjectDeployment {
         return values.isEmpty() ? service : service.byDefault(LABELS + setting.key(), String.join(",", values));
     }
 
-    /**
-     * Keeps the node that only the first deployment knew, and a boolean such as {@code False} that the tasks have as it is written. Its
-     * spelling alone must not replace them: see {@link AnonymousVolumes#postponeIfUnchanged}.
-     */
+    /** Keeps the node that only the first deployment knew, and a boolean such as {@code False} that the tasks have as it is written. */
     private Value asDeployed(Value service) {
         ServiceSpec deployed = project.deployed(service);
         Value result = service.get("volumes").list().isEmpty() ? service
@@ -183,7 +180,9 @@ public final class ProjectDeployment {
                 Objects.requireNonNull(choices.get(key)).credentials()
                         .ifPresent(task.getContainerBuilder()::setPullOptions);
             }
-            volumes.postponeIfUnchanged(service, stored.apply(name));
+            ServiceSpec deployed = stored.apply(name);
+            volumes.addition(service.build(), deployed).ifPresent(part -> part.postponeIfUnchanged(service, deployed));
+            machine.addition(service.build(), deployed).ifPresent(part -> part.postponeIfUnchanged(service, deployed));
         }
     }
 
