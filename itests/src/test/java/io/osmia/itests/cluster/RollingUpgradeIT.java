@@ -84,7 +84,8 @@ class RollingUpgradeIT {
                     + "; upgrade the node to " + FeatureLevel.RELEASE;
             worker.awaitLog(refusal);
             Awaitility.await().atMost(Node.SOON)
-                    .untilAsserted(() -> assertThat(manager.cli("status").out()).containsIgnoringWhitespaces(refusal));
+                    .untilAsserted(() -> assertThat(manager.cli("status").out())
+                            .containsIgnoringWhitespaces("The node is refused: " + refusal));
             cluster.newcomer("m2", cluster.tokens().getManager()).of(old).launch();
             cluster.node("m2").awaitLog("does not work with the leader's " + FeatureLevel.RELEASE);
 

@@ -261,7 +261,8 @@ public final class Overview {
         Optional<NodeSummary> node = summaries.node(id);
         boolean member = members.stream().anyMatch(one -> one.nodeId().equals(id));
         problems.derive(id,
-                Stream.concat(node.flatMap(present -> ProblemRules.ofNode(present, member)).stream(),
+                Stream.concat(Optional.ofNullable(view.get(Table.NODES, id)).flatMap(ProblemRules::ofVersion)
+                        .or(() -> node.flatMap(present -> ProblemRules.ofNode(present, member))).stream(),
                         Stream.ofNullable(view.get(Table.NODES, id))
                                 .flatMap(stored -> Stream.of(ProblemRules.ofEngine(stored, view),
                                         ClonedNodes.problem(stored)))

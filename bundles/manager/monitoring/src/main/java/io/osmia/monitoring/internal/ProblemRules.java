@@ -2,6 +2,7 @@ package io.osmia.monitoring.internal;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.model.ExecutorClaims;
+import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rejections;
 import io.osmia.roles.Membership;
 import io.osmia.settings.BackupSettings;
@@ -97,6 +98,16 @@ public final class ProblemRules {
     static String host(Membership.Member member, String address, View view) {
         return view.get(Table.NODES, member.nodeId()) instanceof Node node ? Texts.name(node) + " (" + address + ")"
                 : address;
+    }
+
+    /** A node that the leader refuses is reported at once, while it still has time until it is DOWN (rule 8.9.4). */
+    static Optional<Problem> ofVersion(Node node) {
+        return FeatureLevel.refusal(node).filter(_ -> node.getStatus().getState() != NodeStatus.State.READY)
+                .map(reason -> Problem
+                        .critical(NODE_DOWN, "node", node.getId(), Texts.name(node),
+                                "The node is refused: " + reason + ".")
+                        .next("Its tasks are replaced when it is DOWN. Install the right version there, or remove the node.",
+                                "osmia node ls"));
     }
 
     static Optional<Problem> ofNode(NodeSummary node, boolean member) {
