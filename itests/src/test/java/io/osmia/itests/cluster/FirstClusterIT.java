@@ -29,7 +29,7 @@ class FirstClusterIT {
     private static final Pattern JOIN_COMMAND =
             Pattern.compile("osmia node --join-addr (\\S+) --join-token (SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25})");
 
-    private static final String VERSION = " +\\S+ \\(level \\d+\\)(\\n|$)";
+    private static final String VERSION = " +\\d\\S+(\\n|$)";
 
     @TempDir(factory = OnDisk.class)
     Path dir;
