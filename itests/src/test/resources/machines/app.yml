@@ -8,8 +8,6 @@ services:
     image: postgres
     volumes: ["rows:/var/lib/postgresql/data"]
     healthcheck: {test: pg_isready -h 127.0.0.1 -U postgres, interval: 2s, start_period: 2m}
-    deploy:
-      labels: {osmia.volumes: stay}
   migrate:
     <<: *client
     depends_on: [db]

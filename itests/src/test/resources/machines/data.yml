@@ -7,6 +7,5 @@ services:
     deploy:
       restart_policy: {condition: on-failure}
       update_config: {order: start-first, failure_action: rollback}
-      labels: {osmia.volumes: stay}
 volumes:
   rows:

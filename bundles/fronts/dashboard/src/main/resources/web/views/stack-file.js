@@ -17,6 +17,7 @@ import { useExample } from './stack-example.js';
 /** @typedef {{file: string, variables: string}} Example */
 
 const PRUNE = 'Remove services not in the file';
+const OTHER_DATA = 'Let services start on other data';
 const COMPOSE = 'Read as Docker Compose does';
 const SHOWN_CHARACTERS = 500_000;
 
@@ -70,6 +71,7 @@ function DeployForm({ running, exported = draft }) {
       prune: form?.has('prune'),
       atomic: form?.has('atomic'),
       compose: form?.has('compose'),
+      allowOtherData: form?.has('other-data'),
       keepDigests: Boolean(running),
     };
     const answer = await call('Page/Stack', request);
@@ -115,6 +117,7 @@ function DeployForm({ running, exported = draft }) {
         ${further.length > 0 && html`<div class="tags">${further.map(chosen)}</div>`}
         ${!running && html`<label><input type="checkbox" name="compose" />${COMPOSE}</label>`}
         <label><input type="checkbox" name="prune" defaultChecked=${Boolean(running)} />${PRUNE}</label>
+        ${running && html`<label><input type="checkbox" name="other-data" />${OTHER_DATA}</label>`}
         <label><input type="checkbox" name="atomic" />Take all back if a service fails</label>
         <button class="primary" aria-haspopup="dialog">Show the plan</button>
       </div>
@@ -129,7 +132,11 @@ function InsertExample({ onInsert }) {
 }
 
 /** The text with the labels of the form in place of the command's flags. @param {string} text */
-const withLabels = (text) => text.replace('; --prune', `; “${PRUNE}”`).replace(' --compose', ` “${COMPOSE}”`);
+const withLabels = (text) =>
+  text
+    .replace('; --prune', `; “${PRUNE}”`)
+    .replace(' --compose', ` “${COMPOSE}”`)
+    .replace('add --allow-other-data', `choose “${OTHER_DATA}”`);
 
 /** @param {Remark['tone']} tone @returns {(text: string) => Remark} */
 const remark = (tone) => (text) => {

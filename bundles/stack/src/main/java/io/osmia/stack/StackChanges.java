@@ -2,9 +2,11 @@ package io.osmia.stack;
 
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
+import io.osmia.stack.internal.deploy.DataChanges;
 import io.osmia.stack.internal.deploy.Submission;
 import io.osmia.stack.internal.deploy.Writer;
 import io.osmia.stack.model.StackChange;
+import io.osmia.stack.model.StackException;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.util.ArrayDeque;
@@ -37,6 +39,19 @@ public record StackChanges(List<StackChange> changes, List<String> mounts, Runna
     /** Copies the images that only one node has to the others. {@link #apply} does that unless it was done before. */
     public void supplyImages() {
         imageSupply.run();
+    }
+
+    /**
+     * Throws a {@link StackException} if a service would start on other data than it has now.
+     *
+     * @param consent how the user allows that
+     */
+    public StackChanges keepingData(String consent) {
+        List<String> otherData = new DataChanges(changes).inCluster();
+        if (!otherData.isEmpty()) {
+            throw new StackException(otherData.stream().map(line -> line + "; if that is meant, " + consent).toList());
+        }
+        return this;
     }
 
     /** Some of the changes. The others then need {@link StackChange#withStoredIds}. */

@@ -170,12 +170,11 @@ class LaptopIT {
         Distribution.Result before = tries("cluster", "doctor");
         assertThat(before.code()).isEqualTo(1);
         assertThat(before.out())
-                .contains("1 of the 3 managers", "--preset ping", "--backup-restic", "osmia.volumes=stay",
+                .contains("1 of the 3 managers", "--preset ping", "--backup-restic",
                         "stall these machines: m1", "plugin set reboots")
                 .doesNotContain("not checked");
         assertThat(operator.tries("plugin set reboots window=sundays").err()).contains("a schedule has five fields");
         operator.runs("plugin set reboots", "window=0 1 * * 0");
-        operator.runs("cluster update --label-add osmia.volumes=stay");
         assertThat(operator.tries("cluster doctor").out()).containsPattern("(?s)volumes +ok.*reboots +ok");
 
         operator.runs("alert add alive http://127.0.0.1:" + Ports.free() + " --preset ping");

@@ -122,13 +122,14 @@ class StackApiIT {
     }
 
     @Test
-    void anUnattendedRequestKeepsTheDataOfAService() {
+    void aRequestKeepsTheDataOfAServiceUnlessItAllowsOthers() {
         String file = IDLE + "    volumes: ['%1$s:/data']\nvolumes: {%1$s: {}}";
         admin.stacks().deploy(request("kept", file.formatted("one")).build());
 
-        assertRefused(request("kept", file.formatted("two")).setUnattended(true), "INVALID_ARGUMENT",
+        assertRefused(request("kept", file.formatted("two")), "INVALID_ARGUMENT",
                 "would start on kept_two");
-        assertThat(admin.stacks().deploy(request("kept", file.formatted("two")).build()).hasDeployment()).isTrue();
+        assertThat(admin.stacks().deploy(request("kept", file.formatted("two")).setAllowOtherData(true).build())
+                .hasDeployment()).isTrue();
 
         assertRefused(request("kept", file.formatted("three").replace("/data", "/data/18")).setUnattended(true),
                 "INVALID_ARGUMENT", "would start on kept_three");

@@ -140,7 +140,14 @@ class ReportedAlertsIT extends AlertScenario {
         configure("holder", "executor.docker", "host = " + engine.host());
         Node holder = cluster.joinWorker("holder", "--executor", "docker");
         operator.runs("node pause m2");
-        provoke("task-without-data db", "service create --name db --volume data:/data" + sleeper);
+        operator.runs("service create --name db --volume data:/etc" + sleeper);
+        operator.runs("service create --name kept --volume kept:/etc" + sleeper);
+        operator.runs("service scale db=0");
+        Awaitility.await("the container is gone").atMost(Node.SOON)
+                .until(() -> !engine.get("/containers/json?all=1").contains("db.1"));
+        engine.delete("/volumes/data");
+        provoke("task-without-data db", "service scale db=1");
+        operator.awaits("problem ls", "task-without-data");
         holder.terminate();
         operator.runs("node activate m2");
         provoke("node-kept holder", "plugin set retire minutes=1");
@@ -185,7 +192,7 @@ class ReportedAlertsIT extends AlertScenario {
         worker.terminate();
         configure("w", "space", "");
         worker.withoutEnvironment("LD_PRELOAD").launch();
-        List.of("service rm db files shop proxy", "secret rm tls", "node rm --force holder", "alert rm hanging",
+        List.of("service rm db kept files shop proxy", "secret rm tls", "node rm --force holder", "alert rm hanging",
                 "cluster certificate --revoke anna", "cluster update --rotate-ca")
                 .forEach(operator::runs);
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.LongTest;
-import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.model.TaskFacts;
@@ -32,7 +31,6 @@ abstract class DataSafetyCases {
     private static final String WRITER =
             "trap 'sleep 1; echo end >> /data/log; exit' TERM; echo begin >> /data/log; sleep 9999 & wait";
     private static final String IDLE = "trap exit TERM; sleep 9999 & wait";
-    private static final String STAY = "--volume-policy stay ";
 
     @TempDir(factory = OnDisk.class)
     private Path dir;
@@ -55,7 +53,7 @@ abstract class DataSafetyCases {
                 """.formatted(engine.image(), name));
         engine.post("/containers/foreign/start", "");
         assertThat(hosts.create(name,
-                STAY + "--update-order start-first --constraint node.hostname==n" + host + " --volume " + name
+                "--update-order start-first --constraint node.hostname==n" + host + " --volume " + name
                         + ":/data",
                 WRITER))
                 .contains("stops before its successor starts", "volume " + name);
@@ -67,6 +65,8 @@ abstract class DataSafetyCases {
         hosts.task(name, first);
         await("one writer after the other", () -> hosts.in(host, name, "cat log").equals("begin\nend\nbegin"));
 
+        await("the node has reported the files",
+                () -> records(name).anyMatch(data -> data.getContent() == LocalData.Content.FILLED));
         hosts.osmia("service scale " + name + "=0");
         await("the containers are gone", () -> !engine.get("/containers/json?all=1").contains(name + ".1"));
         engine.delete("/volumes/" + name);
@@ -78,19 +78,12 @@ abstract class DataSafetyCases {
 
     @Test
     void theUsersOfAVolumeArePlacedAndMovedTogether() throws Exception {
-        hosts.create("reader", STAY + "--constraint node.hostname!=n3 --volume uploads:/data:ro", IDLE);
-        hosts.create("app", STAY + "--volume uploads:/data", WRITER);
+        hosts.create("reader", "--constraint node.hostname!=n3 --volume uploads:/data:ro", IDLE);
+        hosts.create("app", "--volume uploads:/data", WRITER);
         Task reader = hosts.task("reader");
         Task app = hosts.task("app");
         assertThat(app.getNodeId()).isEqualTo(reader.getNodeId());
-        assertThat(cluster.manager().cli("service", "scale", "--plan", "app=2").out())
-                .contains("write volume uploads at the same time");
-
-        assertThat(
-                cluster.hosts().sh(1,
-                        "echo n | script -qec '" + Distribution.launcher() + " --socket " + cluster.manager().stateDir()
-                                + "/osmia.sock service scale app=2' /dev/null || true"))
-                .contains("Go on?", "was not changed");
+        assertThat(hosts.refusal("service scale app=2")).contains("would write volume uploads at the same time");
 
         int source = cluster.hostOf(app);
         assertThat(hosts.refusal("volume move app.1 n3")).contains("for reader.1, which shares its data");
@@ -108,7 +101,7 @@ abstract class DataSafetyCases {
     void aFolderIsSavedAndRestored() throws Exception {
         Path folder = Files.createDirectory(dir.resolve("folder"));
         hosts.create("site",
-                STAY + "--bind " + folder + ":/data --bind " + Files.createFile(dir.resolve("single"))
+                "--bind " + folder + ":/data --bind " + Files.createFile(dir.resolve("single"))
                         + ":/single --bind "
                         + Files.createSymbolicLink(dir.resolve("link"), Files.createDirectory(dir.resolve("linked")))
                         + ":/link",

@@ -122,7 +122,10 @@ class DataUpgradeIT {
             }
             hosts.osmia("volume discard moved.1");
             assertThat(hosts.engine(1).get("/volumes")).doesNotContain("moved");
-            Task without = hosts.task("loose");
+            Task former = hosts.task("loose");
+            hosts.osmia("service restart loose.1");
+            Task without = hosts.task("loose", former);
+            assertThat(cluster.hostOf(without)).as("a slot that has failed over goes on with its copy").isEqualTo(2);
             hosts.osmia("volume return loose.1");
             assertThat(cluster.hostOf(hosts.task("loose", without))).isEqualTo(1);
         }

@@ -71,9 +71,7 @@ abstract class MoveCases {
 
     private Task writer(int host, String name, String flags) throws Exception {
         volume(host, name);
-        assertThat(hosts.create(name, "--stop-grace-period 5m --volume " + name + ":/data" + flags, WRITER)
-                .contains("osmia.volumes=stay"))
-                .as("advice").isEqualTo(!flags.contains("stay"));
+        hosts.create(name, "--stop-grace-period 5m --volume " + name + ":/data" + flags, WRITER);
         Task task = hosts.task(name);
         assertThat(cluster.hostOf(task)).isEqualTo(host);
         return task;
@@ -81,7 +79,7 @@ abstract class MoveCases {
 
     @Test
     void aMoveKeepsOwnersModesLinksAndTheLastWrite() throws Exception {
-        writer(2, "moved", " --volume-policy stay");
+        writer(2, "moved", "");
         hosts.in(2, "moved",
                 "chown 70:71 .; chmod 750 .; mkdir -p tree/empty; cd tree; head -c 20M /dev/urandom > large;"
                         + " ln large hard; ln -s /etc/passwd soft; mkfifo fifo; touch \"$(printf 'a \\377')\"; chown -h 999:998 *; chmod 4710 large");
@@ -113,7 +111,7 @@ abstract class MoveCases {
     @LongTest
     void aMoveWhoseSourceTargetOrLeaderIsKilledLeavesTheTaskOnWholeData() throws Throwable {
         startTraefik();
-        Task task = writer(2, "killed", " --volume-policy stay" + route("killed"));
+        Task task = writer(2, "killed", route("killed"));
         cluster.hosts().sh(cluster.hosts().client(),
                 "cd " + dir + "; touch counts; (until [ -e stop ]; do curl -fs -m 1 --noproxy '*' -o answer http://"
                         + cluster.hosts().address(1)
@@ -158,8 +156,8 @@ abstract class MoveCases {
     }
 
     @Test
-    void aTaskThatStaysWaitsOverAnOutageOfItsMachineAndFindsItsData() throws Throwable {
-        Task before = writer(2, "waits", " --volume-policy stay");
+    void aTaskWaitsOverAnOutageOfItsMachineAndFindsItsData() throws Throwable {
+        Task before = writer(2, "waits", "");
         hosts.in(2, "waits", "echo confirmed >row");
         hosts.osmia("cluster update --heartbeat-period 5s");
         cluster.whileStopped(2, () -> {}); // a new session has the new period at once
@@ -176,25 +174,22 @@ abstract class MoveCases {
     }
 
     @Test
-    void aDrainSaysWhichTaskLosesItsDataAndWhichWaits() throws Exception {
-        Task loose = writer(2, "loose", "");
+    void aDrainAsksBeforeATaskWaitsForItsDataUnlessTheLabelHasAnswered() throws Exception {
+        Task asking = writer(2, "asking", "");
         Task bound = writer(2, "bound", " --volume-policy stay");
-        String loss = "without its data, which are in volume loose on node n2";
-        assertThat(cluster.manager().cli("cluster", "what-if", "--any-one-down").out()).contains(loss);
+        assertThat(cluster.manager().cli("cluster", "what-if", "--any-one-down").out()).contains("asking");
+        assertThat(hosts.refusal("node drain n2")).contains("node n2 has the data of asking, which", "--move-volumes");
 
-        assertThat(hosts.osmia("node drain n2")).contains(loss, "it waits for its volume bound on node n2");
+        hosts.osmia("node drain --allow-unavailable n2");
 
-        Task empty = hosts.task("loose", loose);
-        await("the problem", () -> status().contains(loss));
-        assertThat(hosts.osmia("task why bound.1")).contains("its volumes are on node n2");
-        assertThat(hosts.refusal("volume return loose.1")).contains("cannot run on node n2");
+        hosts.awaitOutput("task why asking.1", "it waits for its volume asking on node n2");
+        hosts.awaitOutput("task why bound.1", "it waits for its volume bound on node n2");
         hosts.osmia("volume release bound.1");
         assertThat(cluster.hostOf(hosts.task("bound", bound))).isNotEqualTo(2);
         hosts.osmia("node activate n2");
-        assertThat(hosts.osmia("volume local")).containsOnlyOnce("without its data, which are on n2");
-        hosts.osmia("volume return loose.1");
-        assertThat(cluster.hostOf(hosts.task("loose", empty))).isEqualTo(2);
-        await("the end of the problem", () -> !status().contains("without its data"));
+        assertThat(cluster.hostOf(hosts.task("asking", asking))).isEqualTo(2);
+        assertThat(hosts.osmia("task exec asking.1 cat /data/note")).isEqualTo("asking\n");
+        assertThat(status()).doesNotContain("without its data");
     }
 
     @Test

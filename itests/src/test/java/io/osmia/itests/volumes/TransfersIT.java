@@ -74,7 +74,7 @@ class TransfersIT {
     @Test
     void aMoveOutlastsOutagesOfItsTargetAndItsSource() throws Throwable {
         hosts.start();
-        createData(2, "--label osmia.volumes=stay ");
+        createData(2);
         transfer(3, 1, "volume move db.1 n3", () -> {
             assertThat(hosts.osmia("status")).containsPattern("db.1: move, copying \\([12]\\d.\\d of 30.0 MiB\\)");
             assertThat(hosts.in(3, "db", "ls -A")).isEmpty();
@@ -84,24 +84,6 @@ class TransfersIT {
 
         transfer(2, 1, "volume move db.1 n2", () -> cut(3, Duration.ofSeconds(70), 1));
         assertMoved(3, 2);
-    }
-
-    @Test
-    void withoutStayTheLossOfTheSourceStillCausesAFailoverAndItsFilesRemain() throws Throwable {
-        hosts.start();
-        Task first = createData(2);
-        String files = hosts.in(2, "db", LISTING);
-        long before = received(3);
-        Future<Distribution.Result> move = begin(1, "volume move db.1 n3");
-        interrupt(3, before, () -> cluster.hosts().unplug(2));
-
-        assertThat(cluster.hostOf(hosts.task("db", first))).isEqualTo(3);
-        assertThat(move.get().code()).isNotZero();
-        cluster.hosts().plugIn(2);
-        await("the source is back", () -> state(2, 1) == NodeStatus.State.READY);
-        hosts.awaitOutput("status", "task-without-data");
-        assertThat(hosts.in(3, "db", "ls -A")).isEmpty();
-        assertThat(hosts.in(2, "db", LISTING)).isEqualTo(files);
     }
 
     @Test
@@ -248,11 +230,7 @@ class TransfersIT {
 
     /** The service has no volume policy. The file "hold" delays the end of its task. */
     private Task createData(int host) throws Exception {
-        return createData(host, "");
-    }
-
-    private Task createData(int host, String flags) throws Exception {
-        hosts.create("db", flags + "--stop-grace-period 5m --volume db:/data --constraint node.labels.data==yes",
+        hosts.create("db", "--stop-grace-period 5m --volume db:/data --constraint node.labels.data==yes",
                 "trap 'while test -e /data/hold; do sleep 0.1; done; exit' TERM; sleep 9999 & wait");
         hosts.osmia("node update --label-add data=yes n" + host);
         Task task = hosts.task("db");

@@ -58,6 +58,13 @@ class VolumesIT {
     }
 
     @Nested
+    class Defaults extends DataDefaultsCases {
+        Defaults() {
+            super(VolumesIT.hosts);
+        }
+    }
+
+    @Nested
     class Safety extends DataSafetyCases {
         Safety() {
             super(VolumesIT.hosts);

@@ -70,9 +70,10 @@ public final class DataChecks {
         }
     }
 
-    /** Notes whether the copies have files, for a workload that uses them or has just ended. */
-    public void used(List<LocalData> records, Disk disk) {
+    /** Notes whether the copies have files, for a workload that uses them or has just ended. Returns whether any has. */
+    public boolean used(List<LocalData> records, Disk disk) {
         records.forEach(record -> update(disk, record, DataCopy::ended));
+        return records.stream().anyMatch(record -> !disk.read(record).empty());
     }
 
     /** Takes over the leader's records. */

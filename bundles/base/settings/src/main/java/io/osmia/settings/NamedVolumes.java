@@ -30,6 +30,7 @@ public final class NamedVolumes {
     private static final Pattern SYSTEM_PATH = Pattern
             .compile(
                     "/|/(?:dev|proc|sys|run|var/run|lib/modules)(?:/.*)?|/etc/(?:localtime|timezone)|.*\\.sock(?:et)?");
+    private static final Pattern BIND_OPTION = Pattern.compile("(?:^|,)r?bind(?:,|$)");
     private static final String SLOT = "{{.Task.Slot}}";
     private static final Pattern SPARE_SLASH = Pattern.compile("/(?=/)|(?<=.)/$");
 
@@ -55,8 +56,21 @@ public final class NamedVolumes {
                 : name;
     }
 
+    /** The mount of the place that has the files: a volume with the option {@code o=bind} is its {@code device}. */
+    private static Mount resolved(Mount mount) {
+        Driver driver = mount.getVolumeOptions().getDriverConfig();
+        if (driver.getOptionsCount() == 0 || mount.getType() != Mount.Type.VOLUME
+                || !isLocal(driver.getName(), Set.of())
+                || !BIND_OPTION.matcher(driver.getOptionsOrDefault("o", "")).find()) {
+            return mount;
+        }
+        return mount.toBuilder().setType(Mount.Type.BIND).setSource(driver.getOptionsOrDefault("device", ""))
+                .clearVolumeOptions().build();
+    }
+
     /** Whether the task's successor on the same node gets the same files. */
-    public static boolean outlivesTask(Mount mount, boolean folders) {
+    public static boolean outlivesTask(Mount given, boolean folders) {
+        Mount mount = resolved(given);
         Driver driver = mount.getVolumeOptions().getDriverConfig();
         String name = mount.getSource();
         boolean local = switch (mount.getType()) {
@@ -73,7 +87,7 @@ public final class NamedVolumes {
 
     /** A name that depends on the node is not meant to be found again. */
     private static boolean holdsTask(Mount mount, boolean folders) {
-        return outlivesTask(mount, folders) && !dependsOn(mount.getSource(), ".Node.");
+        return outlivesTask(mount, folders) && !dependsOn(resolved(mount).getSource(), ".Node.");
     }
 
     /** Whether the task may have local data under some policy. A loop, because this runs for each change of each task. */
@@ -89,9 +103,9 @@ public final class NamedVolumes {
     /** False if no mount can have one of the names. Far cheaper than expanding templates. */
     public static boolean mayMount(TaskSpec spec, Collection<String> names) {
         for (Mount mount : spec.getContainer().getMountsList()) {
-            int template = mount.getSource().indexOf("{{");
-            String start =
-                    normalized(template < 0 ? mount.getSource() : mount.getSource().substring(0, template).strip());
+            String source = resolved(mount).getSource();
+            int template = source.indexOf("{{");
+            String start = normalized(template < 0 ? source : source.substring(0, template).strip());
             for (String name : names) {
                 if (name.startsWith(start)) {
                     return true;
@@ -111,7 +125,7 @@ public final class NamedVolumes {
         List<Mount> named = new ArrayList<>();
         for (Mount mount : task.getSpec().getContainer().getMountsList()) {
             if (holdsTask(mount, folders)) {
-                named.add(withSlot(mount, task.getSlot()));
+                named.add(withSlot(resolved(mount), task.getSlot()));
             }
         }
         for (Mount mount : named) {
@@ -154,7 +168,7 @@ public final class NamedVolumes {
     /** The sorted names of the mounts. */
     public static List<String> names(Stream<Mount> mounts) {
         Set<String> names = new TreeSet<>();
-        mounts.forEach(mount -> names.add(normalized(mount.getSource())));
+        mounts.forEach(mount -> names.add(normalized(resolved(mount).getSource())));
         return List.copyOf(names);
     }
 
@@ -167,7 +181,8 @@ public final class NamedVolumes {
 
     /** Whether each slot writes a volume or folder of its own at this mount. */
     public static boolean isPerSlot(Mount mount, boolean folders) {
-        return !mount.getReadonly() && holdsTask(mount, folders) && dependsOn(mount.getSource(), ".Task.Slot");
+        return !mount.getReadonly() && holdsTask(mount, folders)
+                && dependsOn(resolved(mount).getSource(), ".Task.Slot");
     }
 
     /** Whether each slot writes some volume or folder of its own, under any policy. */

@@ -203,10 +203,11 @@ public final class ServiceSettings {
                     .rule(PortRoles::problem)
                     .describe("This published port leads only to the tasks with this role.", "5432=primary"));
 
-    /** The cluster can have this label too. */
+    /** The cluster can have this label too, with the value disposable. */
     public static final Setting<String> VOLUMES = add(label(DATA, "osmia.volumes", oneOf("stay", "disposable"))
             .flag("--volume-policy")
-            .describe("stay: a task waits for the node that has its volumes. disposable: it runs anywhere.", "stay"));
+            .describe("stay: a task waits even for empty volumes and scratch folders."
+                    + " disposable: it runs anywhere, without its files.", "stay"));
 
     public static final Setting<String> FIRST_NODE = add(label(DATA, "osmia.volumes.first-node", text("NODE_ID"))
             .describe("The node with the service's data, as long as the cluster has no record of them.", "x3k9"));

@@ -1,7 +1,10 @@
 package io.osmia.settings;
 
+import io.osmia.model.HostPorts;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.Mount;
+import io.osmia.wire.swarmkit.Placement;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig.UpdateOrder;
 import java.util.List;
@@ -29,8 +32,8 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
             return new VolumeWriters(spec, List.of());
         }
         VolumePolicy policy = VolumePolicy.of(spec, clusters);
-        return new VolumeWriters(spec, policy == VolumePolicy.DISPOSABLE ? List.of()
-                : written(spec.getTask().getContainer(), policy == VolumePolicy.STAY));
+        return new VolumeWriters(spec,
+                NamedVolumes.names(writable(spec.getTask().getContainer(), true).filter(policy::keeps)));
     }
 
     public static boolean areSeveral(ServiceSpec spec) {
@@ -39,8 +42,12 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
 
     /** The data that the container writes, and that another one could write too. */
     public static List<String> written(ContainerSpec container, boolean folders) {
-        return NamedVolumes.names(container.getMountsList().stream()
-                .filter(mount -> !mount.getReadonly() && NamedVolumes.outlivesTask(mount, folders)));
+        return NamedVolumes.names(writable(container, folders));
+    }
+
+    private static Stream<Mount> writable(ContainerSpec container, boolean folders) {
+        return container.getMountsList().stream()
+                .filter(mount -> !mount.getReadonly() && NamedVolumes.outlivesTask(mount, folders));
     }
 
     /** Whether updates and rollbacks stop a task first, whatever their order. Any replica may be alone on its node. */
@@ -55,7 +62,8 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
                 : MinRunning.of(spec);
     }
 
-    private List<String> sharedByReplicas() {
+    /** The names that several replicas write. */
+    public List<String> sharedByReplicas() {
         long replicas = Autoscale.of(spec).map(Autoscale::max).orElse(spec.getReplicated().getReplicas());
         return names.stream().filter(name -> replicas > 1 && !NamedVolumes.dependsOn(name, ".Task.Slot")).toList();
     }
@@ -71,29 +79,18 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
                                 : Optional.empty();
     }
 
-    /**
-     * The warning for a change that asks for two writers.
-     *
-     * @param before the default instance for a new service
-     */
-    public Optional<String> secondWriter(ServiceSpec before) {
-        if (stopsFirst() && StagingLabels.isStaged(spec)
-                && !(StagingLabels.isStaged(before) && before.getTask().equals(spec.getTask()))) {
-            return warning(
-                    StagingLabels.isBlueGreen(spec) ? "both sets of a blue-green update" : "a canary and the old task",
-                    names);
-        }
-        List<String> known = new VolumeWriters(before, written(before.getTask().getContainer(), true)).sharedOnNode();
-        return known.containsAll(sharedOnNode()) ? Optional.empty()
-                : warning("on one node, the replicas", sharedOnNode());
+    /** The line for a change after which replicas share their data, and so their node. */
+    public Optional<String> sharingNote(VolumeWriters before) {
+        return asksForSeveralNodes(spec) || before.sharedByReplicas().containsAll(sharedByReplicas()) ? Optional.empty()
+                : Optional.of("the replicas of " + spec.getAnnotations().getName() + " share "
+                        + NamedVolumes.text(sharedByReplicas()) + ", so they run on one node; " + CAUTION);
     }
 
-    private List<String> sharedOnNode() {
-        return spec.getTask().getPlacement().getMaxReplicas() == 1 ? List.of() : sharedByReplicas();
-    }
-
-    private Optional<String> warning(String writers, List<String> shared) {
-        return Optional.of(writers + " of " + spec.getAnnotations().getName() + " write " + NamedVolumes.text(shared)
-                + " at the same time, which destroys a database; " + REMEDY);
+    /** Whether the replicas cannot all run on one node, so that each node gets a copy of their volumes. */
+    public static boolean asksForSeveralNodes(ServiceSpec spec) {
+        Placement placement = spec.getTask().getPlacement();
+        return placement.getMaxReplicas() > 0 || !HostPorts.of(spec.getEndpoint()).isEmpty()
+                || placement.getConstraintsList().stream().map(constraint -> constraint.replace(" ", ""))
+                        .anyMatch(("affinity:service!=" + spec.getAnnotations().getName())::equals);
     }
 }

@@ -34,6 +34,8 @@ public enum UndeclaredField {
     TASK_PROMOTIONS(TaskStatus.class, 1015),
     /** A mark of the message; see {@link Unconfirmed}. */
     TASK_UNCONFIRMED(TaskStatus.class, 1020),
+    /** A mark without a text; see {@link LeftFiles}. */
+    TASK_LEFT_FILES(TaskStatus.class, 1021),
     /** Repeated text; see {@link RoleAddresses}. */
     ROLE_ADDRESSES(Endpoint.VirtualIP.class, 1001),
     /** A mark of the message. */

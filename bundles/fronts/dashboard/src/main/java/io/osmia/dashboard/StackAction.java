@@ -79,9 +79,11 @@ final class StackAction {
     }
 
     private StackChanges deployment() {
-        return operation.toFiles(UploadedFiles.input(request.getFilesMap(), memory).withCompose(request.getCompose()),
+        StackChanges changes = operation.toFiles(
+                UploadedFiles.input(request.getFilesMap(), memory).withCompose(request.getCompose()),
                 request.getPrune(),
                 request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.DEFAULT, false);
+        return request.getAllowOtherData() ? changes : changes.keepingData("add --allow-other-data");
     }
 
     private StackChanges rollback() {

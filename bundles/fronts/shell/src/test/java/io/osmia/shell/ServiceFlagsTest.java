@@ -132,9 +132,9 @@ class ServiceFlagsTest {
     }
 
     @Test
-    void aVolumeWithoutAPolicyEarnsALineOfAdvice() {
+    void aVolumeNeedsNoPolicy() {
         assertThat(cli.run("service", "create", "--name", "db", "--volume", "data:/data", "i").err())
-                .contains("osmia.volumes=stay").hasLineCount(1);
+                .isEmpty();
     }
 
     @Test

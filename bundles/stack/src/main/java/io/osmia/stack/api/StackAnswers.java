@@ -9,7 +9,6 @@ import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackOperation;
 import io.osmia.stack.StackRollback;
 import io.osmia.stack.Stacks;
-import io.osmia.stack.internal.deploy.DataChanges;
 import io.osmia.stack.model.DeployOptions;
 import io.osmia.stack.model.StackException;
 import io.osmia.stack.model.StackInput;
@@ -21,7 +20,6 @@ import io.osmia.wire.osmia.RollBackStackRequest;
 import io.osmia.wire.osmia.StackResponse;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import java.nio.file.InvalidPathException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -75,14 +73,7 @@ public final class StackAnswers {
 
     private static StackChanges changes(StackOperation operation, StackInput input, DeployStackRequest request) {
         StackChanges changes = operation.toFiles(input, request.getPrune(), resolve(request), request.getUnattended());
-        List<String> otherData = request.getUnattended() ? new DataChanges(changes.changes()).inCluster() : List.of();
-        if (!otherData.isEmpty()) {
-            throw new StackException(otherData.stream()
-                    .map(line -> line
-                            + "; if that is meant, deploy it once without 'unattended', or with 'osmia stack deploy'")
-                    .toList());
-        }
-        return changes;
+        return request.getAllowOtherData() ? changes : changes.keepingData("set allow_other_data");
     }
 
     /** Also checks id and timeout, which the leader sees only after the networks and secrets were created. */

@@ -1,6 +1,7 @@
 package io.osmia.volumerecords;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.wire.osmia.LocalData.Content;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.LocalData.State;
@@ -67,6 +68,15 @@ public record Copy(LocalData stored) {
         return stored.getEvidence();
     }
 
+    public Content content() {
+        return stored.getContent();
+    }
+
+    /** Whether its slots have left or lost it under a default that allowed that. */
+    public boolean isTolerated() {
+        return stored.getTolerated();
+    }
+
     /** The slots that start on this copy, and write it. */
     public List<String> slots() {
         return stored.getUsersList();
@@ -119,9 +129,10 @@ public record Copy(LocalData stored) {
         all.addAll(entering);
         LocalData.Builder next = without(entering).stored.toBuilder().clearUsers().addAllUsers(all);
         if (state() == State.STALE) {
-            next.clearId().clearEvidence().clearGivenUpBy();
+            next.clearId().clearEvidence().clearGivenUpBy().clearContent();
         }
-        return of(next.clearRestoredBackup().setState(state() == State.LOST ? State.LOST : State.CURRENT));
+        return of(next.clearRestoredBackup().setTolerated(isTolerated() && state() == State.LOST)
+                .setState(state() == State.LOST ? State.LOST : State.CURRENT));
     }
 
     /** The slots start on another copy without a command, so they diverge from this one. */
@@ -132,7 +143,8 @@ public record Copy(LocalData stored) {
     /** A restore or a release makes the present files the data of the slots. */
     Copy chosenFor(List<String> entering, long generation, Evidence expected) {
         return of(enteredBy(entering).stored.toBuilder().setState(State.CURRENT).setWritten(true).setEvidence(expected)
-                .setGeneration(generation).setSettled(generation).clearAssignments().clearUnfinishedRestore());
+                .setGeneration(generation).setSettled(generation).clearAssignments().clearUnfinishedRestore()
+                .clearContent().clearTolerated());
     }
 
     /** A command takes the slots off the copy. It becomes stale if it lists no others. */
@@ -146,18 +158,19 @@ public record Copy(LocalData stored) {
     Copy movedTo(Copy target, long generation) {
         return of(stored.toBuilder().setState(State.CURRENT).setNodeId(target.nodeId()).setEngine(target.engine())
                 .setKeepsReplaced(target.stored.getKeepsReplaced()).setGeneration(generation).clearAssignments()
-                .setWritten(true).setEvidence(Evidence.EXISTS));
+                .setWritten(true).setEvidence(Evidence.EXISTS)
+                .setContent(content() == Content.FILLED ? Content.FILLED : Content.UNREPORTED));
     }
 
     /** Another copy takes the place of this one, for all slots. */
     public Copy replaced(long generation) {
         return of(stored.toBuilder().setState(State.STALE).setGeneration(generation).clearUsers().clearMissedBy()
-                .clearUnfinishedRestore().clearRestoredBackup());
+                .clearUnfinishedRestore().clearRestoredBackup().clearTolerated());
     }
 
     /** The copy has writes after the backup that replaced it. That is another history, so it loses its id. */
     public Copy foundNewer(List<String> diverged) {
-        return of(stored.toBuilder().clearId().clearGivenUpBy().addAllMissedBy(diverged))
+        return of(stored.toBuilder().clearId().clearGivenUpBy().addAllMissedBy(diverged).setContent(Content.FILLED))
                 .shift(State.STALE, State.UNRESOLVED);
     }
 
@@ -168,11 +181,12 @@ public record Copy(LocalData stored) {
 
     /** A node reports the files again. A removed machine joins with a new id. */
     Copy returnedOn(String nodeId) {
-        return of(stored.toBuilder().setNodeId(nodeId)).shift(State.LOST, State.CURRENT).unresolvedIfLeft();
+        return of(stored.toBuilder().setNodeId(nodeId).setTolerated(isTolerated() && slots().isEmpty()))
+                .shift(State.LOST, State.CURRENT).unresolvedIfLeft();
     }
 
     /** The copy no longer lists the slots, and keeps its state. */
-    Copy without(Collection<String> gone) {
+    public Copy without(Collection<String> gone) {
         return of(stored.toBuilder().clearUsers().clearMissedBy()
                 .addAllUsers(slots().stream().filter(slot -> !gone.contains(slot)).toList())
                 .addAllMissedBy(divergedSlots().stream().filter(slot -> !gone.contains(slot)).toList()));
@@ -207,6 +221,25 @@ public record Copy(LocalData stored) {
 
     public Copy observedAs(Evidence observed) {
         return of(stored.toBuilder().setEvidence(observed));
+    }
+
+    /** Takes over the node's report. A copy that has had files stays data: to find it empty is a loss, or a queue that was worked off. */
+    public Copy reportedAs(NodeVolume seen) {
+        if (seen.getRemote()) {
+            return of(stored.toBuilder().setContent(Content.REMOTE));
+        }
+        if (!seen.getEmpty()) {
+            return of(stored.toBuilder().setContent(Content.FILLED));
+        }
+        // Without its mark, it may be a new folder in the place of one with files.
+        boolean isSame = seen.getMark().getId().equals(id()) && seen.getMark().getGeneration() == generation();
+        return isSame && content() == Content.UNREPORTED && state() != State.LOST
+                ? of(stored.toBuilder().setContent(Content.EMPTY))
+                : this;
+    }
+
+    public Copy tolerated() {
+        return of(stored.toBuilder().setTolerated(true));
     }
 
     public Copy foundInEngine(String engine) {

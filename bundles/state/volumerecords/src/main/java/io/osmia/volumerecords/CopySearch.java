@@ -134,7 +134,9 @@ record CopySearch(View view, DataUse use, NodeFit nodes, SharingServices sharing
 
     /** Whether another replica has the copy. */
     private boolean isTaken(Copy copy) {
-        if (!use.spreads()) {
+        // Replicas that only read spread over the machines that have their files already.
+        boolean isProvided = isUnmanaged(copy) && copy.isWritten() && !use.written().contains(copy.name());
+        if (!use.spreads() && !(isProvided && use.hasReplicas())) {
             return false;
         }
         Task task = use.task();
@@ -160,7 +162,7 @@ record CopySearch(View view, DataUse use, NodeFit nodes, SharingServices sharing
     }
 
     private boolean isPinnedToShared(Copy copy) {
-        return use.stays() && isShared(copy);
+        return use.keeps(view, copy) && isShared(copy);
     }
 
     /** Whether other services write the copy, and the constraints of all have a node in common. */

@@ -57,14 +57,15 @@ public record CopySlots(View view, Copy copy) {
                 .flatMap(name -> find(name).stream()).anyMatch(use -> use.hasUsed(view, copy.name()));
     }
 
-    /** Whether a reader with stay was placed on the copy while it had a writer, and so expects its files. */
+    /** Whether a reader was placed on the copy while it had a writer, and so expects its files. */
     boolean isExpectedByReader() {
         return DataNodes.tasksMounting(view, copy.nodeId(), List.of(copy.name())).anyMatch(this::expects);
     }
 
     private boolean expects(Task task) {
         DataUse use = DataUse.of(view, task);
-        return TaskFacts.isAlive(task) && use.stays() && !use.written().contains(copy.name())
+        return TaskFacts.isAlive(task) && use.names().contains(copy.name()) && use.keeps(view, copy)
+                && !use.written().contains(copy.name())
                 && DataClaims.of(task).getCopiesList().stream()
                         .anyMatch(claimed -> claimed.getName().equals(copy.name())
                                 && claimed.getGeneration() == copy.generation()
@@ -89,7 +90,7 @@ public record CopySlots(View view, Copy copy) {
     }
 
     /** Whether a slot of these copies has the policy stay, which then pins their other slots too. */
-    static boolean anyStays(View view, List<Copy> copies) {
+    public static boolean anyStays(View view, List<Copy> copies) {
         return copies.stream().flatMap(copy -> new CopySlots(view, copy).present().stream()).anyMatch(DataUse::stays);
     }
 }

@@ -49,7 +49,8 @@ public final class DataAssignment {
             for (Copy copy : record.copies()) {
                 if (!use.spreads() || copy.slots().contains(use.slotName()) || copy.state() == State.STALE) {
                     digest = 31 * digest + Objects.hash(copy.nodeId(), copy.engine(), copy.stored().getStateValue(),
-                            copy.generation(), copy.isWritten(), copy.divergedSlots().contains(use.slotName()),
+                            copy.generation(), copy.isWritten(), copy.stored().getContentValue(),
+                            copy.divergedSlots().contains(use.slotName()),
                             use.spreads() ? List.of() : List.copyOf(copy.slots()));
                 }
             }
@@ -177,20 +178,23 @@ public final class DataAssignment {
     private DataClaim claim(DataClaim findings) {
         List<Copy> mounted = use.names().stream().flatMap(name -> new DataRecord(tx, name).on(nodeId).stream())
                 .filter(copy -> copy.state() != State.STALE).toList();
+        boolean stays = use.stays() || CopySlots.anyStays(tx, mounted);
         DataClaim.Builder claim =
                 DataClaim.newBuilder().setExclusive(use.isExclusive()).addAllAfterTaskIds(predecessors())
-                        .setStay(use.stays() || CopySlots.anyStays(tx, mounted));
+                        .setStay(stays || (!mounted.isEmpty() && mounted.stream().noneMatch(Copy::isTolerated)));
+        claim.addAllScratch(use.scratch());
         claim.addAllShared(use.sharedWithContainers(tx)).setRejoins(use.slot(tx).getRejoins());
         if (claim.getSharedCount() > 0) {
             claim.setProjectFolder(use.sharing(tx).folders().root());
         }
         for (Copy copy : mounted) {
             boolean own = copy.slots().contains(use.slotName()) && use.isRecorded();
-            claim.addCopies((own ? copy : demanded(copy)).toClaim());
+            Copy wanted = own ? copy : demanded(copy);
+            claim.addCopies((stays || use.keeps(tx, copy) ? wanted : copy.observedAs(Evidence.NOTHING)).toClaim());
         }
-        List<Copy> wanted =
-                use.isRecorded() ? use.conflicts(tx) : findings.getCopiesList().stream().map(Copy::new).toList();
-        Copy.distinctNodes(wanted).stream().filter(node -> !node.equals(nodeId)).findFirst()
+        List<Copy> elsewhere = use.isRecorded() ? use.conflicts(tx)
+                : findings.getCopiesList().stream().map(Copy::new).filter(copy -> use.keeps(tx, copy)).toList();
+        Copy.distinctNodes(elsewhere).stream().filter(node -> !node.equals(nodeId)).findFirst()
                 .ifPresent(claim::setMissedNodeId);
         return claim.build();
     }

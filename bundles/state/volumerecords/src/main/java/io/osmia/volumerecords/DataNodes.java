@@ -1,5 +1,6 @@
 package io.osmia.volumerecords;
 
+import io.osmia.model.NodeSoftware;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -26,6 +27,11 @@ public final class DataNodes {
     public static boolean isDown(View view, String nodeId) {
         return !(view.get(Table.NODES, nodeId) instanceof Node node)
                 || node.getStatus().getState() == NodeStatus.State.DOWN;
+    }
+
+    /** Whether the node is a stock worker, which reports no volumes. */
+    static boolean isStock(View view, String nodeId) {
+        return view.get(Table.NODES, nodeId) instanceof Node node && NodeSoftware.isStock(node);
     }
 
     /** Whether the node is removed, down, drained or paused. */

@@ -27,9 +27,18 @@ public final class DataScheduling {
 
     private DataScheduling() {}
 
-    /** Whether data decide where the task runs. */
+    /** Whether volumes or folders have a say in where the task runs. */
     public static boolean binds(View view, Task task) {
-        return DataUse.of(view, task).binds();
+        DataUse use = DataUse.of(view, task);
+        return use.binds() || !use.scratch().isEmpty();
+    }
+
+    /** Whether the successor of a placed task would return to its node. A folder that no task writes does not cause that. */
+    public static boolean returns(View view, Task task) {
+        DataUse use = DataUse.of(view, task);
+        return !use.scratch().isEmpty()
+                || use.names().stream().anyMatch(name -> use.stays() || use.written().contains(name)
+                        || !NamedVolumes.isFolder(name) || !new DataRecord(view, name).copies().isEmpty());
     }
 
     /** Whether a change of the resource can change an answer of this class. */

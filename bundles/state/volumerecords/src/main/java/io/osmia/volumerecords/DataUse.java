@@ -1,6 +1,7 @@
 package io.osmia.volumerecords;
 
 import io.osmia.model.Ownership;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.DataSharing;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
@@ -9,6 +10,8 @@ import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.LeftFiles;
+import io.osmia.wire.osmia.LocalData.Content;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Mount;
@@ -16,12 +19,13 @@ import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The local data of a task (rule 4.9.1). Folders only count with the policy stay.
+ * The local data of a task (rule 4.9.1).
  *
  * @param names all that it mounts, sorted
  * @param written those that it may write
@@ -36,10 +40,21 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
         }
         VolumePolicy policy = policy(view, service.getId());
         ServiceSpec spec = service.getSpec();
-        List<Mount> mounts = policy == VolumePolicy.DISPOSABLE || spec.hasGlobal() || spec.hasGlobalJob() ? List.of()
-                : NamedVolumes.mounts(task, policy == VolumePolicy.STAY);
+        List<Mount> mounts = spec.hasGlobal() || spec.hasGlobalJob() ? List.of()
+                : NamedVolumes.mounts(task, true).stream().filter(policy::keeps)
+                        .filter(mount -> policy == VolumePolicy.STAY || !isRemote(view, mount.getSource())).toList();
         return new DataUse(task, spec, policy, NamedVolumes.names(mounts.stream()),
                 NamedVolumes.names(mounts.stream().filter(mount -> !mount.getReadonly())));
+    }
+
+    /** Whether a node has found the folder on a network file system, and none has it on its own disk. */
+    static boolean isRemote(View view, String source) {
+        if (!NamedVolumes.isFolder(source)) {
+            return false;
+        }
+        List<Content> reported =
+                new DataRecord(view, NamedVolumes.normalized(source)).copies().stream().map(Copy::content).toList();
+        return reported.contains(Content.REMOTE) && !reported.contains(Content.FILLED);
     }
 
     /** The local data of the task that the slot would get now. */
@@ -63,6 +78,32 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
 
     public boolean stays() {
         return policy == VolumePolicy.STAY;
+    }
+
+    /** Whether the task counts the copy as data. */
+    public boolean keeps(View view, Copy copy) {
+        return stays() || (!DataNodes.isStock(view, copy.nodeId()) && (copy.content() != Content.EMPTY
+                || DataNodes.tasksMounting(view, copy.nodeId(), List.of(copy.name()))
+                        .anyMatch(other -> mayFill(view, other))));
+    }
+
+    /** Whether the task has ended with files, or is stopping and will report that. */
+    private static boolean mayFill(View view, Task task) {
+        return LeftFiles.is(task.getStatus())
+                || (!TaskFacts.isWanted(task) && task.getStatus().getState() == TaskState.RUNNING
+                        && !DataNodes.isDown(view, task.getNodeId()));
+    }
+
+    /** Whether the task starts on its homes or not at all. */
+    public boolean isPinned(View view) {
+        return stays() || homes(view).stream().anyMatch(home -> keeps(view, home));
+    }
+
+    /** The volumes and folders that the task writes, and that are not its data. */
+    public List<String> scratch() {
+        return policy == VolumePolicy.AUTOMATIC && !service.hasGlobal() && !service.hasGlobalJob()
+                ? NamedVolumes.written(task).stream().filter(name -> !written.contains(name)).toList()
+                : List.of();
     }
 
     /** Whether the records list the task's slot. Readers and parallel jobs look for their data each time. */
@@ -95,9 +136,10 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
                 .sorted(Comparator.comparing(copy -> DataNodes.isDown(view, copy.nodeId()))).toList();
     }
 
-    /** The copies from which the slot has diverged. */
+    /** The copies from which the slot has diverged, if they are data. */
     public List<Copy> conflicts(View view) {
-        return written.stream().flatMap(name -> new DataRecord(view, name).conflictsOf(slotName()).stream()).toList();
+        return written.stream().flatMap(name -> new DataRecord(view, name).conflictsOf(slotName()).stream())
+                .filter(copy -> keeps(view, copy)).toList();
     }
 
     /** The node on which a deployment has found the service's bind mounts, until the slot has had a task or a release. */
@@ -106,9 +148,9 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
                 && slot(view).getVolumesCount() == 0 && !slot(view).getReleased());
     }
 
-    /** Whether all replicas have to see the same files, as they do under Compose. */
+    /** Whether all replicas have to see the same files. */
     boolean replicasShare() {
-        return stays() && ServiceSettings.COMPOSE.isSet(service) && task.getSpec().getPlacement().getMaxReplicas() == 0;
+        return !VolumeWriters.asksForSeveralNodes(service);
     }
 
     /** Whether the slot's data can be moved, saved and restored. */
@@ -116,11 +158,12 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
         return service.hasReplicated() && !written.isEmpty();
     }
 
-    /** Whether the service has several tasks at once, and so asks for several nodes. */
+    /** Whether the service has several tasks at once, and asks for several nodes. */
     public boolean spreads() {
-        if (replicasShare()) {
-            return false;
-        }
+        return hasReplicas() && !replicasShare();
+    }
+
+    boolean hasReplicas() {
         ReplicatedJob job = service.getReplicatedJob();
         return service.getReplicated().getReplicas() > 1
                 || (job.getTotalCompletions() > 1 && job.getMaxConcurrent() != 1);
@@ -145,7 +188,7 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
     /** Those of the written names that have the slot's number. They make the slot an identity (rule 4.9.13). */
     public List<String> own() {
         List<Mount> perSlot = task.getSpec().getContainer().getMountsList().stream()
-                .filter(mount -> NamedVolumes.isPerSlot(mount, stays())).toList();
+                .filter(mount -> NamedVolumes.isPerSlot(mount, true) && policy.keeps(mount)).toList();
         if (!hasHome() || perSlot.isEmpty()) {
             return List.of();
         }

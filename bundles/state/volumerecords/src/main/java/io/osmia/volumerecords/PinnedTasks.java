@@ -61,7 +61,8 @@ public final class PinnedTasks {
     /** Whether the slot's next task would wait for this node. An update may have given it other volumes, which do not pin it. */
     private static boolean isPinned(View view, Task task) {
         DataUse use = DataUse.of(view, task);
-        return use.stays() && use.hasHome() && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
+        return use.isPinned(view) && use.hasHome()
+                && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
                 && !Collections.disjoint(use.written(), DataUse.of(view, service, task.getSlot()).written())
                 && waitsForNode(view, use);
     }

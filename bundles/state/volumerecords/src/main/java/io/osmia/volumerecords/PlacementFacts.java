@@ -1,12 +1,16 @@
 package io.osmia.volumerecords;
 
+import io.osmia.model.Rejections;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -34,8 +38,15 @@ record PlacementFacts(View view, DataUse use, List<DataRecord> records, List<Cop
             }
         }
         homes.sort(HomeRank.bestFirst(use.slotName(), use.slot(view).getVolumesList()));
-        boolean pinned = use.stays() || (!use.spreads() && CopySlots.anyStays(view, homes));
-        return new PlacementFacts(view, use, records, homes, conflicts, pinned, nodes, sharing);
+        if (use.stays() || (!use.spreads() && CopySlots.anyStays(view, homes))) {
+            return new PlacementFacts(view, use, records, homes, conflicts, true, nodes, sharing);
+        }
+        conflicts.removeIf(copy -> !use.keeps(view, copy) || copy.isTolerated());
+        // A reader is not bound to files that no slot has written, such as those that each machine has.
+        List<Copy> data = homes.stream().filter(home -> use.keeps(view, home)
+                && (use.written().contains(home.name()) || home.allSlots().size() > 1)).toList();
+        return new PlacementFacts(view, use, records, data.isEmpty() ? homes : data, conflicts,
+                !data.isEmpty() || !conflicts.isEmpty(), nodes, sharing);
     }
 
     DataWaits waits() {
@@ -48,6 +59,16 @@ record PlacementFacts(View view, DataUse use, List<DataRecord> records, List<Cop
 
     boolean meetsConstraints(String nodeId) {
         return nodes.meetsConstraints(use.task(), nodeId);
+    }
+
+    /** The node of the slot's last task, if the slot has scratch files. */
+    Optional<String> formerNode() {
+        Task task = use.task();
+        return use.scratch().isEmpty() ? Optional.empty()
+                : view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
+                        .filter(other -> !other.getNodeId().isEmpty() && !Rejections.byNode(other))
+                        .max(Comparator.comparing(other -> Times.of(other.getMeta().getCreatedAt())))
+                        .map(Task::getNodeId);
     }
 
     Set<String> staleNodes() {

@@ -1,6 +1,7 @@
 package io.osmia.volumerecords;
 
 import io.osmia.volumerecords.DataPlacement.Anywhere;
+import io.osmia.volumerecords.DataPlacement.OnNode;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,18 +18,18 @@ enum PlacementRule {
     UNFINISHED_RESTORE,
     /** The task waits if a home is on an active node that now uses another engine. */
     OTHER_ENGINE,
-    /** A pinned task waits for a choice if it has a conflicting copy. */
+    /** The task waits for a choice if it has a conflicting copy. */
     CONFLICT,
     /** A pinned task waits if its homes are on several nodes. */
     SCATTERED_HOMES,
     /** The task tries the nodes of its homes. */
     HOME,
-    /** The task tries the nodes of its conflicting copies, the last used copy first. */
-    CONFLICTING_COPY,
     /** A new slot without a home tries the node on which the deployment has found its bind mounts. */
     FIRST_NODE,
     /** The task tries, as if it were not pinned, the nodes of the sharing services and then those of their other data. */
     SHARING_SERVICES,
+    /** A task with scratch files tries the node of its predecessor. */
+    FORMER_NODE,
     /** The strategy chooses, if possible a node that suits all sharing services and has no stale copy. */
     ANY_NODE;
 
@@ -43,16 +44,19 @@ enum PlacementRule {
             case OPERATION -> waits.forOperation(Copy.distinctNodes(facts.homes()));
             case UNFINISHED_RESTORE -> waits.forRestore();
             case OTHER_ENGINE -> waits.forEngine();
-            case CONFLICT -> facts.pinned() && !facts.conflicts().isEmpty()
+            case CONFLICT -> !facts.conflicts().isEmpty()
                     ? Optional.of(waits.forChoice(facts.conflicts()))
                     : Optional.empty();
             case SCATTERED_HOMES -> facts.pinned() && Copy.distinctNodes(facts.homes()).size() > 1
                     ? Optional.of(waits.forScatteredData())
                     : Optional.empty();
             case HOME -> tryNodes(facts, Copy.distinctNodes(facts.homes()).stream(), facts.pinned());
-            case CONFLICTING_COPY -> tryNodes(facts, Copy.distinctNodes(facts.conflicts()).stream(), false);
-            case FIRST_NODE -> tryNodes(facts, firstNode(facts).stream(), facts.pinned());
+            case FIRST_NODE -> tryNodes(facts, firstNode(facts).stream(), true);
             case SHARING_SERVICES -> tryNodes(facts, sharedNodes(facts), false);
+            case FORMER_NODE -> facts.formerNode()
+                    .filter(node -> !facts.staleNodes().contains(node) && !facts.barredNodes().contains(node)
+                            && facts.nodes().veto(facts.use().task(), node).isEmpty())
+                    .map(OnNode::new);
             case ANY_NODE -> Optional.of(anywhere(facts));
         };
     }
@@ -83,8 +87,8 @@ enum PlacementRule {
         staleOrBarred.addAll(barred);
         Set<String> unsuited = new TreeSet<>(staleOrBarred);
         unsuited.addAll(facts.unsharedNodes());
-        // A stale copy is the last resort, and only after a release or with the problem task-without-data.
-        boolean mayUseStale = facts.use().isRecorded() && (!facts.homes().isEmpty() || facts.isReleased());
+        // A stale copy is the last resort, and only after a release.
+        boolean mayUseStale = facts.use().isRecorded() && facts.isReleased();
         return new Anywhere(
                 Stream.of(unsuited, staleOrBarred, mayUseStale ? barred : staleOrBarred).distinct().toList());
     }

@@ -71,16 +71,26 @@ final class SharingServices {
         return of(use).stream().allMatch(other -> nodes.meetsConstraints(other.task(), nodeId));
     }
 
+    /** As {@link #of}, and first the task's own service if its replicas share data that somebody writes. */
+    private List<DataUse> withReplicas(DataUse use) {
+        List<DataUse> all = new ArrayList<>(of(use));
+        if (use.hasReplicas() && use.replicasShare()
+                && use.names().stream().anyMatch(name -> byVolume().containsKey(name) && !use.own().contains(name))) {
+            all.addFirst(use);
+        }
+        return all;
+    }
+
     /** Whether a service that has to see the same files goes on running there. */
     boolean remainOn(DataUse use, String nodeId) {
-        return of(use).stream().anyMatch(other -> !other.spreads() && taskNodes(other).contains(nodeId));
+        return withReplicas(use).stream().anyMatch(other -> !other.spreads() && taskNodes(other).contains(nodeId));
     }
 
     /** The nodes of the sharing services' tasks, and then those of their other data. */
     SequencedSet<String> nodes(DataUse use) {
         SequencedSet<String> nodes = new LinkedHashSet<>();
         SortedSet<String> further = new TreeSet<>();
-        for (DataUse other : of(use)) {
+        for (DataUse other : withReplicas(use)) {
             nodes.addAll(taskNodes(other));
             further.addAll(other.names());
         }

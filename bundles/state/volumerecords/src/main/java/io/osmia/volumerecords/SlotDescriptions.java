@@ -33,6 +33,9 @@ public final class SlotDescriptions {
         SlotVolumes.Builder answer = stored.toBuilder().clearVolumes().addAllVolumes(use.written());
         use.homes(view).stream().findFirst().ifPresent(home -> answer.setNodeId(home.nodeId()));
         use.conflicts(view).stream().findFirst().ifPresent(conflicts -> answer.setLeftOnNodeId(conflicts.nodeId()));
+        answer.setBlocksDrain(!use.stays() && use.hasHome() && use.isPinned(view) && !stored.getStopped()
+                && !(use.isMember() && use.own().equals(use.written())) && !use.spreads()
+                && view.find(Table.TASKS, By.slot(serviceId, slot)).stream().anyMatch(TaskFacts::isRunning));
         SortedSet<String> stale = new TreeSet<>();
         SortedSet<String> replaced = new TreeSet<>();
         for (Copy copy : ownCopies(view, use.slotName(), answer.build())) {

@@ -8,6 +8,7 @@ import io.osmia.store.machine.ForkedStore;
 import io.osmia.volumerecords.DataPlacement.Anywhere;
 import io.osmia.volumerecords.DataPlacement.OnNode;
 import io.osmia.volumerecords.DataPlacement.Wait;
+import io.osmia.wire.osmia.LocalData.Content;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOperation.Step;
@@ -45,13 +46,15 @@ final class Scene implements NodeFit {
         }
     }
 
-    /** A service with one replica that writes the volumes. */
+    /** A service with one replica that writes the volumes, given as NAME or NAME:TARGET. */
     Scene service(String name, Map<String, String> labels, String... volumes) {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         spec.getAnnotationsBuilder().setName(name).putAllLabels(labels);
         spec.getReplicatedBuilder().setReplicas(1);
         for (String volume : volumes) {
-            spec.getTaskBuilder().getContainerBuilder().addMountsBuilder().setType(Mount.Type.VOLUME).setSource(volume);
+            spec.getTaskBuilder().getContainerBuilder().addMountsBuilder().setType(Mount.Type.VOLUME)
+                    .setSource(volume.replaceFirst(":.*", ""))
+                    .setTarget(volume.replaceFirst(".*:", ""));
         }
         return write(tx -> tx.create(Table.SERVICES, Service.newBuilder().setId(name).setSpec(spec).build()));
     }
@@ -59,6 +62,12 @@ final class Scene implements NodeFit {
     /** A former task of the service has written the volumes on the node. */
     Scene wrote(String service, String nodeId, String... volumes) {
         return write(tx -> new DataAssignment(tx, task(service).setNodeId(nodeId).build()).adopt(List.of(volumes)));
+    }
+
+    /** The node has reported the volumes without files. */
+    Scene empty(String nodeId, String... volumes) {
+        return write(tx -> List.of(volumes).forEach(name -> DataRecord.change(tx, name,
+                record -> record.put(Copy.of(record.onOrNew(nodeId).stored().toBuilder().setContent(Content.EMPTY))))));
     }
 
     Scene runs(String service, String nodeId, TaskState desired) {
@@ -124,7 +133,7 @@ final class Scene implements NodeFit {
         };
     }
 
-    private Task.Builder task(String service) {
+    Task.Builder task(String service) {
         return DataUse.of(store.view(), store.view().get(Table.SERVICES, service), 1).task().toBuilder()
                 .setId(service + "-next").setDesiredState(TaskState.RUNNING);
     }

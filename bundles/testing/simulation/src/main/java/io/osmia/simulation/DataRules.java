@@ -70,11 +70,15 @@ final class DataRules {
                     && (Disk.written(task).contains(volume) || Disk.written(other).contains(volume))
                     && Disk.names(other).contains(volume) && sharesData(cluster, task) && sharesData(cluster, other)) {
                 require(oracle.mayBeApart(cluster, task, other, volume)
-                        && oracle.problems(cluster).stream()
-                                .anyMatch(problem -> problem.code().equals("volume-split")),
+                        && (hidesFiles(cluster) || oracle.problems(cluster).stream()
+                                .anyMatch(problem -> problem.code().equals("volume-split"))),
                         "the users of a volume see one copy", what(task) + " and " + what(other));
             }
         }
+    }
+
+    private static boolean hidesFiles(SimulatedCluster cluster) {
+        return cluster.machines().stream().anyMatch(machine -> machine.disk.isReportedEmpty());
     }
 
     private static boolean sharesData(SimulatedCluster cluster, Task task) {

@@ -8,6 +8,7 @@ import io.osmia.wire.osmia.DataMark;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
+import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ final class Disk implements DataChecks.Disk {
     /** Empty on a machine that names no engine. */
     final String engine;
     final DataChecks checks = new DataChecks();
+    private boolean reportedEmpty;
     /** The volumes that the node has reported since their last start or command. */
     final Set<String> reported = new HashSet<>();
     private final Map<String, Place> volumes = new HashMap<>();
@@ -65,11 +67,16 @@ final class Disk implements DataChecks.Disk {
     }
 
     static List<String> names(Task task) {
-        return NamedVolumes.names(NamedVolumes.mounts(task, true).stream());
+        return NamedVolumes.names(mounts(task));
     }
 
     static List<String> written(Task task) {
-        return NamedVolumes.written(task);
+        return NamedVolumes.names(mounts(task).filter(mount -> !mount.getReadonly()));
+    }
+
+    /** Programs need nothing that they write to a cache. */
+    private static Stream<Mount> mounts(Task task) {
+        return NamedVolumes.mounts(task, true).stream().filter(mount -> !mount.getTarget().startsWith("/var/cache/"));
     }
 
     private Place place(String name) {
@@ -144,14 +151,27 @@ final class Disk implements DataChecks.Disk {
         from.engines.forEach((kind, source) -> source.present().forEach(name -> in(kind).copy(source, name)));
     }
 
+    /** Whether its reports have no files, as if all were written after the last one. */
+    boolean isReportedEmpty() {
+        return reportedEmpty;
+    }
+
+    boolean hasReportedFiles() {
+        return !reportedEmpty && reported.containsAll(present());
+    }
+
+    void reportEmpty(boolean empty) {
+        reportedEmpty = empty;
+        reported.clear();
+    }
+
     /** @param told the records of the leader; only the copies that a backup has replaced are measured */
     NodeVolumeList list(List<LocalData> told) {
         NodeVolumeList.Builder list = NodeVolumeList.newBuilder().setEngine(engine);
         for (String name : present()) {
             NodeVolume.Builder volume = list.addVolumesBuilder().setName(name);
-            if (place(name).mark.getId().isEmpty()) {
-                volume.setEmpty(volume(name).isEmpty());
-            } else {
+            volume.setEmpty(reportedEmpty || (volume(name).isEmpty() && !place(name).mark.getFilled()));
+            if (!place(name).mark.getId().isEmpty()) {
                 volume.setMark(place(name).mark.toBuilder().clearFilled());
             }
             if (told.stream()

@@ -88,7 +88,7 @@ final class PriorityRules {
             Rules.require(!suits(cluster, node, task, Stream.concat(staying.stream(), Stream.of(victim)).toList()),
                     "each victim is needed", what);
             DataUse data = DataUse.of(view, victim);
-            Rules.require(!data.binds() || data.stays(), "a victim keeps its data", what);
+            Rules.require(!data.isPinned(view) || data.stays(), "only a label lets a victim wait for its data", what);
         }
     }
 
@@ -121,7 +121,8 @@ final class PriorityRules {
     private static boolean isProtected(View view, Task task) {
         DataUse data = DataUse.of(view, task);
         List<Task> together = on(task.getNodeId(), view.find(Table.TASKS, By.service(task.getServiceId())));
-        return (data.binds() && !data.stays()) || StopGate.veto(view, StopCause.PREEMPTION, together).isPresent();
+        return (data.isPinned(view) && !data.stays())
+                || StopGate.veto(view, StopCause.PREEMPTION, together).isPresent();
     }
 
     private static boolean suitsAny(SimulatedCluster cluster, View view, Task task, List<Task> others) {

@@ -68,6 +68,7 @@ public final class Script {
      * project shop /shop/data          the folder is within the project of the services with compose=shop
      * machine a has memory=8g ...      also: cpus=4, gpus=2, platform=linux/arm64, software=docker for a stock engine
      * machine a uses podman            its node restarts with that engine
+     * machine a hides|shows files      in between, its volumes are reported as empty, as if they had got their files later
      * machine a loses data             it reboots without that volume or folder of a running writer
      * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns
      * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|stalled|free
@@ -213,6 +214,10 @@ public final class Script {
             machine.useEngine(more.get(1));
         } else if (more.getFirst().equals("loses")) {
             new DataOperator(cluster, users).rebootWithout(machine, more.get(1));
+        } else if (more.getLast().equals("files")) {
+            machine.disk.reportEmpty(more.getFirst().equals("hides"));
+            cluster.rules().data.oracle.filesWereHidden();
+            machine.reportVolumes();
         } else {
             fate(more, machine::killMachine, machine::start);
         }

@@ -119,8 +119,9 @@ final class Settings {
     private static void mount(ContainerSpec.Builder container, String volume) {
         Mount.Builder mount = container.addMountsBuilder()
                 .setType(volume.startsWith("/") ? Mount.Type.BIND : Mount.Type.VOLUME)
-                .setSource(volume.replaceFirst(":(ro|external)$", "")).setReadonly(volume.endsWith(":ro"))
-                .setTarget("/data" + container.getMountsCount());
+                .setSource(volume.replaceFirst(":.*", "")).setReadonly(volume.endsWith(":ro"))
+                .setTarget(
+                        volume.contains(":/") ? volume.replaceFirst(".*:", "") : "/data" + container.getMountsCount());
         if (volume.endsWith(":external")) {
             mount.setVolumeOptions(Mount.VolumeOptions.getDefaultInstance());
         }

@@ -22,7 +22,7 @@ final class ShopStack {
                 volumes: ["data:/data"]
                 labels: &probe {osmia.ready: "tcp://:80"}
                 deploy:
-                  labels: &data {osmia.volumes: stay, osmia.backup: "@daily", osmia.auto-update: deploy}
+                  labels: &data {osmia.backup: "@daily", osmia.auto-update: deploy}
                   resources: {reservations: {memory: 2g}}
               pg:
                 image: pg:stable

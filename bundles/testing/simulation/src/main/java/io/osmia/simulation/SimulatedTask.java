@@ -7,6 +7,7 @@ import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.model.DataClaims;
 import io.osmia.settings.ProbeLabels;
+import io.osmia.wire.LeftFiles;
 import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.swarmkit.Task;
@@ -159,6 +160,7 @@ final class SimulatedTask {
 
     private void done(Step done, StepOutcome outcome) {
         boolean worked = outcome instanceof StepOutcome.Done;
+        boolean leftFiles = false;
         switch (done) {
             case PREPARE -> workload = new Recovery.Prepared();
             case START -> {
@@ -170,7 +172,7 @@ final class SimulatedTask {
             }
             case AWAIT, SHUTDOWN -> {
                 if (runs()) {
-                    disk.checks.used(DataClaims.of(task).getCopiesList(), disk);
+                    leftFiles = disk.checks.used(DataClaims.of(task).getCopiesList(), disk) && !disk.isReportedEmpty();
                 }
                 workload = new Recovery.Gone();
             }
@@ -178,7 +180,8 @@ final class SimulatedTask {
                 // Nothing on the machine changes.
             }
         }
-        become(TaskMachine.after(status, done, outcome, cluster.clock().now()));
+        TaskStatus next = TaskMachine.after(status, done, outcome, cluster.clock().now());
+        become(leftFiles ? LeftFiles.set(next) : next);
     }
 
     private void begin() {

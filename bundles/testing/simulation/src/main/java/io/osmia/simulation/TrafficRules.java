@@ -38,13 +38,14 @@ final class TrafficRules {
                 .filter(other -> !other.getId().equals(task.getId())).toList();
         DataUse use = DataUse.of(view, task);
         if (NetworkFacts.serves(view, task)) {
-            Rules.require(use.stays() && !data.isGivenUp(task), "on a lost node, only a task that stays has traffic",
+            Rules.require(use.isPinned(view) && !data.isGivenUp(task),
+                    "on a lost node, only a task that stays has traffic",
                     what);
             Rules.require(
                     others.stream().noneMatch(
                             other -> !other.getNodeId().equals(node.getId()) && NetworkFacts.serves(view, other)),
                     "a task on a lost node has no traffic beside its successor", what);
-        } else if (use.stays() && use.hasHome() && isUndisturbed(commit, node, use)) {
+        } else if (use.isPinned(view) && use.hasHome() && isUndisturbed(commit, node, use)) {
             Rules.require(others.stream().anyMatch(Rejections::isOnNode),
                     "a task that nothing can replace keeps its traffic", what);
         }

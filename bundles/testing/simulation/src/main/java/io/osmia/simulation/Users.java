@@ -153,7 +153,7 @@ final class Users {
     }
 
     void enableLoops(ServiceSpec wanted) {
-        if (NamedVolumes.anyWritten(wanted.getTask(), ServiceSettings.VOLUMES.isSet(wanted))) {
+        if (NamedVolumes.anyWritten(wanted.getTask(), true)) {
             cluster.haveLocalVolumes();
         }
         if (ServiceSettings.AUTOSCALE.isSet(wanted)) {

@@ -4,7 +4,6 @@ import io.osmia.api.notification.Problem;
 import io.osmia.localvolumes.internal.DataProblems;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
@@ -22,8 +21,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * A task never starts without a confirmed write of its data, unless a command has accepted that, or (without stay) a problem says so
- * until then. The oracle knows the machines' files, the users' commands and specs, and the list of problems. It reads no record of
+ * A task never starts without a confirmed write of its data, unless a command has accepted that, or no report had
+ * the files and a problem says so when one has.
+ * The oracle knows the machines' files, the users' commands and specs, and the list of problems. It reads no record of
  * local data. Comments that begin with "Exemption" mark all that it lets pass.
  */
 final class WriteOracle {
@@ -53,14 +53,20 @@ final class WriteOracle {
     private final List<Deletion> unnoticed = new ArrayList<>();
     private List<Problem> problems = List.of();
     private long problemsVersion;
+    private boolean hadHiddenFiles;
 
     static VolumePolicy policy(SimulatedCluster cluster, ServiceSpec spec) {
         return VolumePolicy.of(spec, () -> cluster.view().find(Table.CLUSTERS, By.ALL));
     }
 
+    /** Exemption: a task without stay may leave files that its node has not reported. */
+    void filesWereHidden() {
+        hadHiddenFiles = true;
+    }
+
     void placed(SimulatedCluster cluster, Task task, ServiceSpec spec) {
         policies.put(task.getId(), spec.hasGlobal() ? VolumePolicy.DISPOSABLE : policy(cluster, spec));
-        if (policy(cluster, spec) != VolumePolicy.STAY) {
+        if (policy(cluster, spec) == VolumePolicy.DISPOSABLE) {
             placedWithoutStay.add(task.getId());
         }
     }
@@ -69,7 +75,7 @@ final class WriteOracle {
         if (policy(cluster, spec) == VolumePolicy.DISPOSABLE) {
             disposed(cluster, spec);
         }
-        if (spec.getReplicated().getReplicas() > 1 && !ServiceSettings.COMPOSE.isSet(spec)) {
+        if (spec.getReplicated().getReplicas() > 1 && VolumeWriters.asksForSeveralNodes(spec)) {
             replicated.add(spec.getAnnotations().getName());
         }
         if (spec.getTask().getPlacement().getConstraintsCount() > 0) {
@@ -101,7 +107,8 @@ final class WriteOracle {
             writes(writer).add(Disk.file(task, volume));
             Set<String> lacking = new TreeSet<>(writes(writer));
             lacking.removeAll(machine.diskOf(task).volume(volume));
-            Rules.require(lacking.isEmpty() || policy != VolumePolicy.STAY, "a task that stays starts on all its data",
+            Rules.require(lacking.isEmpty() || (hadHiddenFiles && policy != VolumePolicy.STAY),
+                    "a task starts on all its data",
                     DataRules.what(task) + " lacks " + lacking);
             lacked.computeIfAbsent(task.getId(), _ -> new TreeSet<>()).addAll(lacking);
         }
@@ -120,6 +127,9 @@ final class WriteOracle {
     }
 
     private void requireProblems(SimulatedCluster cluster, Machine machine) {
+        if (hadHiddenFiles && !cluster.machines().stream().allMatch(one -> one.disk.hasReportedFiles())) {
+            return;
+        }
         for (Task task : machine.workloads()) {
             if (lacked.getOrDefault(task.getId(), Set.of()).isEmpty()) {
                 continue;
@@ -169,7 +179,7 @@ final class WriteOracle {
 
     /** Whether a problem suffices if the task starts on another copy than the other one has. */
     boolean mayBeApart(SimulatedCluster cluster, Task task, Task other, String volume) {
-        return parted.contains(volume) || !stays(cluster, task) || wasPlacedBeforeStay(cluster, task)
+        return parted.contains(volume) || hadHiddenFiles || !stays(cluster, task) || wasPlacedBeforeStay(cluster, task)
                 || wasPlacedBeforeStay(cluster, other);
     }
 
@@ -180,7 +190,7 @@ final class WriteOracle {
 
     private static boolean stays(SimulatedCluster cluster, Task task) {
         return cluster.view().get(Table.SERVICES, task.getServiceId()) instanceof Service service
-                && policy(cluster, service.getSpec()) == VolumePolicy.STAY;
+                && policy(cluster, service.getSpec()) != VolumePolicy.DISPOSABLE;
     }
 
     void part(String volume) {

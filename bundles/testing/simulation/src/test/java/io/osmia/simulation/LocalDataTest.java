@@ -130,9 +130,9 @@ class LocalDataTest {
 
     @Test
     void anExistingSplitIsAProblemUntilOneUserTakesTheOtherCopy() {
-        users.create("app", "local-volume=data", "constraint=node.id==b");
+        users.create("app", "local-volume=data", "constraint=node.id==b", "volume-policy=disposable");
         settle();
-        users.set("app", "constraint=");
+        users.set("app", "constraint=", "volume-policy=");
         settle();
         assertThat(new DataProblems(cluster.view()).all()).extracting(Problem::code).containsExactly("volume-split");
 

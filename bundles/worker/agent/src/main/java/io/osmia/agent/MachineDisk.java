@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,11 @@ public record MachineDisk(Map<String, Path> volumes) implements DataChecks.Disk 
 
     private static final Logger LOG = LoggerFactory.getLogger(MachineDisk.class);
     private static final String ATTRIBUTE = "user:osmia.data";
+
+    private static final Set<String> NETWORK_FILE_SYSTEMS =
+            Set.of("nfs", "nfs4", "cifs", "smb3", "ceph", "lustre", "gfs2", "ocfs2",
+                    "fuse.ceph-fuse", "fuse.glusterfs", "fuse.juicefs", "fuse.mfs", "fuse.rclone", "fuse.s3fs",
+                    "fuse.seaweedfs", "fuse.sshfs");
 
     /** The task can write the attribute too. */
     private static final int LONGEST_MARK = 100;
@@ -46,6 +52,15 @@ public record MachineDisk(Map<String, Path> volumes) implements DataChecks.Disk 
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.findAny().isEmpty();
         } catch (IOException | UncheckedIOException unknown) {
+            return false;
+        }
+    }
+
+    /** Whether the folder is on a file system that other machines mount too. */
+    public static boolean isRemote(Path folder) {
+        try {
+            return NETWORK_FILE_SYSTEMS.contains(Files.getFileStore(folder).type());
+        } catch (IOException unknown) {
             return false;
         }
     }

@@ -12,16 +12,13 @@ import io.osmia.docker.api.routing.Routes;
 import io.osmia.http.HttpException;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.settings.VolumePolicy;
 import io.osmia.wire.PolicyWarnings;
 import io.osmia.wire.osmia.ImagePlatform;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
-import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.GetServiceRequest;
-import io.osmia.wire.swarmkit.ListClustersRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
@@ -111,19 +108,13 @@ final class ServiceRoutes {
         String id = request.control().withInterceptors(PolicyWarnings.to(warned::add))
                 .createService(CreateServiceRequest.newBuilder().setSpec(DockerSocket.mark(spec.build())).build())
                 .getService().getId();
-        JsonObject answer = warnings(request, ServiceSpec.getDefaultInstance(), spec.build(), warned);
+        JsonObject answer = warnings(spec.build(), warned);
         answer.addProperty("ID", id);
         request.response().json(201, out -> out.jsonValue(answer.toString()));
     }
 
     /** An answer whose member Warnings, which the docker command prints, has these texts and those about the spec. */
-    private static JsonObject warnings(Request request, ServiceSpec before, ServiceSpec spec, JsonArray texts)
-            throws HttpException {
-        ControlGrpc.ControlBlockingStub control = request.control();
-        VolumePolicy
-                .advice(before, spec,
-                        () -> control.listClusters(ListClustersRequest.getDefaultInstance()).getClustersList())
-                .ifPresent(texts::add);
+    private static JsonObject warnings(ServiceSpec spec, JsonArray texts) {
         ServiceSettings.TABLE.unknown(spec).forEach(label -> texts.add(label.text()));
         JsonObject answer = new JsonObject();
         if (!texts.isEmpty()) {
@@ -146,7 +137,7 @@ final class ServiceRoutes {
         JsonArray warned = new JsonArray();
         request.control().withInterceptors(PolicyWarnings.to(warned::add))
                 .updateService(update.setServiceId(service.getId()).build());
-        JsonObject answer = warnings(request, service.getSpec(), update.getSpec(), warned);
+        JsonObject answer = warnings(update.getSpec(), warned);
         request.response().json(answer.isEmpty() ? "{\"Warnings\":null}" : answer.toString());
     }
 

@@ -186,7 +186,8 @@ public final class ServiceCalls {
     /** Warns of writers of local data (rule 4.9.6), too few ready replicas (rule 3.19.3), shared roles and missing strategies. */
     private void warn(ServiceSpec before, ServiceSpec after, List<String> ofReplicas) {
         VolumeWriters writers = DataScheduling.writers(store.store().view(), after);
-        writers.secondWriter(before).ifPresent(text -> admission.note(after, "local-volumes", "second-writer", text));
+        writers.sharingNote(DataScheduling.writers(store.store().view(), before))
+                .ifPresent(text -> admission.note(after, "local-volumes", "second-writer", text));
         writers.orderNote().filter(_ -> !Admission.addsNothing(before, after))
                 .ifPresent(text -> admission.note(after, "local-volumes", "one-writer", text));
         ExclusiveRoles.advice(before, after).ifPresent(text -> admission.note(after, "probes", "exclusive-role", text));
@@ -220,6 +221,7 @@ public final class ServiceCalls {
         Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
         Refusal.raise(ServiceNetworks.conflict(tx, stored.getId(), request.getSpec(), stored.getSpec()));
         Refusal.raise(ServiceChange.objection(tx, stored.getSpec(), request.getSpec()));
+        Refusal.raise(SecondWriters.check(tx, stored.getSpec(), request.getSpec()));
         history.add(tx, stored.getSpec(),
                 request.getRollback() == UpdateServiceRequest.Rollback.PREVIOUS ? stored.getPreviousSpec()
                         : request.getSpec());

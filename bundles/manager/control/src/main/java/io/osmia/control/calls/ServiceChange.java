@@ -3,11 +3,15 @@ package io.osmia.control.calls;
 import com.google.protobuf.Timestamp;
 import io.osmia.control.Refusal;
 import io.osmia.store.View;
+import io.osmia.wire.swarmkit.Driver;
+import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Checks updates and rollbacks of a service, and computes the result of a rollback (rules 1.1.6 and 1.4.18). */
 final class ServiceChange {
@@ -30,7 +34,29 @@ final class ServiceChange {
         if (!stored.getAnnotations().getName().equals(spec.getAnnotations().getName())) {
             return Optional.of(Refusal.unimplemented("renaming services is not supported"));
         }
-        return Optional.empty();
+        return otherVolumeOptions(stored, spec);
+    }
+
+    /** An engine ignores the driver and the options of a mount whose volume exists. A mount without any takes the volume as it is. */
+    private static Optional<Refusal> otherVolumeOptions(ServiceSpec stored, ServiceSpec spec) {
+        Map<String, Driver> known = volumeDrivers(stored);
+        return volumeDrivers(spec).entrySet().stream()
+                .filter(volume -> !volume.getValue().equals(Driver.getDefaultInstance())
+                        && !volume.getValue().equals(known.getOrDefault(volume.getKey(), volume.getValue())))
+                .findFirst().map(volume -> Refusal.precondition("volume " + volume.getKey()
+                        + " would keep its former driver and options on the nodes that have it; give the volume a new name"));
+    }
+
+    private static Map<String, Driver> volumeDrivers(ServiceSpec spec) {
+        Map<String, Driver> drivers = new TreeMap<>();
+        for (Mount mount : spec.getTask().getContainer().getMountsList()) {
+            Driver driver = mount.getVolumeOptions().getDriverConfig();
+            if (mount.getType() == Mount.Type.VOLUME && !mount.getSource().isEmpty()) {
+                drivers.put(mount.getSource(),
+                        driver.getName().equals("local") ? driver.toBuilder().clearName().build() : driver);
+            }
+        }
+        return drivers;
     }
 
     /** Why the service cannot be rolled back. */

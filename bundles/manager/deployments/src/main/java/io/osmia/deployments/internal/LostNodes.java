@@ -50,7 +50,8 @@ record LostNodes(ServiceView service) {
 
     private Optional<Node> nodeOfData(Task task) {
         DataUse use = DataUse.of(view(), task);
-        return use.stays() ? use.homes(view()).stream().flatMap(home -> away(home.nodeId()).stream()).findFirst()
+        return use.isPinned(view())
+                ? use.homes(view()).stream().flatMap(home -> away(home.nodeId()).stream()).findFirst()
                 : Optional.empty();
     }
 

@@ -31,7 +31,7 @@ public record DataProblems(View view) {
 
     /** Problem: the local volumes of a task have copies with different writes, or their files are lost. */
     private static final String TASK_WITHOUT_DATA = "task-without-data";
-    /** Problem: services that share a local volume run on different copies of it. */
+    /** Problem: tasks that share a local volume run on different copies of it. */
     private static final String VOLUME_SPLIT = "volume-split";
     /** Problem: a task that stays with its data writes into an unnamed volume of its image. */
     private static final String UNNAMED_VOLUME = "unnamed-volume";
@@ -109,12 +109,12 @@ public record DataProblems(View view) {
                         : "Restore a backup, or accept that.", "osmia volume release " + use.slotName()));
     }
 
-    /** Finds services that run on different copies. Replicas without stay, and services with different constraints, do so on purpose. */
+    /** Finds tasks that run on different copies. Replicas that spread, and services with different constraints, do so on purpose. */
     private Optional<Problem> split(String name, List<DataUse> all) {
         List<DataUse> uses = all.stream().filter(use -> use.stays() || !use.spreads()).toList();
         for (DataUse writer : uses.stream().filter(use -> use.written().contains(name)).toList()) {
             for (DataUse other : uses) {
-                if (!other.task().getServiceId().equals(writer.task().getServiceId())
+                if (!VolumeSlot.of(other.task()).equals(VolumeSlot.of(writer.task())) && hasData(writer, name)
                         && !other.task().getNodeId().equals(writer.task().getNodeId())
                         && !arePinnedApart(writer, other)) {
                     return Optional.of(split(name, writer.task(), other));
@@ -122,6 +122,10 @@ public record DataProblems(View view) {
             }
         }
         return Optional.empty();
+    }
+
+    private boolean hasData(DataUse use, String name) {
+        return use.keeps(view, new DataRecord(view, name).onOrNew(use.task().getNodeId()));
     }
 
     private static boolean arePinnedApart(DataUse one, DataUse other) {
@@ -144,7 +148,7 @@ public record DataProblems(View view) {
     /** The problem of an unnamed volume with files, unless a mount in the spec declares them as scratch. */
     private Optional<Problem> unnamed(UnnamedVolume volume) {
         return Optional.ofNullable(view.get(Table.SERVICES, volume.getServiceId())).map(Service::getSpec)
-                .filter(spec -> DataUse.policy(view, volume.getServiceId()) == VolumePolicy.STAY
+                .filter(spec -> DataUse.policy(view, volume.getServiceId()) != VolumePolicy.DISPOSABLE
                         && (ServiceSettings.VOLUMES.isSet(spec) || NamedVolumes.anyWritten(spec.getTask(), true))
                         && spec.getTask().getContainer().getMountsList().stream()
                                 .noneMatch(

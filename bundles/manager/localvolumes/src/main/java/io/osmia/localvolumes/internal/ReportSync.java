@@ -1,6 +1,7 @@
 package io.osmia.localvolumes.internal;
 
 import io.osmia.model.DataCopy;
+import io.osmia.model.Rejections;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -10,8 +11,11 @@ import io.osmia.volumerecords.CopySlots;
 import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataSlots;
+import io.osmia.volumerecords.DataUse;
 import io.osmia.volumerecords.ReportedVolumes;
+import io.osmia.wire.LeftFiles;
 import io.osmia.wire.osmia.DataMark;
+import io.osmia.wire.osmia.LocalData.Content;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.LocalData.State;
@@ -75,7 +79,7 @@ public record ReportSync(Tx tx) {
     }
 
     private void present(DataRecord record, Copy known, NodeVolume seen) {
-        Copy copy = known;
+        Copy copy = known.reportedAs(seen);
         boolean marked =
                 seen.getMark().getId().equals(known.id()) && seen.getMark().getGeneration() == known.generation();
         if (marked || (known.isWritten() && known.observed() == Evidence.NOTHING)) {
@@ -90,7 +94,18 @@ public record ReportSync(Tx tx) {
             record.put(copy.vanished());
         } else if (marked && copy.state() == State.LOST) {
             record.returned(copy, copy.nodeId());
+        } else if (seen.getEmpty() && copy.state() == State.UNRESOLVED && isWorthless(copy)
+                && DataNodes.tasksMounting(tx, copy.nodeId(), List.of(copy.name()))
+                        .noneMatch(task -> Rejections.isOnNode(task) || LeftFiles.is(task.getStatus()))) {
+            record.remove(copy);
         }
+    }
+
+    /** Whether the copy has had no files, and no slot would wait for it. */
+    private boolean isWorthless(Copy copy) {
+        CopySlots slots = new CopySlots(tx, copy);
+        return copy.content() == Content.EMPTY
+                && copy.allSlots().stream().flatMap(slot -> slots.find(slot).stream()).noneMatch(DataUse::stays);
     }
 
     /** Handles a copy that the report lacks. That is no loss for a copy that is newer than the report, nor for a bind mount. */
@@ -99,7 +114,7 @@ public record ReportSync(Tx tx) {
             return;
         }
         if (new CopySlots(tx, copy).isInUse()) {
-            if (copy.observed() == Evidence.MARKED) {
+            if (copy.observed() == Evidence.MARKED && !isWorthless(copy)) {
                 record.put(copy.vanished());
             }
         } else if (new DataGroup(tx, List.of(copy)).tasks().findAny().isEmpty()
@@ -146,7 +161,7 @@ public record ReportSync(Tx tx) {
             if (!record.copies().contains(known)) {
                 return; // the tracker hears of that change
             }
-            if (known.state() == State.STALE || !known.mayHaveFiles()) {
+            if (known.state() == State.STALE || !known.mayHaveFiles() || isWorthless(known)) {
                 record.remove(known);
             } else {
                 record.put(known.vanished());

@@ -20,6 +20,7 @@ import io.osmia.volumerecords.DataUse;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
@@ -185,12 +186,12 @@ final class SlotSync {
 
     /** The data that the slot has used, and that the service's present policy no longer keeps. */
     private static List<String> unbound(View view, VolumeSlot slot) {
-        VolumePolicy policy = DataUse.policy(view, slot.serviceId());
-        if (policy == VolumePolicy.STAY || view.get(Table.SERVICES, slot.serviceId()) == null) {
+        if (!(view.get(Table.SERVICES, slot.serviceId()) instanceof Service service)) {
             return List.of();
         }
+        DataUse use = DataUse.of(view, service, slot.number());
         return slot.stored(view).getVolumesList().stream()
-                .filter(name -> policy == VolumePolicy.DISPOSABLE || NamedVolumes.isFolder(name)).toList();
+                .filter(name -> use.policy() == VolumePolicy.DISPOSABLE || use.scratch().contains(name)).toList();
     }
 
     private static boolean hasEndedEvictions(View view, VolumeSlot slot) {

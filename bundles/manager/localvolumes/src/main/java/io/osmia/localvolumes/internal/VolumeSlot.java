@@ -133,7 +133,7 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
             throw Refusal.notFound("slot", name(view)).exception();
         }
         refuseIf(view, !use(view).isRecorded(), spec(view).hasReplicated()
-                ? "has no writable named local volume, or a disposable one; a folder needs osmia.volumes=stay"
+                ? "writes no local volume or folder that is data; scratch folders such as /tmp need osmia.volumes=stay"
                 : "is no slot of a replicated service");
         return read(view);
     }

@@ -74,7 +74,7 @@ final class MoveChoice implements AutoCloseable {
     private boolean isMovable(Task task) {
         return task.getDesiredState() == TaskState.RUNNING
                 && task.getStatus().getState() == TaskState.RUNNING
-                && !DataScheduling.binds(store.view(), task)
+                && !DataScheduling.returns(store.view(), task)
                 && store.view().get(Table.NODES, task.getNodeId()) instanceof Node node
                 && node.getStatus().getState() == NodeStatus.State.READY
                 && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;

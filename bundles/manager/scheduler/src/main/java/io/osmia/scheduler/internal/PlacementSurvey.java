@@ -79,7 +79,8 @@ record PlacementSurvey(View view, ConstraintCompiler plugins, Containment blocke
                 continue;
             }
             Optional<String> why = unplaceable.or(() -> vetoAt.apply(own));
-            boolean movable = why.isPresent() && unplaceable.isEmpty() && !global && !DataScheduling.binds(view, task);
+            boolean movable =
+                    why.isPresent() && unplaceable.isEmpty() && !global && !DataScheduling.returns(view, task);
             if (why.isPresent()
                     && !(movable && view.find(Table.NODES, By.ALL).stream().map(vetoAt).anyMatch(Optional::isEmpty))) {
                 impacts.put(task.getId(), PluginImpacts.of(task, PluginImpact.Effect.NO_NODE, why.get()));

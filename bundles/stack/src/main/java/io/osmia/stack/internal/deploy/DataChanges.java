@@ -127,7 +127,8 @@ public record DataChanges(List<StackChange> changes) {
 
     /** Volumes of other drivers and of the cluster hold data too. */
     private static Stream<Mount> data(ServiceSpec spec) {
-        return mounts(spec).filter(mount -> !isDisposable(spec) && !mount.getReadonly() && !mount.getSource().isEmpty()
+        return mounts(spec).filter(mount -> VolumePolicy.of(spec, List::of).keeps(mount) && !mount.getReadonly()
+                && !mount.getSource().isEmpty()
                 && (mount.getType() != Mount.Type.BIND || NamedVolumes.outlivesTask(mount, true)));
     }
 

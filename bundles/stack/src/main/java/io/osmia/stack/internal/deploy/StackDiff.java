@@ -13,7 +13,6 @@ import io.osmia.settings.DockerUpdate;
 import io.osmia.settings.OneOffJobs;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceWrites;
-import io.osmia.settings.VolumePolicy;
 import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
@@ -187,8 +186,6 @@ public final class StackDiff {
         completion.complete(wanted, storedSpec);
         wanted.forEach(
                 spec -> AutomaticPatches.note(spec, storedSpec.apply(spec.getAnnotations().getName()), findings::warn));
-        VolumePolicy.advice(storedSpec, wanted.stream().map(ServiceSpec.Builder::build).toList(),
-                () -> client.clusters().list()).ifPresent(findings::warn);
         writers.note(wanted, () -> client.services().list().stream()
                 .filter(other -> !left.contains(other.getSpec().getAnnotations().getName())
                         && !OneOffJobs.is(other.getSpec().getTask()))

@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.grpc.Status;
 import io.osmia.client.NodeName;
+import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
@@ -19,6 +20,7 @@ import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -92,10 +95,12 @@ public final class LocalVolumes {
         }
     }
 
+    private final OsmiaClient client;
     private final NodeEngines engines;
 
     public LocalVolumes(Request request) throws HttpException {
-        engines = NodeEngines.of(request.client());
+        client = request.client();
+        engines = NodeEngines.of(client);
     }
 
     /** @param dangling the value of that filter; empty for all volumes */
@@ -114,7 +119,21 @@ public final class LocalVolumes {
                 unreachable.add(reply.nodeName());
             }
         }
+        if (dangling.equals("true")) {
+            Function<Copy, Optional<String>> owners = owners(new Listing(copies, unreachable));
+            copies.removeIf(copy -> owners.apply(copy).isPresent());
+        }
         return new Listing(copies, unreachable);
+    }
+
+    /** Finds the service that has its data in a volume. */
+    private Function<Copy, Optional<String>> owners(Listing listing) {
+        if (listing.copies().isEmpty()) {
+            return _ -> Optional.empty();
+        }
+        VolumeRecords records = VolumeRecords.ask(client, listing);
+        List<Service> services = client.services().list();
+        return copy -> records.service(copy, services);
     }
 
     /** The routes of volumes also serve teams, which see no engines. */
@@ -222,6 +241,10 @@ public final class LocalVolumes {
             return false;
         }
         if (!copies.getFirst().isPlaceholder()) {
+            if (owners(listing).apply(copies.getFirst()).orElse(null) instanceof String service) {
+                throw new HttpException(409, "remove " + reference + ": volume is in use by service " + service
+                        + "; remove the service first");
+            }
             EngineReplies.successes(remove(copies.getFirst()));
         }
         removePlaceholders(listing, copies.getFirst().name());

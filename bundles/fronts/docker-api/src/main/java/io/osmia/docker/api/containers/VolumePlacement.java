@@ -43,7 +43,7 @@ final class VolumePlacement {
         try {
             LocalVolumes volumes = new LocalVolumes(request);
             Listing listing = volumes.completeListing();
-            VolumeRecords records = VolumeRecords.ask(request, listing);
+            VolumeRecords records = VolumeRecords.ask(request.client(), listing);
             List<String> warnings = new ArrayList<>();
             for (String name : names) {
                 records.check(name, wanted.getConstraintsList()).ifPresent(warnings::add);

@@ -1,11 +1,9 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.settings.VolumeWriters;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.TableSource;
 import io.osmia.text.Terminal;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -18,17 +16,6 @@ public final class Prompt {
         InputStream in = session.surroundings().in();
         boolean typed = in instanceof TableSource pipe ? !pipe.isPiped() : in.equals(System.in) && Terminal.is(0);
         return typed && AtTerminal.is(session.err());
-    }
-
-    /** Asks before a change gives a local volume two writers. A script only gets the manager's warning. */
-    public static void forSecondWriter(NodeConnection session, ServiceSpec before, ServiceSpec after) {
-        if (hasPerson(session) && VolumeWriters.of(after, () -> session.client().clusters().list()).secondWriter(before)
-                .orElse(null) instanceof String warning) {
-            Warning.print(session, warning);
-            if (!agrees(session)) {
-                throw Failure.refused("service " + after.getAnnotations().getName() + " was not changed");
-            }
-        }
     }
 
     /** Only for a session with a person. */

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.machines;
 
 import io.osmia.model.ClusterName;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.cluster.Clusters;
 import io.osmia.shell.internal.command.NamedContext;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -55,7 +54,7 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
         }
         logins.report(first, "initializing the cluster");
         first.ssh().run("join", Long.toString(EVICT_BYTES), "--init");
-        label(Map.of(ClusterName.LABEL, name, ServiceSettings.VOLUMES.key(), "stay"));
+        label(Map.of(ClusterName.LABEL, name));
         cluster.contexts().put(new NamedContext(name, hosts, "", cluster.contexts().get(name).clusterId(), false));
         logins.report(first, "ready as a manager");
     }

@@ -134,11 +134,8 @@ final class ProductionChecks {
     }
 
     private Stream<Gap> volumes() {
-        return Stream.concat(gapIf(VolumePolicy.of(cluster.getSpec()) == VolumePolicy.UNSTATED,
-                "by default, the task of a lost node starts elsewhere with empty volumes",
-                "osmia cluster update --label-add osmia.volumes=stay"),
-                servicesThat(spec -> keepsData(spec) && !ServiceSettings.BACKUP.isSet(spec), "volumes without backups",
-                        "osmia service update --label-add osmia.backup=@daily %s"));
+        return servicesThat(spec -> keepsData(spec) && !ServiceSettings.BACKUP.isSet(spec), "volumes without backups",
+                "osmia service update --label-add osmia.backup=@daily %s");
     }
 
     private Stream<Gap> memory() {

@@ -1,14 +1,21 @@
 package io.osmia.shell.internal.node;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.client.NodeName;
+import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.ListDrainVetoesRequest;
+import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.PendingTasks;
 import io.osmia.wire.osmia.ServicePlan;
+import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +23,27 @@ import java.util.Map;
 final class DrainWarnings {
 
     private DrainWarnings() {}
+
+    /** Refuses a drain after which a service would be down, because its tasks wait for their data on that node. */
+    static void refuseOutage(NodeConnection session, List<String> nodes) {
+        List<SlotVolumes> slots = ExpectedStatus.emptyOn(
+                () -> session.localVolumes().listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance())
+                        .getSlotsList(),
+                Status.Code.UNIMPLEMENTED).orElse(List.of()).stream().filter(SlotVolumes::getBlocksDrain).toList();
+        for (String name : slots.isEmpty() ? List.<String>of() : nodes) {
+            Node node = session.node(name);
+            List<String> services = slots.stream().filter(slot -> slot.getNodeId().equals(node.getId()))
+                    .map(SlotVolumes::getServiceId).distinct()
+                    .map(id -> session.client().services().get(id).getSpec().getAnnotations().getName()).sorted()
+                    .toList();
+            if (!services.isEmpty() && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN) {
+                throw Failure.refused("node " + NodeName.of(node) + " has the data of " + String.join(", ", services)
+                        + ", which would be down until the node is active again; nothing was drained. Add --move-volumes to"
+                        + " take the data along, or --allow-unavailable to stop "
+                        + (services.size() == 1 ? "it" : "them"));
+            }
+        }
+    }
 
     static void print(NodeConnection session, List<String> nodes) {
         for (ServicePlan service : plan(session, nodes)) {

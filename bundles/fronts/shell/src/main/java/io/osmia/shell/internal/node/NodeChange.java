@@ -97,6 +97,7 @@ abstract class NodeChange extends SessionCommand {
                         override.isAsked());
             }
             if (!override.isAsked()) {
+                DrainWarnings.refuseOutage(session, super.nodes);
                 DrainWarnings.print(session, super.nodes);
             }
             boolean repeatable = wait.isAsked() || moveVolumes || override.isAsked();

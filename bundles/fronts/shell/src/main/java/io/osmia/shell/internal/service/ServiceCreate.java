@@ -1,11 +1,9 @@
 package io.osmia.shell.internal.service;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.settings.VolumePolicy;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.UnsupportedFlags;
 import io.osmia.shell.internal.command.Warning;
@@ -127,11 +125,7 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
             exitWith(plan.show(session, () -> List.of(PlanChange.newBuilder().setCreateService(request).build())));
             return;
         }
-        Prompt.forSecondWriter(session, ServiceSpec.getDefaultInstance(), spec.build());
         Service created = create(spec.build());
-        VolumePolicy
-                .advice(ServiceSpec.getDefaultInstance(), created.getSpec(), () -> session.client().clusters().list())
-                .ifPresent(advice -> Warning.print(session, advice));
         session.out().println(created.getId());
         session.out().flush();
         if (!wait.isAsked()) {

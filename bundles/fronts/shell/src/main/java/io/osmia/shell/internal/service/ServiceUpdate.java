@@ -1,14 +1,11 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.OptimisticUpdate;
-import io.osmia.settings.VolumePolicy;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.UnsupportedFlags;
-import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.service.flags.ImageFlags;
@@ -95,16 +92,10 @@ final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFla
             }
             return Optional.of(ServiceRollback.request(found));
         }
-        if (!plan.isAsked()) {
-            Prompt.forSecondWriter(session, found.getSpec(), spec.build());
-        }
-        VolumePolicy.advice(found.getSpec(), spec.build(), () -> session.client().clusters().list())
-                .ifPresent(advice -> Warning.print(session, advice));
         return unchanged ? Optional.empty() : Optional.of(request(found, spec));
     }
 
     static Service submit(NodeConnection session, Service found, ServiceSpec.Builder spec) {
-        Prompt.forSecondWriter(session, found.getSpec(), spec.build());
         return session.control().updateService(request(found, spec)).getService();
     }
 

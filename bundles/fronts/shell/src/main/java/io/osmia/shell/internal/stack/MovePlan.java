@@ -150,7 +150,7 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
                 service.getStepsList().stream().map(PlanStep::getToNode).filter(node -> !node.isEmpty()).toList();
         if (!dataNodes.isEmpty() && !targets.isEmpty() && Collections.disjoint(dataNodes, targets)
                 && NamedVolumes.anyWritten(spec.getTask(), true)
-                && VolumePolicy.of(spec, List::of) == VolumePolicy.STAY) {
+                && VolumePolicy.of(spec, List::of) != VolumePolicy.DISPOSABLE) {
             throw refusal("service " + service.getName() + " would start on " + targets.getFirst()
                     + ", but its container's data are on " + dataNodes.getFirst()
                     + "; check its constraints, and 'osmia volume local'");

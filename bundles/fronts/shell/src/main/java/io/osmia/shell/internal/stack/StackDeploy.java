@@ -59,6 +59,9 @@ final class StackDeploy extends SessionCommand {
     @Option(names = "--take-over", description = "Replace the stack although it belongs to another folder with another .env.")
     private boolean takeOver;
 
+    @Option(names = "--allow-other-data", description = "Let a service start on another volume or folder than it has now.")
+    private boolean allowOtherData;
+
     @Mixin
     private final ImageOptions imageOptions = new ImageOptions();
 
@@ -160,7 +163,10 @@ final class StackDeploy extends SessionCommand {
     }
 
     private StackChanges deployment(Stack stack, DeployOptions options) {
-        StackChanges changes = steps().prepare(() -> stack.changes(session.client(), options, this::warn));
+        StackChanges changes = steps().prepare(() -> {
+            StackChanges all = stack.changes(session.client(), options, this::warn);
+            return allowOtherData || takeOver ? all : all.keepingData("add --allow-other-data");
+        });
         session.endReadAhead();
         new OtherProjects(steps()).warnings(changes).forEach(this::warn);
         changes.mounts().stream().map(VisibleText::line).forEach(report()::println);

@@ -4,7 +4,6 @@ import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.ConvergenceWait;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChanges;
@@ -27,8 +26,6 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
         if (changes.changes().isEmpty()) {
             steps.say("stack " + steps.name() + " is up to date");
         }
-        changes.changes().stream().filter(change -> !change.request().hasRemoveService())
-                .forEach(change -> Prompt.forSecondWriter(steps.session(), change.former(), change.spec()));
         if (!changed().isEmpty()) {
             settings.addAllWatched(declared());
         }

@@ -2,6 +2,7 @@ package io.osmia.shell.internal.volume;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.Failure;
@@ -9,7 +10,10 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.VolumeKeys;
+import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.swarmkit.GetVolumeRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.RemoveVolumeRequest;
@@ -51,7 +55,7 @@ final class VolumeRm extends SessionCommand {
     @Override
     protected void run() {
         EachOf.these(volumes, given -> {
-            Volume found = session.client().volumes().get(given);
+            Volume found = session.client().volumes().find(given).orElseGet(() -> missing(given));
             try {
                 session.control()
                         .removeVolume(RemoveVolumeRequest.newBuilder()
@@ -70,6 +74,22 @@ final class VolumeRm extends SessionCommand {
                     ? " removed" + (adopted ? "; the adopted storage keeps its data" : "")
                     : " is being removed; its driver has not confirmed it yet; --force forgets it, and leaves its data"));
         });
+    }
+
+    /** Fails, and names the command for a local volume. */
+    private Volume missing(String name) {
+        List<LocalData> copies = ExpectedStatus.emptyOn(
+                () -> session.localVolumes().listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList(),
+                Status.Code.UNIMPLEMENTED).orElse(List.of());
+        for (LocalData copy : copies) {
+            if (copy.getName().equals(name) && !NamedVolumes.isFolder(name)
+                    && copy.getState() == LocalData.State.CURRENT) {
+                throw Failure.refused(name + " is a local volume; when no service mounts it, delete it on node "
+                        + NodeNames.ask(session).get(copy.getNodeId()) + " with '"
+                        + (copy.getEngine().isEmpty() ? "docker" : copy.getEngine()) + " volume rm " + name + "'");
+            }
+        }
+        return session.client().volumes().get(name);
     }
 
     /** Waits briefly for the volume to disappear, which happens once its driver has deleted it. */

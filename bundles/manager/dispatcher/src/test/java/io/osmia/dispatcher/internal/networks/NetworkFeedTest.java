@@ -11,10 +11,13 @@ import io.osmia.store.RecordKind;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
+import io.osmia.volumerecords.Copy;
+import io.osmia.volumerecords.DataRecord;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.ProbeDetails;
 import io.osmia.wire.ProbeResults;
 import io.osmia.wire.osmia.AwaitWithdrawalResponse;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkNews;
@@ -241,14 +244,21 @@ class NetworkFeedTest {
     void aTaskOnADownNodeServesAsLongAsItStaysWithItsData() {
         Known known = follow("manager");
         Cluster.Builder cluster = Cluster.newBuilder().setId("c");
-        cluster.getSpecBuilder().getAnnotationsBuilder().setName("default").putLabels("osmia.volumes", "stay");
+        cluster.getSpecBuilder().getAnnotationsBuilder().setName("default");
         create(Table.CLUSTERS, cluster.build());
         Task.Builder db =
                 state(task("db", "worker", "10.0.0.9/24"), TaskState.RUNNING, TaskState.RUNNING).toBuilder().setSlot(1);
         db.getSpecBuilder().getContainerBuilder().addMountsBuilder().setSource("/data");
         create(Table.TASKS, db.build());
+        LocalData.Builder data = LocalData.newBuilder().setName("/data").setNodeId("worker").addUsers("web.1")
+                .setState(LocalData.State.CURRENT).setWritten(true);
+        store.update(1, tx -> {
+            DataRecord.change(tx, "/data", record -> record.put(Copy.of(data)));
+            return true;
+        });
         change(Table.SERVICES, "web", service -> {
             Service.Builder next = service.toBuilder();
+            next.getSpecBuilder().getAnnotationsBuilder().setName("web");
             next.getSpecBuilder().mergeTask(db.getSpec()).getReplicatedBuilder().setReplicas(1);
             return next.build();
         });
@@ -256,7 +266,7 @@ class NetworkFeedTest {
                 node -> node.toBuilder().setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.DOWN)).build());
         assertThat(known.facts.get("back/task/db").getEndpoint().getServing()).isTrue();
 
-        cluster.getSpecBuilder().getAnnotationsBuilder().clearLabels();
+        cluster.getSpecBuilder().getAnnotationsBuilder().putLabels("osmia.volumes", "disposable");
         change(Table.CLUSTERS, "c", stored -> stored.toBuilder().setSpec(cluster.getSpec()).build());
         assertThat(known.facts.get("back/task/db").getEndpoint().getServing()).isFalse();
     }

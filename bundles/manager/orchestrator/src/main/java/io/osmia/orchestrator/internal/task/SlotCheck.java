@@ -29,7 +29,7 @@ public final class SlotCheck {
 
     public boolean dirty(View view, Service service, Task task) {
         // A rebalance leaves a task alone whose local data have begun to count since it was marked.
-        boolean bound = Rebalance.moves(service, task) && DataScheduling.binds(view, task);
+        boolean bound = Rebalance.moves(service, task) && DataScheduling.returns(view, task);
         Service compared = bound ? service.toBuilder().clearUpdateStatus().build() : service;
         return check.dirtyOn(compared, task, () -> view.get(Table.NODES, task.getNodeId()));
     }

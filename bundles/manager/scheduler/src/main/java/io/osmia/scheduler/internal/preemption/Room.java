@@ -66,7 +66,7 @@ public record Room(NodeState freed, List<Task> victims, List<Task> stopping, int
         List<Task> awaited = new ArrayList<>(victims.size() + stopping.size());
         for (Task victim : victims) {
             if (!(tx.get(Table.TASKS, victim.getId()) instanceof Task stored) || isStopping(stored)
-                    || VictimRules.wouldLoseData(tx, stored)
+                    || VictimRules.isKeptByData(tx, stored)
                     || !(tx.get(Table.SERVICES, stored.getServiceId()) instanceof Service service)
                     || Priority.of(service) >= Priority.of(own)) {
                 return false;

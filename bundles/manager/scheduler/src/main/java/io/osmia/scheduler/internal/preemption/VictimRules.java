@@ -43,10 +43,10 @@ final class VictimRules {
         this.priorities = priorities;
     }
 
-    /** Whether the task's replacement would start elsewhere with empty volumes. */
-    static boolean wouldLoseData(View view, Task task) {
+    /** Whether the task's replacement would wait for its data, which no label has accepted. */
+    static boolean isKeptByData(View view, Task task) {
         DataUse use = DataUse.of(view, task);
-        return use.binds() && !use.stays();
+        return !use.stays() && use.isPinned(view);
     }
 
     int priority(Task task) {
@@ -72,9 +72,9 @@ final class VictimRules {
     /** Why the task may not give way together with these others. */
     Optional<String> veto(Task task, List<Task> others) {
         Optional<String> veto = Optional.empty();
-        if (wouldLoseData(view, task)) {
+        if (isKeptByData(view, task)) {
             veto = Optional.of(
-                    "it would leave its volumes behind; give it the label osmia.volumes=stay or osmia.volumes=disposable");
+                    "it could not run elsewhere, because its data are on this node; the label osmia.volumes=stay accepts that");
         } else if (isLimited(task)) {
             veto = askGate(task, others);
         }

@@ -59,7 +59,8 @@ public final class DataGuard {
     public void beforeStart(Task task, InstalledExecutor executor, ContainerSpec container, Predicate<String> wanted)
             throws ExecutorException {
         DataClaim claim = DataClaims.of(task);
-        List<String> written = VolumeWriters.written(container, claim.getStay());
+        List<String> written = VolumeWriters.written(container, claim.getStay()).stream()
+                .filter(name -> !claim.getScratchList().contains(name)).toList();
         try {
             if (claim.getExclusive() && !written.isEmpty()) {
                 requireNoOtherWriter(task, executor, written,
@@ -72,13 +73,14 @@ public final class DataGuard {
         }
     }
 
-    /** Called when the workload has ended, before that is reported. */
-    public void ended(Task task, InstalledExecutor executor) {
+    /** Called when the workload has ended, before that is reported. Returns whether its volumes may have files. */
+    public boolean ended(Task task, InstalledExecutor executor) {
         try {
             List<LocalData> copies = DataClaims.of(checkable(task, executor)).getCopiesList();
-            checks.used(copies, disk(copies, executor));
+            return checks.used(copies, disk(copies, executor));
         } catch (IOException e) {
             LOG.debug("task {}: the marks of its volumes stay as they are: {}", task.getId(), e.toString());
+            return true;
         }
     }
 

@@ -19,6 +19,7 @@ import io.osmia.model.AddressWait;
 import io.osmia.pluginhost.PluginCode;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.OneOffJobs;
+import io.osmia.wire.LeftFiles;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -294,14 +295,17 @@ final class TaskLifecycle {
     }
 
     private void record(Step step, StepOutcome outcome) throws IOException, InterruptedException {
-        if (TaskMachine.ended(TaskMachine.after(known.status(), step, outcome, known.now()).getState())) {
+        TaskStatus next = TaskMachine.after(known.status(), step, outcome, known.now());
+        if (TaskMachine.ended(next.getState())) {
             networks().end(known.task());
             context.host().volumes().release(id);
-            if (known.status().getState() == TaskState.RUNNING) {
-                lease.installed().ifPresent(executor -> context.host().data().ended(known.task(), executor));
+            if (known.status().getState() == TaskState.RUNNING
+                    && lease.installed().filter(executor -> context.host().data().ended(known.task(), executor))
+                            .isPresent()) {
+                next = LeftFiles.set(next);
             }
         }
-        known.after(step, outcome);
+        known.to(next);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.osmia.engineproxy.internal.engine.NodeEngine;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.DataMark;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -43,6 +45,7 @@ final class VolumeSurvey {
     private int thoroughLists;
     private final Map<String, Timestamp> used = new HashMap<>();
     private final Map<Path, UnnamedVolume> unnamed = new HashMap<>();
+    private final Map<String, Boolean> remote = new HashMap<>();
     private Set<String> anonymous = Set.of();
     private int listingsLeft;
 
@@ -63,12 +66,16 @@ final class VolumeSurvey {
                 records.stream().filter(LocalData::getDisputed).map(LocalData::getName).collect(Collectors.toSet());
         measured.keySet().retainAll(thorough && ++thoroughLists % MEASURING == 0 ? Set.of() : disputed);
         used.keySet().retainAll(found.keySet());
+        remote.keySet().retainAll(thorough ? Set.of() : found.keySet());
         NodeVolumeList.Builder list = NodeVolumeList.newBuilder().setEngine(node.kind());
         found.forEach((name, files) -> {
             NodeVolume.Builder volume = list.addVolumesBuilder().setName(name)
                     .setUsed(used.computeIfAbsent(name, _ -> Times.of(VolumeFiles.lastChange(files))));
-            MachineDisk.markOf(files).ifPresentOrElse(mark -> volume.setMark(mark.toBuilder().clearFilled()),
-                    () -> volume.setEmpty(MachineDisk.isEmpty(files)));
+            Optional<DataMark> mark = MachineDisk.markOf(files);
+            mark.ifPresent(read -> volume.setMark(read.toBuilder().clearFilled()));
+            volume.setEmpty(mark.filter(DataMark::getFilled).isEmpty() && MachineDisk.isEmpty(files))
+                    .setRemote(NamedVolumes.isFolder(name)
+                            && remote.computeIfAbsent(name, _ -> MachineDisk.isRemote(files)));
             if (disputed.contains(name)) {
                 volume.clearUsed().mergeFrom(measured.computeIfAbsent(name, _ -> VolumeFiles.survey(files)));
                 if (volume.getBytes() == 0) {
