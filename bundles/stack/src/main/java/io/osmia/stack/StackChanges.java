@@ -42,12 +42,12 @@ public record StackChanges(List<StackChange> changes, List<String> mounts, Runna
     }
 
     /**
-     * Throws a {@link StackException} if a service would start on other data than it has now.
+     * Throws a {@link StackException} if a service would start on other data than it has now, or on a missing external volume.
      *
      * @param consent how the user allows that
      */
-    public StackChanges keepingData(String consent) {
-        List<String> otherData = new DataChanges(changes).inCluster();
+    public StackChanges keepingData(OsmiaClient client, String consent) {
+        List<String> otherData = new DataChanges(changes).inCluster(client);
         if (!otherData.isEmpty()) {
             throw new StackException(otherData.stream().map(line -> line + "; if that is meant, " + consent).toList());
         }

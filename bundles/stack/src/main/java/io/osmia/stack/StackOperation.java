@@ -57,6 +57,11 @@ public final class StackOperation {
         return changes;
     }
 
+    /** See {@link StackChanges#keepingData}. */
+    public StackChanges keepingData(StackChanges changes, String consent) {
+        return changes.keepingData(client, consent);
+    }
+
     /** The changes that lead back to a revision, unless they would remove the whole stack. */
     public StackChanges toRevision(StackRollback history, long revision) {
         return history.keepingStack(history.to(revision, warnings::add), revision);

@@ -1,5 +1,6 @@
 package io.osmia.settings;
 
+import io.osmia.model.DataClaims;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -8,8 +9,8 @@ import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 
 /**
- * Compose never stops an unhealthy container, so the health checks of its files do not allow for a long first start. A database
- * that is stopped during its initialization comes back healthy, with half of its tables.
+ * A database that is stopped during its initialization comes back healthy, with half of its tables. And Compose never stops an
+ * unhealthy container, so the health checks of its files do not allow for any long start.
  */
 public final class StartPeriod {
 
@@ -30,10 +31,12 @@ public final class StartPeriod {
 
     private static Duration least(Task task) {
         ServiceSpec service = ServiceSpec.newBuilder().setAnnotations(task.getServiceAnnotations()).build();
-        if (ServiceSettings.START_PERIOD.isSet(service) || !ServiceSettings.COMPOSE.isSet(service)
-                || ExecutorNeed.of(task.getSpec()).hostProcess()) {
+        if (ServiceSettings.START_PERIOD.isSet(service) || ExecutorNeed.of(task.getSpec()).hostProcess()) {
             return ServiceSettings.START_PERIOD.find(service).orElse(Duration.ZERO);
         }
-        return NamedVolumes.anyWritten(task.getSpec(), true) ? WITH_DATA : WITHOUT_DATA;
+        if (ServiceSettings.COMPOSE.isSet(service)) {
+            return NamedVolumes.anyWritten(task.getSpec(), true) ? WITH_DATA : WITHOUT_DATA;
+        }
+        return DataClaims.of(task).getInitializes() ? WITH_DATA : Duration.ZERO;
     }
 }

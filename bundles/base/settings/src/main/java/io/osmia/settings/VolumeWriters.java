@@ -9,7 +9,6 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig.UpdateOrder;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -55,11 +54,9 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
         return !names.isEmpty();
     }
 
-    /** As {@link MinRunning#of}, but the order start-first implies no minimum for the only writer of a volume. */
-    public OptionalLong minRunning() {
-        return sharedByReplicas().size() < names.size() && !ServiceSettings.MIN_RUNNING.isSet(spec)
-                ? OptionalLong.empty()
-                : MinRunning.of(spec);
+    /** With further names. */
+    public VolumeWriters and(List<String> more) {
+        return areSeveral(spec) ? this : new VolumeWriters(spec, Stream.concat(names.stream(), more.stream()).toList());
     }
 
     /** The names that several replicas write. */
@@ -86,11 +83,16 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
                         + NamedVolumes.text(sharedByReplicas()) + ", so they run on one node; " + CAUTION);
     }
 
-    /** Whether the replicas cannot all run on one node, so that each node gets a copy of their volumes. */
-    public static boolean asksForSeveralNodes(ServiceSpec spec) {
+    /** Whether no two replicas can run on one node. */
+    public static boolean runsOncePerNode(ServiceSpec spec) {
         Placement placement = spec.getTask().getPlacement();
-        return placement.getMaxReplicas() > 0 || !HostPorts.of(spec.getEndpoint()).isEmpty()
+        return placement.getMaxReplicas() == 1 || !HostPorts.of(spec.getEndpoint()).isEmpty()
                 || placement.getConstraintsList().stream().map(constraint -> constraint.replace(" ", ""))
                         .anyMatch(("affinity:service!=" + spec.getAnnotations().getName())::equals);
+    }
+
+    /** Whether the replicas cannot all run on one node, so that each node gets a copy of their volumes. */
+    public static boolean asksForSeveralNodes(ServiceSpec spec) {
+        return spec.getTask().getPlacement().getMaxReplicas() > 0 || runsOncePerNode(spec);
     }
 }

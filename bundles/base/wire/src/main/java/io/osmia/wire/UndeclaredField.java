@@ -36,6 +36,8 @@ public enum UndeclaredField {
     TASK_UNCONFIRMED(TaskStatus.class, 1020),
     /** A mark without a text; see {@link LeftFiles}. */
     TASK_LEFT_FILES(TaskStatus.class, 1021),
+    /** A mark without a text; see {@link Killed}. */
+    TASK_KILLED(TaskStatus.class, 1022),
     /** Repeated text; see {@link RoleAddresses}. */
     ROLE_ADDRESSES(Endpoint.VirtualIP.class, 1001),
     /** A mark of the message. */

@@ -83,7 +83,7 @@ final class StackAction {
                 UploadedFiles.input(request.getFilesMap(), memory).withCompose(request.getCompose()),
                 request.getPrune(),
                 request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.DEFAULT, false);
-        return request.getAllowOtherData() ? changes : changes.keepingData("add --allow-other-data");
+        return request.getAllowOtherData() ? changes : operation.keepingData(changes, "add --allow-other-data");
     }
 
     private StackChanges rollback() {

@@ -7,6 +7,7 @@ import io.osmia.client.trial.Trial;
 import io.osmia.importer.Finding.Outcome;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.model.SpecReferences;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Config;
@@ -28,6 +29,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -43,6 +45,7 @@ final class ImportDiff {
     /** An object of the swarm. */
     private record Source(String kind, String name, String id) {}
 
+    private final DataMachines machines;
     private final Trial trial;
     private final boolean stopped;
     private final List<Node> nodes;
@@ -55,7 +58,8 @@ final class ImportDiff {
     private final Map<String, String> trialIds = new HashMap<>();
 
     /** @param stopped whether services are created without tasks */
-    ImportDiff(StoreSnapshot swarm, StoreSnapshot cluster, Trial trial, boolean stopped) {
+    ImportDiff(StoreSnapshot swarm, StoreSnapshot cluster, DataMachines machines, Trial trial, boolean stopped) {
+        this.machines = machines;
         this.trial = trial;
         this.stopped = stopped;
         this.nodes = swarm.getNodesList();
@@ -162,23 +166,30 @@ final class ImportDiff {
         ServiceSpec withoutTasks = ImportedSpecs.stopped(portable);
         ServiceSpec waiting = ImportedSpecs.isJob(portable) ? withoutTasks : ImportedSpecs.besideSwarm(withoutTasks);
         ServiceSpec wanted = stopped || ImportedSpecs.isJob(portable) ? waiting : portable;
+        Optional<String> withoutData = machines.obstacle(service).filter(_ -> !stopped);
         if (existing == null) {
-            attempt(source, Outcome.CREATE, String.join("; ", ImportedSpecs.notes(service, portable)),
-                    ids -> CreateServiceRequest.newBuilder().setSpec(resolved(wanted, ids)).build());
+            withoutData.ifPresentOrElse(why -> report(source, Outcome.REFUSED, why),
+                    () -> attempt(source, Outcome.CREATE, String.join("; ", ImportedSpecs.notes(service, portable)),
+                            ids -> CreateServiceRequest.newBuilder()
+                                    .setSpec(machines.located(service, resolved(wanted, ids))).build()));
             return;
         }
-        List<String> differences = Differences.between(resolved(portable, trialIds), existing.getSpec());
+        ServiceSpec.Builder unlocated = existing.getSpec().toBuilder();
+        unlocated.getAnnotationsBuilder().removeLabels(ServiceSettings.FIRST_NODE.key());
+        ServiceSpec present = unlocated.build();
+        List<String> differences = Differences.between(resolved(portable, trialIds), present);
         boolean isStopped = Stream.of(waiting, withoutTasks) // a stopped import may have all ports
-                .anyMatch(spec -> Differences.between(resolved(spec, trialIds), existing.getSpec()).isEmpty());
+                .anyMatch(spec -> Differences.between(resolved(spec, trialIds), present).isEmpty());
         if (differences.isEmpty() || (isStopped && wanted.equals(waiting))) {
             report(source, Outcome.UNCHANGED, "");
+        } else if (isStopped && withoutData.isPresent()) {
+            report(source, Outcome.REFUSED, withoutData.get());
         } else if (isStopped && !existing.hasPreviousSpec()) { // with a previous spec, a user has stopped it
             attempt(source, Outcome.UPDATE, "was imported stopped, and gets its tasks",
                     ids -> UpdateServiceRequest.newBuilder()
                             .setServiceId(existing.getId())
                             .setServiceVersion(existing.getMeta().getVersion())
-                            .setSpec(resolved(wanted, ids))
-                            .build());
+                            .setSpec(machines.located(service, resolved(wanted, ids))).build());
         } else {
             report(source, Outcome.DIFFERS, differsIn(differences));
         }

@@ -49,7 +49,8 @@ public final class ImportPlan {
         try (Trial trial = new Trial(channel)) {
             return new ImportPlan(cluster,
                     new NodeLabels(swarm.objects().getNodesList(), existing.getNodesList()),
-                    new ImportDiff(moved, existing, trial, stopped),
+                    new ImportDiff(moved, existing,
+                            new DataMachines(swarm, NodeLabels.byHostName(existing.getNodesList())), trial, stopped),
                     new Coexistence(swarm.objects(), moved, existing).findings());
         }
     }

@@ -38,7 +38,7 @@ final class NodeLabels {
         });
     }
 
-    private static Map<String, Node> byHostName(List<Node> nodes) {
+    static Map<String, Node> byHostName(List<Node> nodes) {
         Map<String, Node> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         nodes.forEach(node -> named.merge(node.getDescription().getHostname(), node, BinaryOperator.maxBy(CURRENT)));
         named.remove("");

@@ -2,6 +2,7 @@ package io.osmia.importer;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.osmia.wire.Times;
 import io.osmia.wire.raftpb.Entry;
 import io.osmia.wire.raftpb.EntryType;
 import io.osmia.wire.swarmkit.InternalRaftRequest;
@@ -12,16 +13,18 @@ import io.osmia.wire.swarmkit.StoreSnapshot;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds the store of a swarm from a snapshot and the log. Entries are applied as soon as they are committed and tasks
- * are dropped, so a long log needs little memory.
+ * Rebuilds the store of a swarm from a snapshot and the log. Entries are applied as soon as they are committed and of tasks
+ * only the nodes are kept, so a long log needs little memory.
  */
 final class Replay {
 
@@ -30,6 +33,8 @@ final class Replay {
     private final LogKeys keys;
     private final Consumer<String> warn;
     private final Map<Key, Message> objects = new LinkedHashMap<>();
+    /** By service id and slot, the last task that has run, reduced to its node and its age. */
+    private final Map<String, Map<Long, Task>> lastRuns = new TreeMap<>();
     private final TreeMap<Long, Entry> uncommitted = new TreeMap<>();
 
     /** Index of the last entry that {@link #objects} includes. */
@@ -100,9 +105,21 @@ final class Replay {
     }
 
     private void put(Message object) {
-        if (!(object instanceof Task)) {
+        if (!(object instanceof Task task)) {
             objects.put(key(object), object);
+        } else if (!task.getStatus().getContainer().getContainerId().isEmpty()) {
+            Task reduced = Task.newBuilder().setNodeId(task.getNodeId()).setMeta(task.getMeta()).build();
+            lastRuns.computeIfAbsent(task.getServiceId(), _ -> new TreeMap<>()).merge(task.getSlot(), reduced,
+                    BinaryOperator.maxBy(Comparator.comparing(one -> Times.of(one.getMeta().getCreatedAt()))));
         }
+    }
+
+    /** By the id of a service, the nodes on which its slots have run last. */
+    Map<String, List<String>> lastNodes() {
+        Map<String, List<String>> nodes = new TreeMap<>();
+        lastRuns.forEach((service, slots) -> nodes.put(service,
+                slots.values().stream().map(Task::getNodeId).distinct().toList()));
+        return nodes;
     }
 
     private static Key key(Message object) {

@@ -7,17 +7,20 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The committed state of a swarm.
  *
  * @param objects all objects except tasks; secrets include their data
+ * @param lastNodes by the id of a service, the ids of the nodes on which its slots have run last
  * @param warnings parts of the directory that were skipped without making the state inconsistent
  */
-public record Swarm(StoreSnapshot objects, List<String> warnings) {
+public record Swarm(StoreSnapshot objects, Map<String, List<String>> lastNodes, List<String> warnings) {
 
     public Swarm {
+        lastNodes = Map.copyOf(lastNodes);
         warnings = List.copyOf(warnings);
     }
 
@@ -38,7 +41,7 @@ public record Swarm(StoreSnapshot objects, List<String> warnings) {
         Replay replay = new Replay(keys, warnings::add);
         SnapshotFiles.restoreNewest(state.resolve("raft/snap-v3-encrypted"), replay, warnings::add);
         WalFiles.replay(state.resolve("raft/wal-v3-encrypted"), replay, warnings::add);
-        return new Swarm(replay.finish(), warnings);
+        return new Swarm(replay.finish(), replay.lastNodes(), warnings);
     }
 
     /** The names of the stacks, sorted. */

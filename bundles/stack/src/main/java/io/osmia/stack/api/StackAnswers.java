@@ -73,7 +73,7 @@ public final class StackAnswers {
 
     private static StackChanges changes(StackOperation operation, StackInput input, DeployStackRequest request) {
         StackChanges changes = operation.toFiles(input, request.getPrune(), resolve(request), request.getUnattended());
-        return request.getAllowOtherData() ? changes : changes.keepingData("set allow_other_data");
+        return request.getAllowOtherData() ? changes : operation.keepingData(changes, "set allow_other_data");
     }
 
     /** Also checks id and timeout, which the leader sees only after the networks and secrets were created. */

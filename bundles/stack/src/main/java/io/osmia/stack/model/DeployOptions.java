@@ -48,7 +48,7 @@ public record DeployOptions(boolean prune, Resolve resolve, Function<ImageRefere
         /** For a new service, and if the file names another image than before. */
         CHANGED,
         NEVER,
-        /** In Compose mode as {@code pull_policy} says, or else {@link #CHANGED}; otherwise {@link #ALWAYS}. */
+        /** In Compose mode as {@code pull_policy} says, or else {@link #CHANGED}; otherwise {@link #ALWAYS}, except for writers of data. */
         DEFAULT
     }
 }

@@ -199,7 +199,8 @@ final class ControllerPlan implements StackPlan {
     @Override
     public List<String> dataChanges() {
         DataChanges data = new DataChanges(changes);
-        return stored.services().isEmpty() ? data.underCompose(request.stack(), nodes) : data.inCluster();
+        List<String> underCompose = stored.services().isEmpty() ? data.underCompose(request.stack(), nodes) : List.of();
+        return underCompose.isEmpty() ? data.inCluster(nodes.operator()) : underCompose;
     }
 
     @Override

@@ -113,7 +113,7 @@ final class ReplicaBudget {
             case BOTH -> byBoth;
             case BOTH_FOR_ONE_SLOT -> stopping.stream().map(Task::getSlot).distinct().count() == 1 ? byBoth : byMaximum;
             case STRICT -> Math.max(set == TaskRole.LIVE ? byBoth : 0,
-                    DataScheduling.writers(view, specOfSet).minRunning().orElse(0));
+                    DataScheduling.minRunning(view, specOfSet, stopping.getLast()).orElse(0));
         };
     }
 

@@ -35,6 +35,11 @@ public record CopySlots(View view, Copy copy) {
         return name.substring(0, Math.max(0, name.lastIndexOf('.')));
     }
 
+    /** Those of its slots that belong to this service. */
+    public List<String> of(String service) {
+        return copy.slots().stream().filter(name -> serviceName(name).equals(service)).toList();
+    }
+
     /** The existing slots that start on the copy. */
     public List<DataUse> present() {
         return copy.slots().stream().flatMap(name -> find(name).stream()).toList();

@@ -7,9 +7,11 @@ import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
+import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -17,9 +19,11 @@ import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.LocalData.State;
+import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
@@ -60,7 +64,8 @@ public final class DataAssignment {
 
     /** Whether the records are still those on which the scheduler has based its decision about the task. */
     public static boolean holds(Tx tx, Task decided) {
-        return !DataScheduling.binds(tx, decided) || new DataAssignment(tx, decided).holds(DataClaims.of(decided));
+        return !NamedVolumes.anyMounted(decided.getSpec()) || !DataScheduling.binds(tx, decided)
+                || new DataAssignment(tx, decided).holds(DataClaims.of(decided));
     }
 
     private boolean holds(DataClaim findings) {
@@ -83,7 +88,19 @@ public final class DataAssignment {
 
     /** Writes the decision into the records. Returns the changed task, with the claim that its node has to check. */
     public static Task record(Tx tx, Task decided, Task changed) {
-        return NamedVolumes.anyMounted(changed.getSpec()) ? new DataAssignment(tx, changed).write(decided) : changed;
+        Task written =
+                NamedVolumes.anyMounted(changed.getSpec()) ? new DataAssignment(tx, changed).write(decided) : changed;
+        return isDisposableByDefault(tx, written)
+                ? DataClaims.with(written, DataClaims.of(written).toBuilder().setDisposable(true).build())
+                : written;
+    }
+
+    /** A node sees the labels of the service, but not those of the cluster. */
+    private static boolean isDisposableByDefault(Tx tx, Task task) {
+        return task.getStatus().getState() == TaskState.ASSIGNED && task.getSpec().hasContainer()
+                && tx.get(Table.SERVICES, task.getServiceId()) instanceof Service service
+                && !ServiceSettings.VOLUMES.isSet(service.getSpec())
+                && DataUse.policy(tx, service.getId()) == VolumePolicy.DISPOSABLE;
     }
 
     /** A task that waits joins its copies too, so that a conflict between them outlives their nodes. */
@@ -182,7 +199,7 @@ public final class DataAssignment {
         DataClaim.Builder claim =
                 DataClaim.newBuilder().setExclusive(use.isExclusive()).addAllAfterTaskIds(predecessors())
                         .setStay(stays || (!mounted.isEmpty() && mounted.stream().noneMatch(Copy::isTolerated)));
-        claim.addAllScratch(use.scratch());
+        claim.addAllScratch(use.scratch()).setInitializes(initializes());
         claim.addAllShared(use.sharedWithContainers(tx)).setRejoins(use.slot(tx).getRejoins());
         if (claim.getSharedCount() > 0) {
             claim.setProjectFolder(use.sharing(tx).folders().root());
@@ -197,6 +214,22 @@ public final class DataAssignment {
         Copy.distinctNodes(elsewhere).stream().filter(node -> !node.equals(nodeId)).findFirst()
                 .ifPresent(claim::setMissedNodeId);
         return claim.build();
+    }
+
+    /** Whether the task writes data that its node has no files of, and does not replace a task that runs without any. */
+    private boolean initializes() {
+        Task task = use.task();
+        // Nodes report no folders of a global service.
+        List<String> written = !use.service().hasGlobal() ? use.written()
+                : NamedVolumes.names(NamedVolumes.mounts(task, false).stream()
+                        .filter(mount -> !mount.getReadonly() && use.policy().keeps(mount)));
+        return written.stream()
+                .anyMatch(name -> ReportedVolumes.find(tx, nodeId, name).map(NodeVolume::getEmpty).orElse(true))
+                && tx.find(Table.TASKS, By.node(nodeId)).stream()
+                        .noneMatch(other -> other.getServiceId().equals(task.getServiceId())
+                                && other.getSlot() == task.getSlot()
+                                && other.getStatus().getState() == TaskState.RUNNING
+                                && NamedVolumes.written(other).equals(NamedVolumes.written(task)));
     }
 
     /** The data of other slots that a disposable task writes. Its new files would hide their loss, unless the node notes that first. */

@@ -5,6 +5,7 @@ import io.osmia.model.DataClaims;
 import io.osmia.model.Rejections;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.RecordKind;
+import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
@@ -40,6 +41,8 @@ public final class DataRecord {
             new RecordKind<>("osmia.data-copies", "copies of local volumes and folders",
                     LocalData.getDefaultInstance());
 
+    private static final String LOST_FOLDER = "lost folder";
+
     private final View view;
     private final String name;
     private final SortedMap<String, Copy> stored = new TreeMap<>();
@@ -64,6 +67,12 @@ public final class DataRecord {
 
     public static Collection<Copy> copiesOn(View view, String nodeId) {
         return COPIES.withTerm(view, nodeId).values().stream().map(Copy::new).toList();
+    }
+
+    /** The bind mounts on removed nodes, whose machines may join again. */
+    public static List<Copy> foldersOfRemovedNodes(View view) {
+        return COPIES.withTerm(view, LOST_FOLDER).values().stream().map(Copy::new)
+                .filter(copy -> view.get(Table.NODES, copy.nodeId()) == null).toList();
     }
 
     public String name() {
@@ -229,7 +238,9 @@ public final class DataRecord {
         }
         stored.keySet().stream().filter(key -> !copies.containsKey(key)).forEach(key -> COPIES.remove(tx, key));
         copies.forEach((key, copy) -> {
-            if (!copy.equals(stored.get(key))) {
+            if (copy.state() == State.LOST && NamedVolumes.isFolder(name)) {
+                COPIES.put(tx, key, copy.stored(), List.of(copy.nodeId(), term(name), LOST_FOLDER));
+            } else if (!copy.equals(stored.get(key))) {
                 COPIES.put(tx, key, copy.stored(), List.of(copy.nodeId(), term(name)));
             }
         });

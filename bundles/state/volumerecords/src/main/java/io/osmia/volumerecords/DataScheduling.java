@@ -3,13 +3,16 @@ package io.osmia.volumerecords;
 import io.osmia.model.DataClaims;
 import io.osmia.model.Displacement;
 import io.osmia.model.VolumeWait;
+import io.osmia.settings.MinRunning;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.DataClaim;
+import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -17,7 +20,9 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The questions of the control loops about the local data of a task (rule 4.9). */
 public final class DataScheduling {
@@ -30,13 +35,13 @@ public final class DataScheduling {
     /** Whether volumes or folders have a say in where the task runs. */
     public static boolean binds(View view, Task task) {
         DataUse use = DataUse.of(view, task);
-        return use.binds() || !use.scratch().isEmpty();
+        return use.binds() || !use.scratch().isEmpty() || ImageVolumes.any(view, task);
     }
 
     /** Whether the successor of a placed task would return to its node. A folder that no task writes does not cause that. */
     public static boolean returns(View view, Task task) {
         DataUse use = DataUse.of(view, task);
-        return !use.scratch().isEmpty()
+        return !use.scratch().isEmpty() || !ImageVolumes.of(view, task).isEmpty()
                 || use.names().stream().anyMatch(name -> use.stays() || use.written().contains(name)
                         || !NamedVolumes.isFolder(name) || !new DataRecord(view, name).copies().isEmpty());
     }
@@ -89,8 +94,24 @@ public final class DataScheduling {
         return (superseded || claim.getStay()) && DataUse.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE;
     }
 
+    /** With the volumes of its image that have files. */
     public static VolumeWriters writers(View view, ServiceSpec spec) {
-        return VolumeWriters.of(spec, () -> view.find(Table.CLUSTERS, By.ALL));
+        Supplier<List<Cluster>> clusters = () -> view.find(Table.CLUSTERS, By.ALL);
+        VolumeWriters mounted = VolumeWriters.of(spec, clusters);
+        List<String> ofImage = ImageVolumes.of(view, spec.getAnnotations().getName()).stream()
+                .filter(found -> found.hasFiles() && !found.volume().isCode()).map(found -> found.volume().template())
+                .distinct().toList();
+        return ofImage.isEmpty() || VolumePolicy.of(spec, clusters) == VolumePolicy.DISPOSABLE ? mounted
+                : mounted.and(ofImage);
+    }
+
+    /** The tasks that a drain keeps running while it moves this one. The order start-first implies none for a task that cannot move. */
+    public static OptionalLong minRunning(View view, ServiceSpec spec, Task task) {
+        OptionalLong least = MinRunning.of(spec);
+        return least.isPresent() && !ServiceSettings.MIN_RUNNING.isSet(spec)
+                && DataUse.of(view, task).waitsForItsNode(view)
+                        ? OptionalLong.empty()
+                        : least;
     }
 
     /** The data that a placed task lacks, such as {@code volume data on node alpha}. The node's name is from the earlier view. */

@@ -3,6 +3,7 @@ package io.osmia.volumerecords;
 import io.osmia.model.Ownership;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.DataSharing;
+import io.osmia.settings.ImageVolume;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
@@ -23,6 +24,7 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The local data of a task (rule 4.9.1).
@@ -43,8 +45,17 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
         List<Mount> mounts = spec.hasGlobal() || spec.hasGlobalJob() ? List.of()
                 : NamedVolumes.mounts(task, true).stream().filter(policy::keeps)
                         .filter(mount -> policy == VolumePolicy.STAY || !isRemote(view, mount.getSource())).toList();
-        return new DataUse(task, spec, policy, NamedVolumes.names(mounts.stream()),
-                NamedVolumes.names(mounts.stream().filter(mount -> !mount.getReadonly())));
+        List<String> written = NamedVolumes.names(mounts.stream().filter(mount -> !mount.getReadonly()));
+        // Beside other data, the volumes of the image are data too, once the slot's record lists them.
+        List<String> ofImage = written.isEmpty() || !spec.hasReplicated() ? List.of()
+                : DataSlots.RECORDS.get(view, DataSlots.key(service.getId(), task.getSlot())).getVolumesList().stream()
+                        .filter(ImageVolume::is).toList();
+        return new DataUse(task, spec, policy, union(NamedVolumes.names(mounts.stream()), ofImage),
+                union(written, ofImage));
+    }
+
+    private static List<String> union(List<String> names, List<String> more) {
+        return more.isEmpty() ? names : Stream.concat(names.stream(), more.stream()).distinct().sorted().toList();
     }
 
     /** Whether a node has found the folder on a network file system, and none has it on its own disk. */
@@ -97,6 +108,15 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
     /** Whether the task starts on its homes or not at all. */
     public boolean isPinned(View view) {
         return stays() || homes(view).stream().anyMatch(home -> keeps(view, home));
+    }
+
+    /** Whether a successor of the placed task would wait for its node, also if it only reads the data of others. */
+    boolean waitsForItsNode(View view) {
+        if (!binds() || isPinned(view)) {
+            return binds();
+        }
+        return !spreads() && names.stream().flatMap(name -> new DataRecord(view, name).on(task.getNodeId()).stream())
+                .anyMatch(copy -> !copy.slots().isEmpty() && keeps(view, copy));
     }
 
     /** The volumes and folders that the task writes, and that are not its data. */
@@ -194,7 +214,7 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
         }
         Task.Builder reduced = task.toBuilder();
         reduced.getSpecBuilder().getContainerBuilder().clearMounts().addAllMounts(perSlot);
-        return NamedVolumes.written(reduced.build());
+        return union(NamedVolumes.written(reduced.build()), written.stream().filter(ImageVolume::is).toList());
     }
 
     /** Whether the slot is one of several with volumes of their own, such as a member of a replicated database. */

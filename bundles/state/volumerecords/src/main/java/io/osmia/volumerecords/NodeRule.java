@@ -6,6 +6,7 @@ import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.volumerecords.DataPlacement.OnNode;
+import io.osmia.volumerecords.DataPlacement.Wait;
 import io.osmia.volumerecords.NodeFit.Veto;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Node;
@@ -57,6 +58,29 @@ enum NodeRule {
             }
         }
         return Optional.empty();
+    }
+
+    /** The answer for a node with files that are no data. */
+    static Optional<DataPlacement> preferred(PlacementFacts facts, String nodeId) {
+        Task task = facts.use().task();
+        if (facts.view().get(Table.NODES, nodeId) == null) {
+            return Optional.empty();
+        }
+        if (!(facts.nodes().veto(task, nodeId).orElse(null) instanceof Veto veto)) {
+            return Optional.of(new OnNode(nodeId));
+        }
+        boolean replacesRunning = facts.view().find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
+                .anyMatch(other -> other.getNodeId().equals(nodeId) && isStopping(other));
+        return replacesRunning && facts.meetsConstraints(nodeId) && !DataNodes.isAway(facts.view(), nodeId)
+                ? Optional.of(new Wait("it waits until its former task on " + DataNodes.name(facts.view(), nodeId)
+                        + " has stopped: " + veto.text(), List.of(nodeId)))
+                : Optional.empty();
+    }
+
+    /** Whether the task is to stop, and its node still observes it. */
+    private static boolean isStopping(Task task) {
+        return !TaskFacts.isWanted(task) && task.getStatus().getState() == TaskState.RUNNING
+                && task.getStatus().getErr().isEmpty();
     }
 
     private static boolean isArriving(PlacementFacts facts, String nodeId) {

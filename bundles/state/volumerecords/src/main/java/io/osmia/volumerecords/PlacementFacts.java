@@ -61,14 +61,19 @@ record PlacementFacts(View view, DataUse use, List<DataRecord> records, List<Cop
         return nodes.meetsConstraints(use.task(), nodeId);
     }
 
-    /** The node of the slot's last task, if the slot has scratch files. */
+    /** The node of the slot's last task, if the slot has scratch files or volumes of its image. These outlast a removed service. */
     Optional<String> formerNode() {
         Task task = use.task();
-        return use.scratch().isEmpty() ? Optional.empty()
-                : view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
-                        .filter(other -> !other.getNodeId().isEmpty() && !Rejections.byNode(other))
-                        .max(Comparator.comparing(other -> Times.of(other.getMeta().getCreatedAt())))
-                        .map(Task::getNodeId);
+        List<ImageVolumes.Found> ofImage = ImageVolumes.of(view, task);
+        if (use.scratch().isEmpty() && ofImage.isEmpty()) {
+            return Optional.empty();
+        }
+        return view.find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
+                .filter(other -> !other.getNodeId().isEmpty() && !Rejections.byNode(other))
+                .max(Comparator.comparing(other -> Times.of(other.getMeta().getCreatedAt()))).map(Task::getNodeId)
+                .or(() -> ofImage.stream().filter(ImageVolumes.Found::hasFiles)
+                        .max(Comparator.comparing(found -> Times.of(found.reported().getUsed())))
+                        .map(ImageVolumes.Found::nodeId));
     }
 
     Set<String> staleNodes() {

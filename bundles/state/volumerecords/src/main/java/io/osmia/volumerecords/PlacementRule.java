@@ -1,7 +1,6 @@
 package io.osmia.volumerecords;
 
 import io.osmia.volumerecords.DataPlacement.Anywhere;
-import io.osmia.volumerecords.DataPlacement.OnNode;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,7 +27,7 @@ enum PlacementRule {
     FIRST_NODE,
     /** The task tries, as if it were not pinned, the nodes of the sharing services and then those of their other data. */
     SHARING_SERVICES,
-    /** A task with scratch files tries the node of its predecessor. */
+    /** A task with scratch files or volumes of its image tries the node of its predecessor, and waits only for the room of that one. */
     FORMER_NODE,
     /** The strategy chooses, if possible a node that suits all sharing services and has no stale copy. */
     ANY_NODE;
@@ -54,9 +53,8 @@ enum PlacementRule {
             case FIRST_NODE -> tryNodes(facts, firstNode(facts).stream(), true);
             case SHARING_SERVICES -> tryNodes(facts, sharedNodes(facts), false);
             case FORMER_NODE -> facts.formerNode()
-                    .filter(node -> !facts.staleNodes().contains(node) && !facts.barredNodes().contains(node)
-                            && facts.nodes().veto(facts.use().task(), node).isEmpty())
-                    .map(OnNode::new);
+                    .filter(node -> !facts.staleNodes().contains(node) && !facts.barredNodes().contains(node))
+                    .flatMap(node -> NodeRule.preferred(facts, node));
             case ANY_NODE -> Optional.of(anywhere(facts));
         };
     }

@@ -1,6 +1,7 @@
 package io.osmia.volumerecords;
 
 import io.osmia.model.ContainerTasks;
+import io.osmia.settings.ImageVolume;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -10,6 +11,7 @@ import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.swarmkit.Node;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The last list of volumes from each node. It is an observation: only a {@link DataRecord} makes a volume the data of a slot. */
 public final class ReportedVolumes {
@@ -39,7 +41,10 @@ public final class ReportedVolumes {
         if (isBlank(list) || tx.get(Table.NODES, nodeId) == null) {
             REPORTS.remove(tx, nodeId);
         } else {
-            REPORTS.put(tx, nodeId, list, list.getVolumesList().stream().map(NodeVolume::getName).toList());
+            List<String> names = list.getVolumesList().stream().map(NodeVolume::getName).toList();
+            Stream<String> services = names.stream().flatMap(name -> ImageVolume.parse(name).stream())
+                    .map(ImageVolume::service).distinct();
+            REPORTS.put(tx, nodeId, list, Stream.concat(names.stream(), services.map(ImageVolumes::term)).toList());
         }
     }
 

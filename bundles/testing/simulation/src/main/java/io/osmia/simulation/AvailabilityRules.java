@@ -131,7 +131,7 @@ final class AvailabilityRules {
             ServiceSpec spec =
                     Staging.isUnpromoted(STAGED_UPDATE.get(view, service.getId())) ? service.getPreviousSpec()
                             : service.getSpec();
-            require(running >= DataScheduling.writers(view, spec).minRunning().orElse(0),
+            require(running >= DataScheduling.minRunning(view, spec, task).orElse(0),
                     "a drain or a rebalance keeps the minimum",
                     Rules.slot(task));
         }

@@ -22,6 +22,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import static io.osmia.simulation.Rules.require;
 
@@ -50,6 +51,13 @@ final class DataRules {
             machine.diskOf(task).reported.remove(volume);
             machine.reportVolumes();
         }
+        Disk.imageVolume(task).ifPresent(volume -> {
+            require(machine.workloads().stream().noneMatch(other -> !other.getId().equals(task.getId())
+                    && Disk.imageVolume(other).equals(Optional.of(volume))), "a volume of the image has one writer",
+                    what(task));
+            machine.diskOf(task).write(volume, Disk.file(task, volume), cluster.now());
+            machine.reportVolumes();
+        });
         oracle.started(cluster, machine, task);
     }
 
@@ -70,15 +78,15 @@ final class DataRules {
                     && (Disk.written(task).contains(volume) || Disk.written(other).contains(volume))
                     && Disk.names(other).contains(volume) && sharesData(cluster, task) && sharesData(cluster, other)) {
                 require(oracle.mayBeApart(cluster, task, other, volume)
-                        && (hidesFiles(cluster) || oracle.problems(cluster).stream()
+                        && (hidesFiles(cluster, task) || hidesFiles(cluster, other) || oracle.problems(cluster).stream()
                                 .anyMatch(problem -> problem.code().equals("volume-split"))),
                         "the users of a volume see one copy", what(task) + " and " + what(other));
             }
         }
     }
 
-    private static boolean hidesFiles(SimulatedCluster cluster) {
-        return cluster.machines().stream().anyMatch(machine -> machine.disk.isReportedEmpty());
+    private static boolean hidesFiles(SimulatedCluster cluster, Task task) {
+        return cluster.machine(task.getNodeId()).disk.isReportedEmpty();
     }
 
     private static boolean sharesData(SimulatedCluster cluster, Task task) {

@@ -1,8 +1,11 @@
 package io.osmia.simulation;
 
+import io.osmia.model.DataClaims;
 import io.osmia.model.DataCopy;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.DataChecks;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.DataMark;
 import io.osmia.wire.osmia.LocalData;
@@ -15,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,10 +40,14 @@ final class Disk implements DataChecks.Disk {
         final Set<String> deleted = new HashSet<>();
     }
 
+    /** The label of a container that stands for a VOLUME of its image, such as {@code data}. */
+    static final String IMAGE_VOLUME = "image-volume";
+
     /** Empty on a machine that names no engine. */
     final String engine;
     final DataChecks checks = new DataChecks();
     private boolean reportedEmpty;
+    private final Set<String> hidden = new HashSet<>();
     /** The volumes that the node has reported since their last start or command. */
     final Set<String> reported = new HashSet<>();
     private final Map<String, Place> volumes = new HashMap<>();
@@ -72,6 +80,16 @@ final class Disk implements DataChecks.Disk {
 
     static List<String> written(Task task) {
         return NamedVolumes.names(mounts(task).filter(mount -> !mount.getReadonly()));
+    }
+
+    /** The volume that an executor would make for the image of the task. */
+    static Optional<String> imageVolume(Task task) {
+        boolean disposable = DataClaims.of(task).getDisposable()
+                || task.getServiceAnnotations().getLabelsOrDefault(ServiceSettings.VOLUMES.key(), "")
+                        .equals("disposable");
+        return Optional.ofNullable(task.getSpec().getContainer().getLabelsMap().get(IMAGE_VOLUME))
+                .filter(_ -> !disposable)
+                .map(path -> TaskFacts.name(task, "") + ".image." + path);
     }
 
     /** Programs need nothing that they write to a cache. */
@@ -107,6 +125,9 @@ final class Disk implements DataChecks.Disk {
 
     void write(String name, String file, Instant now) {
         volume(name).add(file);
+        if (reportedEmpty) {
+            hidden.add(file);
+        }
         place(name).lastWrite = now;
     }
 
@@ -158,6 +179,11 @@ final class Disk implements DataChecks.Disk {
 
     boolean hasReportedFiles() {
         return !reportedEmpty && reported.containsAll(present());
+    }
+
+    /** Whether the file was written to this disk while its reports had none. */
+    boolean hasHidden(String file) {
+        return hidden.contains(file);
     }
 
     void reportEmpty(boolean empty) {

@@ -28,6 +28,7 @@ final class RandomYearRun extends SeededRun {
     private final NodeTables tables = new NodeTables(cluster);
     private final SimulatedProblems problems = new SimulatedProblems(cluster, Duration.ofMinutes(30));
     private final ShopClients clients = new ShopClients(cluster, workloads, tables);
+    private final ShopFiles files = new ShopFiles(cluster, workloads);
     private final OutageOracle outages = new OutageOracle(cluster);
     private final VersionOracle versions = new VersionOracle(cluster, workloads, outages);
     private final ShopReleases releases = new ShopReleases(cluster, versions, problems);
@@ -105,11 +106,13 @@ final class RandomYearRun extends SeededRun {
             poll();
         } while (!releases.isHeadFetched() || !calendar.isCalm()
                 || !cluster.now().isAfter(versions.settledAt().plus(TICK)));
+        files.requireAllRun();
     }
 
     private void poll() {
         releases.poll();
         cluster.run(POLL.plus(chance.millis(0, 2_000)));
+        files.upload();
         if (clients.failure().isEmpty()) {
             clients.writeRow();
         }
@@ -126,6 +129,7 @@ final class RandomYearRun extends SeededRun {
         problems.takeAlerts().forEach(outages::received);
         versions.tick();
         if (isOpen) {
+            files.checkCache(TICK);
             clients.failure().ifPresentOrElse(why -> outages.failed(why, TICK), outages::succeeded);
         }
     }

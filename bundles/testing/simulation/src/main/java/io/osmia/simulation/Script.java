@@ -216,7 +216,6 @@ public final class Script {
             new DataOperator(cluster, users).rebootWithout(machine, more.get(1));
         } else if (more.getLast().equals("files")) {
             machine.disk.reportEmpty(more.getFirst().equals("hides"));
-            cluster.rules().data.oracle.filesWereHidden();
             machine.reportVolumes();
         } else {
             fate(more, machine::killMachine, machine::start);

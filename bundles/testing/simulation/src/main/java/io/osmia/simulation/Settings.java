@@ -78,6 +78,7 @@ final class Settings {
                 ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder().clearMounts();
                 Stream.of(value.split(",")).forEach(volume -> mount(container, volume));
             }
+            case "image-volume" -> spec.getTaskBuilder().getContainerBuilder().putLabels(Disk.IMAGE_VOLUME, value);
             case "name" -> spec.getAnnotationsBuilder().setName(value);
             case "compose" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.COMPOSE.key(), "true")
                     .putLabels(Ownership.STACK_LABEL, value);

@@ -58,6 +58,18 @@ final class ShopStack {
                   replicas: 2
                   update_config: {order: start-first}
                   resources: {reservations: {memory: "${worker_memory}"}}
+              gallery:
+                image: gallery:good-0
+                volumes: ["uploads:/srv/uploads"]
+                deploy:
+                  replicas: 2
+                  update_config: {order: start-first}
+              thumbnails:
+                image: thumbnails:good-0
+                volumes: ["uploads:/srv/uploads"]
+              cache:
+                image: cache:good-0
+                volumes: ["pages:/var/cache/pages"]
               mail:
                 image: mail:good-0
               batch:
@@ -71,6 +83,8 @@ final class ShopStack {
               default: {name: backend, external: true}
             volumes:
               data: {name: data}
+              uploads: {name: uploads}
+              pages: {name: pages}
               pg: {name: "pg-{{.Task.Slot}}"}
             """;
 

@@ -153,7 +153,8 @@ final class Users {
     }
 
     void enableLoops(ServiceSpec wanted) {
-        if (NamedVolumes.anyWritten(wanted.getTask(), true)) {
+        if (NamedVolumes.anyWritten(wanted.getTask(), true)
+                || wanted.getTask().getContainer().containsLabels(Disk.IMAGE_VOLUME)) {
             cluster.haveLocalVolumes();
         }
         if (ServiceSettings.AUTOSCALE.isSet(wanted)) {

@@ -53,15 +53,14 @@ final class WriteOracle {
     private final List<Deletion> unnoticed = new ArrayList<>();
     private List<Problem> problems = List.of();
     private long problemsVersion;
-    private boolean hadHiddenFiles;
 
     static VolumePolicy policy(SimulatedCluster cluster, ServiceSpec spec) {
         return VolumePolicy.of(spec, () -> cluster.view().find(Table.CLUSTERS, By.ALL));
     }
 
-    /** Exemption: a task without stay may leave files that its node has not reported. */
-    void filesWereHidden() {
-        hadHiddenFiles = true;
+    /** Exemption: a task without stay may leave files that their node has not reported. */
+    private static boolean wasHidden(SimulatedCluster cluster, String file) {
+        return cluster.machines().stream().anyMatch(machine -> machine.disk.hasHidden(file));
     }
 
     void placed(SimulatedCluster cluster, Task task, ServiceSpec spec) {
@@ -107,7 +106,8 @@ final class WriteOracle {
             writes(writer).add(Disk.file(task, volume));
             Set<String> lacking = new TreeSet<>(writes(writer));
             lacking.removeAll(machine.diskOf(task).volume(volume));
-            Rules.require(lacking.isEmpty() || (hadHiddenFiles && policy != VolumePolicy.STAY),
+            Rules.require(lacking.isEmpty()
+                    || (policy != VolumePolicy.STAY && lacking.stream().allMatch(file -> wasHidden(cluster, file))),
                     "a task starts on all its data",
                     DataRules.what(task) + " lacks " + lacking);
             lacked.computeIfAbsent(task.getId(), _ -> new TreeSet<>()).addAll(lacking);
@@ -127,9 +127,6 @@ final class WriteOracle {
     }
 
     private void requireProblems(SimulatedCluster cluster, Machine machine) {
-        if (hadHiddenFiles && !cluster.machines().stream().allMatch(one -> one.disk.hasReportedFiles())) {
-            return;
-        }
         for (Task task : machine.workloads()) {
             if (lacked.getOrDefault(task.getId(), Set.of()).isEmpty()) {
                 continue;
@@ -137,6 +134,8 @@ final class WriteOracle {
             Set<String> open = new TreeSet<>();
             Disk.written(task).forEach(volume -> open.addAll(writes(writer(task, volume))));
             open.retainAll(lacked.getOrDefault(task.getId(), Set.of()));
+            open.removeIf(file -> cluster.machines().stream()
+                    .anyMatch(one -> one.disk.hasHidden(file) && !one.disk.hasReportedFiles()));
             if (!open.isEmpty() && reportedStarts.contains(task.getId()) && isWanted(cluster, task)) {
                 Rules.require(
                         problems(cluster).stream()
@@ -179,7 +178,9 @@ final class WriteOracle {
 
     /** Whether a problem suffices if the task starts on another copy than the other one has. */
     boolean mayBeApart(SimulatedCluster cluster, Task task, Task other, String volume) {
-        return parted.contains(volume) || hadHiddenFiles || !stays(cluster, task) || wasPlacedBeforeStay(cluster, task)
+        return parted.contains(volume)
+                || writes(new Writer(ALL, volume)).stream().anyMatch(file -> wasHidden(cluster, file))
+                || !stays(cluster, task) || wasPlacedBeforeStay(cluster, task)
                 || wasPlacedBeforeStay(cluster, other);
     }
 

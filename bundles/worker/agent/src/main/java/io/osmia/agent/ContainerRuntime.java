@@ -33,4 +33,7 @@ public interface ContainerRuntime {
 
     /** Brings the marks of the node's volumes and folders up to date with the leader's records. */
     default void mark(List<LocalData> records) throws IOException {}
+
+    /** Replaces the listener for the starts of tasks. It must not block. */
+    default void afterEachStart(Runnable listener) {}
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.engine.MissingVolumes;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.routing.Filters;
 import io.osmia.docker.api.routing.Request;
@@ -104,6 +105,7 @@ final class ServiceRoutes {
             spec.getAnnotationsBuilder().setName(ServiceJson.inventName(spec.getTask().getContainer().getImage()));
         }
         setRegistryAuth(spec, request.registryAuth());
+        requireExternalVolumes(request, ServiceSpec.getDefaultInstance(), spec.build());
         JsonArray warned = new JsonArray();
         String id = request.control().withInterceptors(PolicyWarnings.to(warned::add))
                 .createService(CreateServiceRequest.newBuilder().setSpec(DockerSocket.mark(spec.build())).build())
@@ -111,6 +113,14 @@ final class ServiceRoutes {
         JsonObject answer = warnings(spec.build(), warned);
         answer.addProperty("ID", id);
         request.response().json(201, out -> out.jsonValue(answer.toString()));
+    }
+
+    private static void requireExternalVolumes(Request request, ServiceSpec former, ServiceSpec spec)
+            throws HttpException {
+        List<String> missing = MissingVolumes.of(request.client(), former, spec);
+        if (!missing.isEmpty()) {
+            throw new HttpException(400, missing.getFirst());
+        }
     }
 
     /** An answer whose member Warnings, which the docker command prints, has these texts and those about the spec. */
@@ -134,6 +144,7 @@ final class ServiceRoutes {
             default -> throw new HttpException(400,
                     "unrecognized rollback option " + request.parameter("rollback") + "; use previous");
         }
+        requireExternalVolumes(request, service.getSpec(), update.getSpec());
         JsonArray warned = new JsonArray();
         request.control().withInterceptors(PolicyWarnings.to(warned::add))
                 .updateService(update.setServiceId(service.getId()).build());

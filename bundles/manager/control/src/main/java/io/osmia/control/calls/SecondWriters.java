@@ -1,10 +1,12 @@
 package io.osmia.control.calls;
 
 import io.osmia.control.Refusal;
+import io.osmia.settings.ImageVolume;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.View;
+import io.osmia.volumerecords.CopySlots;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -30,15 +32,15 @@ final class SecondWriters {
                     after, single);
         }
         List<String> scaled = wanted.sharedByReplicas().stream().filter(single::contains).toList();
-        return scaled.isEmpty() || VolumeWriters.asksForSeveralNodes(after) ? Optional.empty()
+        return scaled.isEmpty() || VolumeWriters.runsOncePerNode(after) ? Optional.empty()
                 : refusal("the replicas", after, scaled);
     }
 
     /** Records keep the slots after a scale-down, so a service that has had several writers may have them again. */
     private static boolean hasOneWriter(View view, ServiceSpec service, String name) {
-        String prefix = service.getAnnotations().getName() + ".";
-        return new DataRecord(view, name.replace("{{.Task.Slot}}", "1")).copies().stream()
-                .flatMap(copy -> copy.slots().stream()).filter(slot -> slot.startsWith(prefix)).count() == 1;
+        String first = name.replace("{{.Task.Slot}}", "1");
+        return ImageVolume.is(first) || new DataRecord(view, first).copies().stream()
+                .mapToInt(copy -> new CopySlots(view, copy).of(service.getAnnotations().getName()).size()).sum() == 1;
     }
 
     private static Optional<Refusal> refusal(String writers, ServiceSpec spec, List<String> names) {

@@ -221,6 +221,7 @@ public final class ServiceCalls {
         Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
         Refusal.raise(ServiceNetworks.conflict(tx, stored.getId(), request.getSpec(), stored.getSpec()));
         Refusal.raise(ServiceChange.objection(tx, stored.getSpec(), request.getSpec()));
+        Refusal.raise(ServiceChange.otherVolumeOptions(stored, request.getSpec()));
         Refusal.raise(SecondWriters.check(tx, stored.getSpec(), request.getSpec()));
         history.add(tx, stored.getSpec(),
                 request.getRollback() == UpdateServiceRequest.Rollback.PREVIOUS ? stored.getPreviousSpec()

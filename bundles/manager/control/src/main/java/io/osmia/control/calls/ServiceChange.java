@@ -34,12 +34,17 @@ final class ServiceChange {
         if (!stored.getAnnotations().getName().equals(spec.getAnnotations().getName())) {
             return Optional.of(Refusal.unimplemented("renaming services is not supported"));
         }
-        return otherVolumeOptions(stored, spec);
+        return Optional.empty();
     }
 
-    /** An engine ignores the driver and the options of a mount whose volume exists. A mount without any takes the volume as it is. */
-    private static Optional<Refusal> otherVolumeOptions(ServiceSpec stored, ServiceSpec spec) {
-        Map<String, Driver> known = volumeDrivers(stored);
+    /**
+     * An engine ignores the driver and the options of a mount whose volume exists. A mount without any takes the volume as it is, so the
+     * previous spec may still have those of the volume.
+     */
+    static Optional<Refusal> otherVolumeOptions(Service stored, ServiceSpec spec) {
+        Map<String, Driver> known = volumeDrivers(stored.getSpec());
+        volumeDrivers(stored.getPreviousSpec())
+                .forEach((name, earlier) -> known.replace(name, Driver.getDefaultInstance(), earlier));
         return volumeDrivers(spec).entrySet().stream()
                 .filter(volume -> !volume.getValue().equals(Driver.getDefaultInstance())
                         && !volume.getValue().equals(known.getOrDefault(volume.getKey(), volume.getValue())))

@@ -3,6 +3,7 @@ package io.osmia.control.internal;
 import io.grpc.BindableService;
 import io.osmia.ca.node.CaConfiguration;
 import io.osmia.control.Founded;
+import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
 import io.osmia.control.admission.Policies;
 import io.osmia.control.calls.Admission;
@@ -12,6 +13,7 @@ import io.osmia.control.calls.ExtensionCalls;
 import io.osmia.control.calls.JoinTokenSource;
 import io.osmia.control.calls.NetworkCalls;
 import io.osmia.control.calls.NodeCalls;
+import io.osmia.control.calls.OtherData;
 import io.osmia.control.calls.ResourceCalls;
 import io.osmia.control.calls.SecretCalls;
 import io.osmia.control.calls.ServiceCalls;
@@ -71,7 +73,10 @@ public final class ControlWrites extends UnaryService {
 
         ServiceCalls services = new ServiceCalls(access, placement, admission);
         serve(ControlGrpc.getCreateServiceMethod(), services::create);
-        serve(ControlGrpc.getUpdateServiceMethod(), services::update);
+        serve(ControlGrpc.getUpdateServiceMethod(), request -> {
+            Refusal.raise(OtherData.check(access, request));
+            return services.update(request);
+        });
         serve(ControlGrpc.getRemoveServiceMethod(), services::remove);
 
         NetworkCalls networks = new NetworkCalls(access, admission);

@@ -5,8 +5,6 @@ import io.osmia.model.DataClaims;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.settings.ServiceSettings;
-import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -14,13 +12,12 @@ import io.osmia.volumerecords.Copy;
 import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataUse;
-import io.osmia.volumerecords.ReportedVolumes;
 import io.osmia.wire.osmia.LocalData.State;
-import io.osmia.wire.osmia.UnnamedVolume;
-import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,8 +30,6 @@ public record DataProblems(View view) {
     private static final String TASK_WITHOUT_DATA = "task-without-data";
     /** Problem: tasks that share a local volume run on different copies of it. */
     private static final String VOLUME_SPLIT = "volume-split";
-    /** Problem: a task that stays with its data writes into an unnamed volume of its image. */
-    private static final String UNNAMED_VOLUME = "unnamed-volume";
 
     public List<Problem> all() {
         List<DataUse> uses = view.find(Table.SERVICES, By.ALL).stream()
@@ -51,10 +46,7 @@ public record DataProblems(View view) {
             (use.isRecorded() ? unresolved(use).or(() -> lost(use)) : readsElsewhere(use)).ifPresent(problems::add);
         }
         byName.forEach((name, mounting) -> split(name, mounting).ifPresent(problems::add));
-        for (String node : ReportedVolumes.REPORTS.keys(view)) {
-            ReportedVolumes.REPORTS.get(view, node).getUnnamedList()
-                    .forEach(volume -> unnamed(volume).ifPresent(problems::add));
-        }
+        problems.addAll(new ImageVolumeProblems(view).all());
         return problems.stream().distinct().toList();
     }
 
@@ -112,7 +104,13 @@ public record DataProblems(View view) {
     /** Finds tasks that run on different copies. Replicas that spread, and services with different constraints, do so on purpose. */
     private Optional<Problem> split(String name, List<DataUse> all) {
         List<DataUse> uses = all.stream().filter(use -> use.stays() || !use.spreads()).toList();
-        for (DataUse writer : uses.stream().filter(use -> use.written().contains(name)).toList()) {
+        // The advice has to lead to the same copy each time: the one with the most tasks.
+        Map<String, Long> counts =
+                uses.stream().collect(Collectors.groupingBy(use -> use.task().getNodeId(), Collectors.counting()));
+        Comparator<DataUse> keptFirst =
+                Comparator.<DataUse, Long>comparing(use -> -counts.getOrDefault(use.task().getNodeId(), 0L))
+                        .thenComparing(use -> use.task().getNodeId()).thenComparing(DataUse::slotName);
+        for (DataUse writer : uses.stream().filter(use -> use.written().contains(name)).sorted(keptFirst).toList()) {
             for (DataUse other : uses) {
                 if (!VolumeSlot.of(other.task()).equals(VolumeSlot.of(writer.task())) && hasData(writer, name)
                         && !other.task().getNodeId().equals(writer.task().getNodeId())
@@ -140,25 +138,13 @@ public record DataProblems(View view) {
                         + TaskFacts.name(writer, "") + " on " + DataNodes.name(view, writer.getNodeId())
                         + " use different copies of "
                         + NamedVolumes.text(List.of(name)) + ".");
-        return other.hasHome() ? problem.next("Merge the files on one node, and let the other task take that copy.",
-                "osmia volume release " + TaskFacts.name(other.task(), "") + " " + writer.getNodeId())
+        return other.hasHome()
+                ? problem.next("Copy the files that " + DataNodes.name(view, writer.getNodeId()) + " lacks from "
+                        + DataNodes.name(view, other.task().getNodeId())
+                        + ", then let the task take that copy; no file is deleted.",
+                        "osmia volume release " + TaskFacts.name(other.task(), "") + " "
+                                + DataNodes.argument(view, writer.getNodeId()))
                 : problem.next("Restart the service; with several replicas, constrain it to one node.", restart(other));
-    }
-
-    /** The problem of an unnamed volume with files, unless a mount in the spec declares them as scratch. */
-    private Optional<Problem> unnamed(UnnamedVolume volume) {
-        return Optional.ofNullable(view.get(Table.SERVICES, volume.getServiceId())).map(Service::getSpec)
-                .filter(spec -> DataUse.policy(view, volume.getServiceId()) != VolumePolicy.DISPOSABLE
-                        && (ServiceSettings.VOLUMES.isSet(spec) || NamedVolumes.anyWritten(spec.getTask(), true))
-                        && spec.getTask().getContainer().getMountsList().stream()
-                                .noneMatch(
-                                        mount -> NamedVolumes.normalized(mount.getTarget()).equals(volume.getPath())))
-                .map(spec -> spec.getAnnotations().getName())
-                .map(name -> Problem.warning(UNNAMED_VOLUME, "service", volume.getServiceId(), name,
-                        name + " has files in " + volume.getPath()
-                                + ", a VOLUME of its image. They are not saved, and its next task starts without them.")
-                        .next("Copy them out before any update, then mount a named volume there; for scratch files, mount one without a name.",
-                                "osmia service ps " + name));
     }
 
     private static String restart(DataUse use) {

@@ -15,7 +15,9 @@ import io.osmia.volumerecords.Copy;
 import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataSlots;
+import io.osmia.volumerecords.ImageVolumes;
 import io.osmia.volumerecords.ReportedVolumes;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Step;
@@ -92,8 +94,15 @@ public final class DataTracker implements Reconciler {
                         touchContainer(task);
                     }
                 }
-                case Task task -> touch(task);
+                case Task task -> {
+                    touch(task);
+                    noteUse(view, change.former() instanceof Task former ? former : task, task);
+                }
                 case Service service -> {
+                    nodesToTell.addAll(VolumeOwners.nodesOf(view, service));
+                    if (change.former() instanceof Service former) {
+                        nodesToTell.addAll(VolumeOwners.nodesOf(view, former));
+                    }
                     touch(DataSlots.ofService(view, service.getId()));
                     touchTasks(view, service);
                 }
@@ -105,6 +114,12 @@ public final class DataTracker implements Reconciler {
                 }
                 case Resource resource when DataRecord.COPIES.key(resource).orElse(null) instanceof String key ->
                     copyChanged(view, new Copy(DataRecord.COPIES.get(view, key)));
+                case Resource resource when ReportedVolumes.REPORTS.key(resource)
+                        .orElse(null) instanceof String nodeId -> {
+                    if (!ImageVolumes.on(view, nodeId).isEmpty()) {
+                        view.find(Table.TASKS, By.node(nodeId)).forEach(this::touch);
+                    }
+                }
                 case Resource resource -> DataSlots.RECORDS.key(resource)
                         .ifPresent(key -> touched.add(VolumeSlot.of(DataSlots.RECORDS.get(view, key))));
                 case Cluster cluster -> start(view, now);
@@ -118,8 +133,21 @@ public final class DataTracker implements Reconciler {
         if (!copy.nodeId().isEmpty()) {
             (view.get(Table.NODES, copy.nodeId()) == null ? removedNodes : nodesToTell).add(copy.nodeId());
         }
+        if (copy.state() == LocalData.State.LOST && NamedVolumes.isFolder(copy.name())) {
+            view.find(Table.NODES, By.ALL).forEach(node -> nodesToTell.add(node.getId()));
+        }
         for (String slotName : copy.divergedSlots()) {
             new DataRecord(view, copy.name()).homeOf(slotName).ifPresent(home -> nodesToTell.add(home.nodeId()));
+        }
+    }
+
+    /** Notes the node if the task begins or ceases to use volumes there, which changes the idle ones. */
+    private void noteUse(View view, Task former, Task task) {
+        boolean changed =
+                TaskFacts.isAlive(former) != TaskFacts.isAlive(task) || !former.getNodeId().equals(task.getNodeId());
+        if (changed && !task.getNodeId().isEmpty() && (NamedVolumes.anyMounted(task.getSpec())
+                || ImageVolumes.on(view, task.getNodeId()).stream().anyMatch(found -> found.isOf(task)))) {
+            nodesToTell.add(task.getNodeId());
         }
     }
 

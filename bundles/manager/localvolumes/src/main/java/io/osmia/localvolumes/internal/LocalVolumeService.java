@@ -25,6 +25,7 @@ import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataSlots;
 import io.osmia.volumerecords.DataUse;
+import io.osmia.volumerecords.ImageVolumes;
 import io.osmia.volumerecords.ReportedVolumes;
 import io.osmia.wire.PolicyWarnings;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
@@ -124,6 +125,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         survey = new Ticker("data-problems", Duration.ofSeconds(2), () -> {
             if (changed.getAndSet(false)) {
                 List<Problem> all = new ArrayList<>(new DataProblems(access.store().view()).all());
+                all.addAll(new KilledWriters(access.store().view()).all());
                 all.addAll(problems.all());
                 all.addAll(new SlotGaps(access.store().view()).all());
                 reports.report("local-volumes", all);
@@ -206,6 +208,8 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
             view.find(Table.NODES, By.ALL).stream().map(Node::getId).filter(node -> holdsData(view, node))
                     .forEach(answer::addNodeIdsWithData);
             DataRecord.allCopies(view).forEach(copy -> answer.addData(copy.stored()));
+            VolumeOwners owners = new VolumeOwners(view);
+            view.find(Table.NODES, By.ALL).forEach(node -> answer.addAllVolumes(owners.on(node.getId())));
         }
         return answer.build();
     }
@@ -223,6 +227,8 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     private static boolean holdsData(View view, String nodeId) {
         Set<String> others = new HashSet<>();
         ReportedVolumes.REPORTS.get(view, nodeId).getVolumesList().forEach(volume -> others.add(volume.getName()));
+        ImageVolumes.on(view, nodeId).stream().filter(found -> !found.hasFiles())
+                .forEach(found -> others.remove(found.volume().name()));
         for (Copy copy : DataRecord.copiesOn(view, nodeId)) {
             if (!copy.allSlots().isEmpty()) {
                 return true;

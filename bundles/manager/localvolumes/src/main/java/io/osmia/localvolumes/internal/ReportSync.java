@@ -29,7 +29,7 @@ import java.util.Optional;
 /** Brings the records of local data up to date with the reports and the removals of nodes, within one transaction. */
 public record ReportSync(Tx tx) {
 
-    /** The records that the node needs to write its markers. */
+    /** The records that the node needs to write its markers, and the folders that it may have had under a former id. */
     public static List<LocalData> toTell(View view, String nodeId) {
         List<LocalData> told = new ArrayList<>();
         Collection<Copy> copies = DataRecord.copiesOn(view, nodeId);
@@ -43,6 +43,7 @@ public record ReportSync(Tx tx) {
                 told.add(copy.toOrder(disputed, oneEngine && !copy.slots().isEmpty()));
             }
         }
+        DataRecord.foldersOfRemovedNodes(view).forEach(copy -> told.add(copy.toOrder(false, false)));
         return told;
     }
 

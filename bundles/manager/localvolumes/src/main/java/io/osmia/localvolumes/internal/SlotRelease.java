@@ -1,6 +1,7 @@
 package io.osmia.localvolumes.internal;
 
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ImageVolume;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.volumerecords.Copy;
@@ -143,7 +144,10 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
             evictMisplaced(name);
         }
         edits().evict(slot.tasks(tx, _ -> true).stream());
-        return slot.change(tx, stored -> stored.setReleased(true).setBeganAnew(true));
+        // The present image may no longer have these volumes.
+        List<String> mounted = slot.stored(tx).getVolumesList().stream().filter(name -> !ImageVolume.is(name)).toList();
+        return slot.change(tx,
+                stored -> stored.setReleased(true).setBeganAnew(true).clearVolumes().addAllVolumes(mounted));
     }
 
     /** @param expected what the node has to find in the chosen copy */

@@ -17,9 +17,11 @@ import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.volumerecords.DataSlots;
 import io.osmia.volumerecords.DataUse;
+import io.osmia.volumerecords.ImageVolumes;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -52,7 +54,33 @@ final class SlotSync {
                 }
             }));
         }
+        if (!newVolumesOfImage(view, task).isEmpty()) {
+            edits.add(Edit.of("volumes of the image of task", task.getId(), tx -> {
+                List<String> names = newVolumesOfImage(tx, task);
+                if (!names.isEmpty()) {
+                    DataSlots.change(tx, task.getServiceId(), task.getSlot(), slot -> slot.addAllVolumes(names));
+                    new DataAssignment(tx, task).adopt(names);
+                }
+            }));
+        }
         return edits;
+    }
+
+    /** The volumes of the image that have got files beside the other data of a running task, and so become data too (rule 4.9.19). */
+    private static List<String> newVolumesOfImage(View view, Task given) {
+        List<String> filled = ImageVolumes.on(view, given.getNodeId()).stream()
+                .filter(found -> found.isOf(given) && found.hasFiles() && !found.volume().isCode())
+                .map(found -> found.volume().name()).toList();
+        if (filled.isEmpty() || !(view.get(Table.TASKS, given.getId()) instanceof Task task)
+                || !TaskFacts.isRunning(task)) {
+            return List.of();
+        }
+        DataUse use = DataUse.of(view, task);
+        boolean atHome = use.hasHome() && use.isPinned(view)
+                && Copy.distinctNodes(use.homes(view)).equals(List.of(task.getNodeId()));
+        return atHome && use.slot(view).getOperation().getStep() == VolumeOperation.Step.ENDED
+                ? filled.stream().filter(name -> !use.written().contains(name)).toList()
+                : List.of();
     }
 
     /** The copies that change because of the task. It may have run although its node has only reported its stop. */

@@ -9,6 +9,7 @@ import io.osmia.volumerecords.Copy;
 import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataSlots;
+import io.osmia.volumerecords.ImageVolumes;
 import io.osmia.volumerecords.SlotDescriptions;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.SlotVolumes;
@@ -29,6 +30,9 @@ public record StaleCopies(StoreAccess access, Orders orders, VolumeSlot slot) {
     }
 
     public SlotVolumes discard() {
+        if (deleteLeftVolumes() && !slot.use(access.view()).isRecorded()) {
+            return slot.read(access.view());
+        }
         View view = access.view();
         SlotVolumes record = slot.require(view);
         slot.refuseIf(view,
@@ -49,6 +53,19 @@ public record StaleCopies(StoreAccess access, Orders orders, VolumeSlot slot) {
             }
         }
         return slot.read(access.view());
+    }
+
+    /** Deletes the volumes of its image that the slot runs without. Returns whether the slot has any such volumes. */
+    private boolean deleteLeftVolumes() {
+        View view = access.view();
+        List<ImageVolumes.Found> own = ImageVolumes.of(view, slot.spec(view).getAnnotations().getName()).stream()
+                .filter(found -> found.volume().slot() == slot.number()).toList();
+        for (ImageVolumes.Found found : own) {
+            if (found.leftBy(view).isPresent()) {
+                orders.run(found.nodeId(), VolumeNodes.order(Action.REMOVE, found.volume().name()).setUnused(true));
+            }
+        }
+        return !own.isEmpty();
     }
 
     /** Refuses while a copy may have writes after the backup that replaced it (rule 4.9.17). */

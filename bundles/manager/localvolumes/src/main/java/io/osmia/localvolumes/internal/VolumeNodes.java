@@ -127,14 +127,9 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         }
     }
 
-    /** Sends the node its records, without waiting. Each of its reports repeats that. */
+    /** Sends the node its records and its idle volumes, without waiting. Each of its reports repeats that. */
     void tell(String nodeId) {
-        View view = access.store().view();
-        Collection<LocalData> records = ReportSync.toTell(view, nodeId);
-        if (!records.isEmpty()) {
-            nodes.await(nodeId, Duration.ZERO).ifPresent(
-                    node -> node.send(order(Action.MARK, "").setId(access.ids().next()).addAllCopies(records).build()));
-        }
+        nodes.await(nodeId, Duration.ZERO).ifPresent(ConnectedNode::tell);
     }
 
     /** One pass of a copy. Only the receiver knows whether it has all files. */
@@ -245,6 +240,8 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
 
         private final Map<String, CompletableFuture<VolumeReport>> open = new ConcurrentHashMap<>();
         private volatile boolean hasReported;
+        /** Keeps the orders with records in the order of their views. */
+        private final Object telling = new Object();
 
         ConnectedNode(StreamObserver<VolumeOrder> orders) {
             super(orders);
@@ -259,6 +256,17 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
             return outcome;
         }
 
+        void tell() {
+            synchronized (telling) {
+                View view = access.store().view();
+                Collection<LocalData> records = ReportSync.toTell(view, nodeId());
+                if (!records.isEmpty() || !ReportedVolumes.isBlank(ReportedVolumes.REPORTS.get(view, nodeId()))) {
+                    send(order(Action.MARK, "").setId(access.ids().next()).addAllCopies(records)
+                            .addAllIdleVolumes(new VolumeOwners(view).idleOn(nodeId())).build());
+                }
+            }
+        }
+
         void cancel(String id) {
             if (open.remove(id) != null) {
                 send(order(Action.CANCEL, "").setId(id).build());
@@ -270,7 +278,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
             if (report.hasList()) {
                 store(report.getList());
                 hasReported = true;
-                tell(nodeId());
+                tell();
             } else if (open.remove(report.getOrderId()) instanceof CompletableFuture<VolumeReport> outcome) {
                 outcome.complete(report);
             }

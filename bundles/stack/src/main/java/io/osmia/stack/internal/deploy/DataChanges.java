@@ -1,5 +1,7 @@
 package io.osmia.stack.internal.deploy;
 
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.engine.MissingVolumes;
 import io.osmia.model.ImageReference;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
@@ -15,13 +17,15 @@ import java.util.stream.Stream;
 /** Finds the mounts at which changes would give a service other data than it has now. */
 public record DataChanges(List<StackChange> changes) {
 
-    /** Compares with the deployed services. */
-    public List<String> inCluster() {
+    /** Compares with the deployed services, and looks for the external volumes. */
+    public List<String> inCluster(OsmiaClient client) {
         List<String> lines = new ArrayList<>();
         for (StackChange change : changes) {
             if (!change.spec().hasTask() || isDisposable(change.spec())) {
                 continue;
             }
+            MissingVolumes.of(client, change.former(), change.spec())
+                    .forEach(line -> lines.add(change.origin() + ": " + line));
             for (Mount former : predecessors(change).flatMap(DataChanges::data).toList()) {
                 otherStart(former, change).ifPresent(start -> lines.add(change.origin() + ": service " + change.name()
                         + " has its data of " + former.getTarget() + " in " + former.getSource() + ", and would start "

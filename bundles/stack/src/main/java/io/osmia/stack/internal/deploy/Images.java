@@ -3,6 +3,7 @@ package io.osmia.stack.internal.deploy;
 import io.grpc.Status;
 import io.osmia.client.OsmiaClient;
 import io.osmia.model.ImageReference;
+import io.osmia.settings.VolumeWriters;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.model.DeployOptions;
 import io.osmia.stack.model.LocalPlatforms;
@@ -67,8 +68,11 @@ public final class Images {
             service.getTaskBuilder().getPlacementBuilder()
                     .addAllPlatforms(stored.getTask().getPlacement().getPlatformsList());
         }
+        // A newer image may convert the data for good, so a writer only gets it on request.
+        boolean keepsVersion = same && former.getImage().contains("@")
+                && !VolumeWriters.of(service.build(), List::of).names().isEmpty();
         boolean ask = options.resolve() == DeployOptions.Resolve.ALWAYS
-                || options.resolve() == DeployOptions.Resolve.DEFAULT
+                || (options.resolve() == DeployOptions.Resolve.DEFAULT && !keepsVersion)
                 || (options.resolve() == DeployOptions.Resolve.CHANGED && !same);
         return ask && image.hasRegistry()
                 ? Optional.of(ResolveImageRequest.newBuilder().setImage(written)

@@ -66,9 +66,7 @@ public final class ProjectMounts {
         findings.throwIfAny();
         document.get("services").map().values().stream().filter(service -> firstNode(service).isSet())
                 .forEach(this::spreadFirstNode);
-        return document.change("services",
-                services -> services.changeEach(service -> data(service).findAny().isEmpty() ? service
-                        : service.byDefault("deploy/labels/" + ServiceSettings.VOLUMES.key(), "stay")));
+        return document;
     }
 
     /** A line for each mounted path, after {@link #resolve}. */

@@ -23,9 +23,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/** Gives each {@code VOLUME} of an image a named volume, and takes over the anonymous volumes of running containers. */
+/**
+ * Takes over the anonymous volumes of running containers. A {@code VOLUME} of an image only gets a mount if it has files already, or if
+ * other services share it; nodes keep the others for the slot (rule 4.9.19).
+ */
 final class AnonymousVolumes {
 
     private final Project project;
@@ -42,13 +44,19 @@ final class AnonymousVolumes {
         this.project = project;
     }
 
-    /** @param writtenKey that of the service in the file */
-    Value addTo(Value service, String writtenKey, ChosenImage image) {
+    /**
+     * @param writtenKey that of the service in the file
+     * @param shared whether the {@code volumes_from} of another service names it
+     */
+    Value addTo(Value service, String writtenKey, ChosenImage image, boolean shared) {
         List<Value> added = new ArrayList<>();
         for (String target : targets(service, writtenKey, image)) {
             Value at = service.get("image").child("target", target);
-            added.add(at.with(null).put(at).put("type", "volume").put(VolumeKeys.ANONYMOUS, true)
-                    .put("source", VolumeKeys.anonymous(project.namespace(), service, writtenKey, at).key()));
+            Value definition = VolumeKeys.anonymous(project.namespace(), service, writtenKey, at);
+            if (shared || exists(service, target, definition.get("name").text())) {
+                added.add(at.with(null).put(at).put("type", "volume").put(VolumeKeys.ANONYMOUS, true).put("source",
+                        definition.key()));
+            }
         }
         ownLabels.put(project.name(service), service.get("deploy").get("labels").map().keySet());
         ofImages.put(project.name(service), added);
@@ -60,6 +68,14 @@ final class AnonymousVolumes {
             }
         }
         return result;
+    }
+
+    /** Whether containers, the service or its removed predecessor have a volume at this target. */
+    private boolean exists(Value service, String target, String usualName) {
+        String first = usualName.replace("{{.Task.Slot}}", "1");
+        return mountAt(project.former(service), target).isPresent() || !ofContainers(service, target).isEmpty()
+                || (!project.deployed(service).hasTask()
+                        && project.cluster().copies().get().stream().anyMatch(copy -> copy.getName().equals(first)));
     }
 
     /** Completes the document after {@link #addTo} has seen all services. */
@@ -200,9 +216,10 @@ final class AnonymousVolumes {
         ServiceSpec.Builder without = wanted.toBuilder();
         without.getTaskBuilder().getContainerBuilder().removeLabels(ServiceSettings.ADOPTED_VOLUMES.key()).clearMounts()
                 .addAllMounts(mounts(wanted).stream().filter(mount -> !added.contains(mount.getTarget())).toList());
-        Stream.of(ServiceSettings.VOLUMES, ServiceSettings.FIRST_NODE).filter(label -> !label.isSet(deployed))
-                .filter(label -> !ownLabels.getOrDefault(name, Set.of()).contains(label.key()))
-                .forEach(label -> without.getAnnotationsBuilder().removeLabels(label.key()));
+        if (!ServiceSettings.FIRST_NODE.isSet(deployed)
+                && !ownLabels.getOrDefault(name, Set.of()).contains(ServiceSettings.FIRST_NODE.key())) {
+            without.getAnnotationsBuilder().removeLabels(ServiceSettings.FIRST_NODE.key());
+        }
         return Optional.of(new Addition(without.build(), () -> {
             report.remove(name);
             project.findings().warn("service " + name + " loses the files in " + String.join(", ", added)

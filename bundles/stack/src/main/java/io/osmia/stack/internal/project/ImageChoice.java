@@ -114,9 +114,9 @@ final class ImageChoice {
             throw service.get("pull_policy").problem(
                     "no node has the image " + written + "; copy it with 'osmia image push', or give --pull missing");
         }
-        if (!project.nodes().nodes().isEmpty()) {
+        if (project.running(service).isPresent()) {
             project.findings().warn(service.get("image"), "neither a node nor the registry describes " + written
-                    + "; if it has a VOLUME, list that path under 'volumes', or each task starts with an empty one");
+                    + "; if it has a VOLUME, list that path under 'volumes', or its files stay behind");
         }
     }
 

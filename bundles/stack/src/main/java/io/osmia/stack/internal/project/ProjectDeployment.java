@@ -23,6 +23,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -77,9 +78,12 @@ public final class ProjectDeployment {
                                 project.running(service).filter(running -> !running.imageId().isEmpty()).isPresent()));
         chooseImages(services, deployed);
         ExternalVolumes external = new ExternalVolumes(project, translated.get("volumes"));
+        List<String> shared =
+                services.map().values().stream().flatMap(service -> service.get("volumes_from").texts().stream())
+                        .map(entry -> project.namespace().serviceKey(entry.replaceFirst(":r[ow]$", ""))).toList();
         Value withVolumes = project.findings().changeEach(services,
                 service -> volumes.addTo(deployed.test(service) ? external.checked(service) : service,
-                        written(service).key(), image(service.key())));
+                        written(service).key(), image(service.key()), shared.contains(service.key())));
         project.findings().throwIfAny();
         ProjectMounts mounts = new ProjectMounts(volumes.complete(translated.put(withVolumes)), project.namespace(),
                 project.input(), project.cluster(), project.findings());
@@ -183,6 +187,16 @@ public final class ProjectDeployment {
             ServiceSpec deployed = stored.apply(name);
             volumes.addition(service.build(), deployed).ifPresent(part -> part.postponeIfUnchanged(service, deployed));
             machine.addition(service.build(), deployed).ifPresent(part -> part.postponeIfUnchanged(service, deployed));
+            keepPolicy(service, deployed);
+        }
+    }
+
+    /** A stored {@code stay} may come from the file or from release 1.3.0. It goes with the next change of the tasks. */
+    private static void keepPolicy(ServiceSpec.Builder wanted, ServiceSpec deployed) {
+        if (ServiceSettings.VOLUMES.find(deployed).equals(Optional.of("stay"))
+                && !ServiceSettings.VOLUMES.isSet(wanted.build())
+                && StackDiff.keepsTasks(wanted.getTask(), deployed.getTask())) {
+            ServiceSettings.VOLUMES.set(wanted, "stay");
         }
     }
 

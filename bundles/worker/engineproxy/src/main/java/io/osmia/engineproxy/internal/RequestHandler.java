@@ -11,6 +11,7 @@ import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import io.osmia.engineproxy.internal.engine.NodeEngine;
+import io.osmia.engineproxy.internal.engine.VolumeHolder;
 import io.osmia.transport.HttpCall;
 import io.osmia.transport.ResumableCall;
 import io.osmia.wire.Times;
@@ -42,6 +43,7 @@ final class RequestHandler {
 
     /** Most bytes in one message. */
     private static final int PIECE = 128 << 10;
+    private static final String VOLUMES = "/volumes/";
 
     private final ResumableCall<EngineOutput, EngineInput> leader;
     private final NodeEngine engine;
@@ -105,6 +107,9 @@ final class RequestHandler {
             if (admitted.route().name().equals(PathState.ROUTE)) {
                 describe(Path.of(admitted.request().getQuery(0).getValue()));
                 return;
+            }
+            if (admitted.request().getMethod().equals("DELETE") && admitted.request().getPath().startsWith(VOLUMES)) {
+                new VolumeHolder(node).release(admitted.request().getPath().substring(VOLUMES.length()));
             }
             Optional<AnswerFilters.Filter> filter = AnswerFilters.of(admitted, node, first.getRights());
             pass(node.engine().open(admitted.request()), admitted, filter);

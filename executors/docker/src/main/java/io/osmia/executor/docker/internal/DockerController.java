@@ -61,6 +61,10 @@ final class DockerController implements TaskController, NamespaceAtStart {
                 return;
             }
             check(request);
+            Images.Provided image = host.images().provide(task, request.image());
+            if (image.task().workload().mounts().size() > task.workload().mounts().size()) {
+                request = ContainerRequest.of(host.files().mounted(image.task()), specDigest);
+            }
             if (!task.network().isNone() && host.watch().hook().install()) {
                 request.useHook(task);
             }
@@ -68,9 +72,8 @@ final class DockerController implements TaskController, NamespaceAtStart {
             for (ObjectNode volume : Mounts.toCreate(task)) {
                 host.containers().createVolume(volume);
             }
-            Optional<Pulls.Failure> notPulled = host.images().pull(request.image(), task.workload().registryAuth());
             host.writeFiles(task);
-            create(request, notPulled);
+            create(request, image.notPulled());
         } catch (EngineException e) {
             throw e.ofTask(id, "prepare container " + name);
         }

@@ -2,17 +2,20 @@ package io.osmia.executor.docker.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.ExecutorTask;
 import io.osmia.executor.docker.internal.Settings.PullPolicy;
+import io.osmia.executor.shared.engine.ImageVolumes;
 import io.osmia.executor.shared.engine.Pulls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Pulls images as the settings ask. */
+/** Pulls images as the settings ask, and finds their volumes. */
 final class Images {
 
     /** How long the result of a pull is reused, after a success and after a permanent failure. */
@@ -21,6 +24,7 @@ final class Images {
 
     private final Engine engine;
     private final Pulls pulls;
+    private final ImageVolumes volumes = new ImageVolumes();
 
     Images(Engine engine) {
         this.engine = engine;
@@ -28,16 +32,61 @@ final class Images {
                 failure -> failure.temporary() ? Duration.ZERO : FAILED);
     }
 
-    /** Returns why the pull has failed; an existing image is then used (rule 6.15.5). */
-    Optional<Pulls.Failure> pull(String image, String registryAuth) throws ExecutorException, InterruptedException {
+    /**
+     * @param task with the volumes of the image
+     * @param notPulled why the pull has failed; an existing image is then used (rule 6.15.5)
+     */
+    record Provided(ExecutorTask task, Optional<Pulls.Failure> notPulled) {}
+
+    Provided provide(ExecutorTask task, String image) throws ExecutorException, InterruptedException {
+        PullPolicy policy = engine.settings().pull();
+        Optional<JsonNode> local =
+                policy == PullPolicy.MISSING || image.contains("@") ? inspect(image) : Optional.empty();
+        Optional<Pulls.Failure> notPulled = Optional.empty();
+        if (local.isEmpty()) {
+            notPulled = pull(image, task.workload().registryAuth());
+            local = inspect(image);
+        }
+        return new Provided(local.isEmpty() ? task : withVolumes(task, local.get()), notPulled);
+    }
+
+    private Optional<JsonNode> inspect(String image) throws EngineException, InterruptedException {
+        return engine.lookUp("/images/" + image + "/json", "inspect image " + image);
+    }
+
+    private Optional<Pulls.Failure> pull(String image, String registryAuth)
+            throws ExecutorException, InterruptedException {
         // For an image that a stack has built, the engine would ask whichever program has port 443 of this machine.
         if (image.matches("localhost/[a-z0-9-]+:[0-9a-f]{12}")) {
             return Optional.of(new Pulls.Failure("localhost is no registry; copy it with 'osmia image push'", false));
         }
-        PullPolicy policy = engine.settings().pull();
-        boolean asIs = policy == PullPolicy.NEVER || ((policy == PullPolicy.MISSING || image.contains("@"))
-                && engine.lookUp("/images/" + image + "/json", "inspect image " + image).isPresent());
-        return asIs ? Optional.empty() : pulls.pull(image, registryAuth);
+        return engine.settings().pull() == PullPolicy.NEVER ? Optional.empty() : pulls.pull(image, registryAuth);
+    }
+
+    private ExecutorTask withVolumes(ExecutorTask task, JsonNode image) throws ExecutorException, InterruptedException {
+        String id = image.path("Id").asText();
+        return volumes.mounted(task, id,
+                image.path("Config").path("Volumes").propertyStream().map(Map.Entry::getKey).toList(),
+                path -> fills(id, path, "osmia-inspect-" + task.id()));
+    }
+
+    /** The engine shows the files of an image only through a container. This one never starts. */
+    private boolean fills(String imageId, String path, String container) throws EngineException, InterruptedException {
+        Containers containers = new Containers(engine);
+        ObjectNode body = Engine.JSON.createObjectNode().put("Image", imageId);
+        body.putArray("Entrypoint").add("none");
+        body.putObject("HostConfig").put("NetworkMode", "none");
+        containers.remove(container); // an interrupted attempt leaves it behind
+        containers.create(container, body);
+        try (Response archive =
+                engine.open(Request.Method.GET, "/containers/" + container + "/archive?path=" + Query.encode(path),
+                        Map.of(), engine.settings().work(), "read " + path + " of the image")) {
+            return ImageVolumes.hasFiles(archive.getBody());
+        } catch (IOException e) {
+            throw engine.unreachable(e);
+        } finally {
+            containers.remove(container);
+        }
     }
 
     private Optional<Pulls.Failure> request(String image, Map<String, String> headers, Pulls.Progress progress)

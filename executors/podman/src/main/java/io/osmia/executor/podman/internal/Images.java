@@ -2,11 +2,15 @@ package io.osmia.executor.podman.internal;
 
 import com.google.gson.JsonObject;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.ExecutorTask;
+import io.osmia.executor.shared.engine.ImageVolumes;
 import io.osmia.executor.shared.engine.Pulls;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import okhttp3.HttpUrl;
 import okhttp3.Request;
 import okhttp3.Response;
@@ -23,6 +27,7 @@ final class Images {
 
     private final PodmanApi api;
     private final Pulls pulls;
+    private final ImageVolumes volumes = new ImageVolumes();
 
     Images(PodmanApi api) {
         this(api, SILENCE);
@@ -38,8 +43,40 @@ final class Images {
      *
      * @param name Podman's name for it
      * @param healthCheck its health check
+     * @param volumes the paths of its volumes
      */
-    record Local(String name, JsonObject healthCheck) {}
+    record Local(String name, String id, JsonObject healthCheck, Set<String> volumes) {}
+
+    /** The task with the volumes of the image. */
+    ExecutorTask withVolumes(ExecutorTask task, Local image) throws ExecutorException, InterruptedException {
+        return volumes.mounted(task, image.id(), image.volumes(),
+                path -> fills(image, path, "osmia-inspect-" + task.id()));
+    }
+
+    /** Podman shows the files of an image only through a container. This one never starts. */
+    private boolean fills(Local image, String path, String container) throws ExecutorException, InterruptedException {
+        JsonObject request = Json.object(Map.of("name", container, "image", image.id(), "image_volume_mode", "ignore"));
+        request.add("entrypoint", Json.array(List.of("none")));
+        request.add("netns", Json.object(Map.of("nsmode", "none")));
+        HttpUrl.Builder removal = PodmanApi.at("containers", container).addQueryParameter("force", "true");
+        api.delete(removal, Containers.BOUND); // an interrupted attempt leaves it behind
+        Answer created = api.post(PodmanApi.at("containers", "create"), request, SILENCE);
+        if (!created.ok()) {
+            throw Refusals.of(container, "make it", created);
+        }
+        HttpUrl archive = PodmanApi.at("containers", container, "archive").addQueryParameter("path", path).build();
+        try (PodmanApi.Stream stream = api.stream(new Request.Builder().url(archive).build())) {
+            Response response = stream.response();
+            if (!response.isSuccessful() && response.code() != 404) {
+                throw Refusals.of(container, "read " + path, Answer.of(response.code(), response.body().string()));
+            }
+            return response.isSuccessful() && ImageVolumes.hasFiles(response.body().byteStream());
+        } catch (IOException e) {
+            throw api.failed(e, Duration.ZERO);
+        } finally {
+            api.delete(removal, Containers.BOUND);
+        }
+    }
 
     /** Pulls the image and returns the local one. If the pull fails, an existing local image is used. */
     Local get(String reference, String registryAuth) throws ExecutorException, InterruptedException {
@@ -68,7 +105,10 @@ final class Images {
             }
             Answer answer = api.get(url.addPathSegment("json"), Containers.BOUND);
             if (answer.ok()) {
-                return Optional.of(new Local(name, new ImageHealthChecks(api.info()).of(name, answer.object())));
+                JsonObject found = answer.object();
+                return Optional
+                        .of(new Local(name, Json.text(found, "Id"), new ImageHealthChecks(api.info()).of(name, found),
+                                Json.object(Json.object(found, "Config"), "Volumes").keySet()));
             }
             if (!answer.notFound()) {
                 throw ExecutorException.temporary("podman: cannot inspect image " + name + ": " + answer.complaint());

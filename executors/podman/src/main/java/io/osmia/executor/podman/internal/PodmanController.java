@@ -70,7 +70,8 @@ final class PodmanController implements TaskController {
         }
         DiscardedLimits.check(host.api(), now);
         HealthSettings health = HealthSettings.of(now.workload().healthCheck(), image.healthCheck());
-        JsonObject request = ContainerRequest.of(now, specDigest, image.name(), health, host.network());
+        JsonObject request = ContainerRequest.of(host.images().withVolumes(now, image), specDigest, image.name(),
+                health, host.network());
         HostGateway.resolveIn(request);
         LogSettings.bound(request);
         LogSettings.adaptToDefaultDriver(request, host.api().info());

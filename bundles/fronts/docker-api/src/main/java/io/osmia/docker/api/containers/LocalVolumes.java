@@ -20,7 +20,6 @@ import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.Service;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -131,9 +130,7 @@ public final class LocalVolumes {
         if (listing.copies().isEmpty()) {
             return _ -> Optional.empty();
         }
-        VolumeRecords records = VolumeRecords.ask(client, listing);
-        List<Service> services = client.services().list();
-        return copy -> records.service(copy, services);
+        return VolumeRecords.ask(client, listing)::service;
     }
 
     /** The routes of volumes also serve teams, which see no engines. */

@@ -4,24 +4,21 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.containers.LocalVolumes.Copy;
 import io.osmia.docker.api.containers.LocalVolumes.Listing;
 import io.osmia.http.HttpException;
-import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalData.State;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
-import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.ServiceSpec;
-import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.osmia.OwnedVolume;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** What the cluster's records of local data mean for a new container (rule 4.9.12). */
-record VolumeRecords(List<LocalData> all, Listing listing) {
+record VolumeRecords(List<LocalData> all, List<OwnedVolume> owned, Listing listing) {
 
     /** A hard rule with one value, such as {@code constraint:node==n1}. */
     private static final Pattern PIN = Pattern.compile("(constraint:[^=!]+|affinity:container)==[^~/*][^*]*");
@@ -29,27 +26,15 @@ record VolumeRecords(List<LocalData> all, Listing listing) {
     static VolumeRecords ask(OsmiaClient client, Listing listing) {
         var leader =
                 LocalVolumesGrpc.newBlockingStub(client.channel()).withDeadlineAfter(30, TimeUnit.SECONDS);
-        List<LocalData> copies = leader.listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList();
-        return new VolumeRecords(copies, listing);
+        ListSlotVolumesResponse known = leader.listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance());
+        return new VolumeRecords(known.getDataList(), known.getVolumesList(), listing);
     }
 
     /** The name of a service that has its data in this volume, even while it has no container. */
-    Optional<String> service(Copy volume, List<Service> services) {
-        List<String> slots = named(volume.name()).stream()
-                .filter(copy -> !copy.getFormer() && copy.getNodeId().equals(volume.node().getId()))
-                .flatMap(copy -> Stream.concat(copy.getUsersList().stream(), copy.getMissedByList().stream())).toList();
-        return services.stream().map(Service::getSpec)
-                .filter(spec -> slots.stream().anyMatch(slot -> writes(spec, slot, volume.name())))
-                .map(spec -> spec.getAnnotations().getName()).findFirst();
-    }
-
-    /** @param slot such as {@code db.1} */
-    private static boolean writes(ServiceSpec service, String slot, String volume) {
-        int dot = slot.lastIndexOf('.');
-        return dot > 0 && slot.substring(0, dot).equals(service.getAnnotations().getName())
-                && NamedVolumes.written(Task.newBuilder().setSlot(Long.parseUnsignedLong(slot.substring(dot + 1)))
-                        .setSpec(service.getTask()).setServiceAnnotations(service.getAnnotations()).build())
-                        .contains(volume);
+    Optional<String> service(Copy volume) {
+        return owned.stream()
+                .filter(one -> one.getName().equals(volume.name()) && one.getNodeId().equals(volume.node().getId()))
+                .map(OwnedVolume::getService).filter(service -> !service.isEmpty()).findFirst();
     }
 
     /** The nodes with a copy that is not stale. The record of a container's volume outlasts {@code docker volume rm} for a moment. */

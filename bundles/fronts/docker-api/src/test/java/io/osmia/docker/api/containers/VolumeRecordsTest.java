@@ -60,7 +60,7 @@ class VolumeRecordsTest {
         JsonObject volume = new JsonObject();
         volume.addProperty("Name", "data");
         List<Copy> listed = listedOn.stream().map(id -> new Copy(Node.newBuilder().setId(id).build(), volume)).toList();
-        return new VolumeRecords(Stream.of(copies).map(LocalData.Builder::build).toList(),
+        return new VolumeRecords(Stream.of(copies).map(LocalData.Builder::build).toList(), List.of(),
                 new Listing(listed, List.of()));
     }
 }

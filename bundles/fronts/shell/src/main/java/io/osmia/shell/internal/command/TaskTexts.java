@@ -1,10 +1,14 @@
 package io.osmia.shell.internal.command;
 
 import io.osmia.model.Displacement;
+import io.osmia.model.GoDuration;
 import io.osmia.model.Restarts;
 import io.osmia.model.StopCause;
+import io.osmia.settings.UpdateTimes;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.Killed;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 
@@ -31,7 +35,15 @@ public final class TaskTexts {
     /** Such as ", stopped by a rollback"; empty for a task that nobody is known to have stopped. */
     public static String stoppedBy(Task task) {
         return StopCause.external(task).map(cause -> ", stopped by " + cause.text()
-                + Displacement.displacer(task).map(other -> ": " + VisibleText.line(other)).orElse("")).orElse("");
+                + Displacement.displacer(task).map(other -> ": " + VisibleText.line(other)).orElse("")).orElse("")
+                + killed(task);
+    }
+
+    private static String killed(Task task) {
+        return Killed.is(task.getStatus())
+                ? ", killed after its stop_grace_period of "
+                        + GoDuration.format(Times.of(UpdateTimes.gracePeriod(task.getSpec())))
+                : "";
     }
 
     /** The number of restarts up to this task; empty for none. */

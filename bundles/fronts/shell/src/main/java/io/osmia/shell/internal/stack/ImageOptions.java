@@ -19,7 +19,7 @@ final class ImageOptions {
         ALWAYS, MISSING, NEVER, POLICY
     }
 
-    @Option(names = "--resolve-image", paramLabel = "always|changed|never", description = "When to ask the registry for the digest of an image. Default: always; in Compose mode as 'pull_policy' says, or else changed.")
+    @Option(names = "--resolve-image", paramLabel = "always|changed|never", description = "When to ask the registry for the digest of an image. Default: always, but changed for a service that writes data; in Compose mode as 'pull_policy' says, or else changed.")
     private DeployOptions.Resolve resolve = DeployOptions.Resolve.DEFAULT;
 
     @Option(names = "--pull", paramLabel = "always|missing|never", description = "Compose's name for --resolve-image.")

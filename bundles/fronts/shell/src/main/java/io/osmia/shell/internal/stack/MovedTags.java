@@ -2,6 +2,7 @@ package io.osmia.shell.internal.stack;
 
 import io.osmia.model.ImageReference;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.VolumeWriters;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.model.DeployOptions;
@@ -10,6 +11,7 @@ import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +49,7 @@ final class MovedTags {
     /** Begins to look up the stack's tags, and does not wait for the registries. */
     void ask(Stack stack, DeployOptions options) {
         if (options.resolve() == DeployOptions.Resolve.ALWAYS || options.resolve() == DeployOptions.Resolve.NEVER
-                || stack.services().stream().noneMatch(ServiceSettings.COMPOSE::isSet)) {
+                || stack.services().stream().noneMatch(MovedTags::keepsItsVersion)) {
             return;
         }
         Map<String, String> storedAuth = new HashMap<>();
@@ -74,6 +76,10 @@ final class MovedTags {
         changes.changes().stream().filter(change -> change.kind().equals("service"))
                 .forEach(change -> images.put(change.name(), change.spec().getTask().getContainer().getImage()));
         answers.forEach((tag, answer) -> digest(answer).ifPresent(digest -> warnIfKept(tag, digest)));
+    }
+
+    private static boolean keepsItsVersion(ServiceSpec service) {
+        return ServiceSettings.COMPOSE.isSet(service) || !VolumeWriters.of(service, List::of).names().isEmpty();
     }
 
     private void warnIfKept(String tag, String digest) {

@@ -165,7 +165,7 @@ final class StackDeploy extends SessionCommand {
     private StackChanges deployment(Stack stack, DeployOptions options) {
         StackChanges changes = steps().prepare(() -> {
             StackChanges all = stack.changes(session.client(), options, this::warn);
-            return allowOtherData || takeOver ? all : all.keepingData("add --allow-other-data");
+            return allowOtherData || takeOver ? all : all.keepingData(session.client(), "add --allow-other-data");
         });
         session.endReadAhead();
         new OtherProjects(steps()).warnings(changes).forEach(this::warn);

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.volume;
 
 import io.osmia.client.text.Amount;
+import io.osmia.settings.ImageVolume;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.OutputOptions;
@@ -9,6 +10,7 @@ import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.OwnedVolume;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Service;
@@ -52,6 +54,17 @@ final class VolumeLocal extends SessionCommand {
         for (LocalData copy : answer.getDataList()) {
             if (slots.stream().noneMatch(slot -> shows(slot, copy))) {
                 table.row("", copy.getName(), nodes.get(copy.getNodeId()), "", "", state(copy));
+            }
+        }
+        for (OwnedVolume volume : answer.getVolumesList()) {
+            boolean recorded = answer.getDataList().stream()
+                    .anyMatch(copy -> copy.getName().equals(volume.getName())
+                            && copy.getNodeId().equals(volume.getNodeId()));
+            if (!recorded && ImageVolume.parse(volume.getName()).orElse(null) instanceof ImageVolume ofImage) {
+                table.row(volume.getService().isEmpty() && !volume.getLeftBehind() ? "" : ofImage.slotName(),
+                        volume.getName(),
+                        nodes.get(volume.getNodeId()), "", "",
+                        volume.getLeftBehind() ? "left behind" : "kept, from a VOLUME of the image");
             }
         }
         table.print(session.out());

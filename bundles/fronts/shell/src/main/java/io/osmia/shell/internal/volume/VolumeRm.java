@@ -2,6 +2,8 @@ package io.osmia.shell.internal.volume;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.client.NodeName;
+import io.osmia.client.engine.NodeEngines;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
@@ -13,9 +15,12 @@ import io.osmia.shell.internal.command.Slots;
 import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.OwnedVolume;
 import io.osmia.wire.swarmkit.GetVolumeRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.RemoveVolumeRequest;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -26,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,16 +84,21 @@ final class VolumeRm extends SessionCommand {
 
     /** Fails, and names the command for a local volume. */
     private Volume missing(String name) {
-        List<LocalData> copies = ExpectedStatus.emptyOn(
-                () -> session.localVolumes().listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList(),
-                Status.Code.UNIMPLEMENTED).orElse(List.of());
-        for (LocalData copy : copies) {
-            if (copy.getName().equals(name) && !NamedVolumes.isFolder(name)
-                    && copy.getState() == LocalData.State.CURRENT) {
-                throw Failure.refused(name + " is a local volume; when no service mounts it, delete it on node "
-                        + NodeNames.ask(session).get(copy.getNodeId()) + " with '"
-                        + (copy.getEngine().isEmpty() ? "docker" : copy.getEngine()) + " volume rm " + name + "'");
-            }
+        ListSlotVolumesResponse local = ExpectedStatus.emptyOn(
+                () -> session.localVolumes().listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()),
+                Status.Code.UNIMPLEMENTED).orElse(ListSlotVolumesResponse.getDefaultInstance());
+        Stream<String> recorded = local.getDataList().stream()
+                .filter(copy -> copy.getName().equals(name) && copy.getState() == LocalData.State.CURRENT)
+                .map(LocalData::getNodeId);
+        Stream<String> kept = local.getVolumesList().stream().filter(volume -> volume.getName().equals(name))
+                .map(OwnedVolume::getNodeId);
+        if (!NamedVolumes.isFolder(name)
+                && Stream.concat(recorded, kept).findFirst().orElse(null) instanceof String nodeId) {
+            Node node = session.client().nodes().get(nodeId);
+            throw Failure.refused(
+                    name + " is a local volume; when no service mounts it, delete it on node " + NodeName.of(node)
+                            + " with '" + (NodeEngines.kind(node).isEmpty() ? "docker" : NodeEngines.kind(node))
+                            + " volume rm " + name + "'");
         }
         return session.client().volumes().get(name);
     }

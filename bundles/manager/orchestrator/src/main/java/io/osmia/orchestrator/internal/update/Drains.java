@@ -57,7 +57,7 @@ public final class Drains {
         return view.get(Table.NODES, task.getNodeId()) instanceof Node node
                 && TaskStates.drained(node)
                 && TaskConditions.of(view, task).isWorking()
-                && DataScheduling.writers(view, service.getSpec()).minRunning().isPresent()
+                && DataScheduling.minRunning(view, service.getSpec(), task).isPresent()
                 && rules.wants(service, task);
     }
 

@@ -37,10 +37,20 @@ public final class DataGuard {
 
     private final DataChecks checks = new DataChecks();
     private volatile Consumer<LocalData> engineInUse = _ -> {};
+    private volatile Runnable afterStart = () -> {};
 
     /** @param listener gets the recorded copies in the engine that the node uses */
     void onEngineInUse(Consumer<LocalData> listener) {
         engineInUse = listener;
+    }
+
+    void afterEachStart(Runnable listener) {
+        afterStart = listener;
+    }
+
+    /** Called when a workload has started. Its engine may have made volumes for it. */
+    public void started() {
+        afterStart.run();
     }
 
     /** Called before the container is created, which would create a missing volume. */

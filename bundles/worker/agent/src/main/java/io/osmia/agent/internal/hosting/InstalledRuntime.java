@@ -51,6 +51,11 @@ public final class InstalledRuntime implements ContainerRuntime {
     }
 
     @Override
+    public void afterEachStart(Runnable listener) {
+        host.data().afterEachStart(listener);
+    }
+
+    @Override
     public String lack() {
         return host.choice().lack(ANY_CONTAINER);
     }

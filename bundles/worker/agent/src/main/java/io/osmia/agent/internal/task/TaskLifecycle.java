@@ -19,11 +19,14 @@ import io.osmia.model.AddressWait;
 import io.osmia.pluginhost.PluginCode;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.OneOffJobs;
+import io.osmia.settings.UpdateTimes;
+import io.osmia.wire.Killed;
 import io.osmia.wire.LeftFiles;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -42,6 +45,8 @@ final class TaskLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(TaskLifecycle.class);
     private static final String EVICTED = "evicted, because its node was running out of memory";
+
+    private static final OptionalInt SIGKILL = OptionalInt.of(128 + 9);
 
     private final String id;
     private final RunnerContext context;
@@ -62,6 +67,7 @@ final class TaskLifecycle {
     private volatile boolean endedWithEngine;
     private volatile boolean evicted;
     private volatile boolean attached;
+    private volatile boolean killed;
 
     /**
      * @param entry the task's journal entry
@@ -267,7 +273,10 @@ final class TaskLifecycle {
             switch (step) {
                 case BEGIN_START -> unstarted = true;
                 case PREPARE -> known.at(CrashPoint.WORKLOAD_PREPARED);
-                case START -> known.at(CrashPoint.WORKLOAD_STARTED);
+                case START -> {
+                    known.at(CrashPoint.WORKLOAD_STARTED);
+                    context.host().data().started();
+                }
                 case AWAIT -> known.at(CrashPoint.END_SEEN);
                 default -> {
                 }
@@ -305,7 +314,7 @@ final class TaskLifecycle {
                 next = LeftFiles.set(next);
             }
         }
-        known.to(next);
+        known.to(killed ? Killed.set(next) : next);
     }
 
     /**
@@ -366,11 +375,20 @@ final class TaskLifecycle {
                 if (known.status().getState() == TaskState.RUNNING) {
                     networks().drain(known.task());
                 }
+                Instant limit = known.now().plus(UpdateTimes.gracePeriod(known.task().getSpec()));
                 controller.shutdown();
+                killed = known.now().isAfter(limit) && hasEndedBySigkill();
             }
             default -> throw new IllegalStateException(step + " is not a verb");
         }
         return new StepOutcome.Done();
+    }
+
+    private boolean hasEndedBySigkill() throws ExecutorException {
+        Executor executor = executor().executor();
+        return PluginCode
+                .call(() -> executor.recover(known.handle().orElseThrow()) instanceof Recovery.Exited(TaskExit exit)
+                        && exit.code().equals(SIGKILL), _ -> false);
     }
 
     /** A prune of the engine removes containers that have not started (rule 6.14.2). */

@@ -8,6 +8,7 @@ import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Port;
 import io.osmia.model.DataClaims;
 import io.osmia.model.Sha256;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StartPeriod;
 import io.osmia.settings.workload.ContainerParts;
 import io.osmia.settings.workload.Workloads;
@@ -17,8 +18,10 @@ import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Converts a task of the protocol to the record that executors see. A test goes through all fields of the protobuf
@@ -69,12 +72,20 @@ public final class TaskMapping {
                 nodeId,
                 task.getSlot(),
                 task.getAnnotations().getLabelsMap(),
-                task.getServiceAnnotations().getLabelsMap(),
-                HostAccessMapping.addTo(Workloads.of(task.getSpec().getGeneric().getKind(),
+                serviceLabels(task), HostAccessMapping.addTo(Workloads.of(task.getSpec().getGeneric().getKind(),
                         withRejoin(StartPeriod.extended(container, task), task)), task),
                 Workloads.resources(task.getSpec().getResources(), task.getAssignedGenericResourcesList()),
                 ports(task),
                 ContainerParts.driver(task.getLogDriver()));
+    }
+
+    /** Executors keep no volume of the image for a disposable task (rule 4.9.19). Each task of a job is one. */
+    private static Map<String, String> serviceLabels(Task task) {
+        Map<String, String> labels = new HashMap<>(task.getServiceAnnotations().getLabelsMap());
+        if (task.hasJobIteration() || DataClaims.of(task).getDisposable()) {
+            labels.putIfAbsent(ServiceSettings.VOLUMES.key(), "disposable");
+        }
+        return labels;
     }
 
     /** Rule 4.9.15. The variable is not in the task's spec, which has to equal that of its service. */

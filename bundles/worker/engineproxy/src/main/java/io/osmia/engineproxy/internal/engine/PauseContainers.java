@@ -80,9 +80,7 @@ public record PauseContainers(NodeEngine.Current node) {
         if (!mountsResolvConf(host)) {
             GoJson.array(host, "Binds").add(resolvConf + ":" + RESOLV_CONF + ":ro");
         }
-        if (node.engine().get("/images/" + PauseImage.NAME + "/json").isEmpty()) {
-            importImage();
-        }
+        provideImage();
         node.engine().send(LocalEngine.request("POST", "/containers/create", "name", name(task.getId()))
                 .setJson(pause.toString()));
     }
@@ -115,7 +113,10 @@ public record PauseContainers(NodeEngine.Current node) {
                         .anyMatch(mount -> GoJson.text(mount, "Target").equals(RESOLV_CONF));
     }
 
-    private void importImage() throws IOException {
+    void provideImage() throws IOException {
+        if (node.engine().get("/images/" + PauseImage.NAME + "/json").isPresent()) {
+            return;
+        }
         String architecture = System.getProperty("os.arch");
         byte[] archive = PauseImage.archive(architecture)
                 .orElseThrow(() -> new IOException("networks are not supported on CPUs of type " + architecture));
@@ -171,5 +172,4 @@ public record PauseContainers(NodeEngine.Current node) {
         texts.forEach(array::add);
         return array;
     }
-
 }

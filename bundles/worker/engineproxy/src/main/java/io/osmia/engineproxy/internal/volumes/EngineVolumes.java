@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import io.osmia.agent.EngineMounts;
 import io.osmia.engineproxy.internal.engine.LocalEngine;
 import io.osmia.engineproxy.internal.engine.Reply;
+import io.osmia.engineproxy.internal.engine.VolumeHolder;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.transport.HttpCall;
 import io.osmia.wire.engine.EngineLabels;
@@ -35,6 +36,13 @@ record EngineVolumes(LocalEngine engine) {
         return GoJson.list(engine.get("/volumes").orElseThrow(), "Volumes");
     }
 
+    /** The folders of the local volumes that no container has, not even a stopped one. */
+    Map<String, Path> dangling() throws IOException {
+        return local(GoJson.list(
+                engine.get("/volumes?filters=" + LocalEngine.encoded("{\"dangling\":[\"true\"]}")).orElseThrow(),
+                "Volumes"));
+    }
+
     EngineMounts mounts() {
         return new EngineMounts(engine.socket());
     }
@@ -59,7 +67,8 @@ record EngineVolumes(LocalEngine engine) {
 
     void requireUnused(String name) throws IOException {
         for (JsonElement container : mounts().running()) {
-            if (EngineMounts.mounted(container, false).anyMatch(used -> (used + "/").startsWith(name + "/"))) {
+            if (!VolumeHolder.is(container)
+                    && EngineMounts.mounted(container, false).anyMatch(used -> (used + "/").startsWith(name + "/"))) {
                 throw new IOException(
                         "container " + EngineMounts.name(container) + " uses " + NamedVolumes.text(List.of(name))
                                 + "; stop it first");

@@ -4,6 +4,7 @@ import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.osmia.agent.MachineDisk;
 import io.osmia.engineproxy.internal.engine.NodeEngine;
+import io.osmia.engineproxy.internal.engine.VolumeHolder;
 import io.osmia.model.DataCopy;
 import io.osmia.restic.Restic;
 import io.osmia.restic.ResticProcess;
@@ -69,7 +70,10 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
                 }
             }
             case CLEAN -> files().clean();
-            case REMOVE -> engine().remove(order.getVolume());
+            case REMOVE -> {
+                new VolumeHolder(node).release(order.getVolume());
+                engine().remove(order.getVolume());
+            }
             case EXEC -> engine().exec(order.getArguments(0), order.getArguments(1));
             case RESTIC -> runRestic(order.getArgumentsList().toArray(String[]::new));
             case RESTORE -> {

@@ -7,10 +7,12 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.engineproxy.internal.engine.NodeEngine;
+import io.osmia.engineproxy.internal.engine.VolumeHolder;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.osmia.VolumeOrder.Action;
@@ -22,8 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +38,10 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     private static final Logger LOG = LoggerFactory.getLogger(VolumeReports.class);
     private static final Duration POLL = Duration.ofSeconds(5);
 
-    /** An unchanged list is repeated after this many polls, since the leader may have failed to store it. */
-    private static final int REPETITION = 12;
+    /** An unchanged list is repeated after this time, since the leader may have failed to store it. */
+    private static final Duration REPETITION = Duration.ofMinutes(1);
+    /** The least time between two lists, however many tasks start. */
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private static final int LONGEST_ERROR = 800;
 
@@ -45,6 +52,14 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     /** The leader's last records for this node. They outlast the call. */
     private final AtomicReference<List<LocalData>> told;
     private final Map<String, Thread> threads = new ConcurrentHashMap<>();
+    /** Has a permit when the next list is due before its time. */
+    private final Semaphore due = new Semaphore(0);
+    private final AtomicBoolean started = new AtomicBoolean();
+
+    /** The volumes to hold; null until the leader has named them. */
+    private volatile @Nullable List<String> idle;
+    /** Only the reporting thread uses it. */
+    private @Nullable List<String> held;
 
     private VolumeReports(Channel manager, NodeEngine engine, ContainerRuntime runtime,
             AtomicReference<List<LocalData>> told) {
@@ -69,6 +84,10 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
         if (order.getId().isEmpty()) {
             start("", this::report);
         } else if (order.getAction() != Action.CANCEL) {
+            if (order.getAction() == Action.MARK) { // here, since the threads of two orders can overtake each other
+                told.set(order.getCopiesList());
+                idle = order.getIdleVolumesList();
+            }
             start(order.getId(), () -> carryOut(order));
         } else if (threads.get(order.getId()) instanceof Thread thread) {
             thread.interrupt();
@@ -82,22 +101,56 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     }
 
     private void report() {
+        runtime.afterEachStart(() -> {
+            started.set(true);
+            due.release();
+        });
         VolumeSurvey survey = new VolumeSurvey();
         NodeVolumeList sent = null;
-        int polls = 0;
-        while (!Thread.currentThread().isInterrupted()) {
-            try {
-                boolean repeats = polls++ % REPETITION == 0;
-                NodeVolumeList found =
-                        survey.take(engine.current(), Objects.requireNonNull(told.get()), repeats);
-                if (repeats || !found.equals(sent)) {
-                    sent = found;
-                    send(VolumeReport.newBuilder().setList(found));
+        long repetition = System.nanoTime();
+        try (FirstFiles firstFiles = new FirstFiles(due::release)) {
+            while (true) {
+                boolean repeats = System.nanoTime() - repetition >= 0;
+                if (repeats) {
+                    repetition = System.nanoTime() + REPETITION.toNanos();
                 }
-            } catch (IOException | StatusException | RuntimeException e) {
-                LOG.trace("the volumes of the engine are not known: {}", e.toString());
+                try {
+                    NodeVolumeList found = survey.take(engine.current(), Objects.requireNonNull(told.get()), repeats,
+                            started.getAndSet(false));
+                    if (repeats || !found.equals(sent)) {
+                        sent = found;
+                        send(VolumeReport.newBuilder().setList(found));
+                    }
+                    firstFiles.watch(survey.unfilled());
+                    hold(found, repeats);
+                } catch (IOException | StatusException | RuntimeException e) {
+                    LOG.trace("the volumes of the engine are not known: {}", e.toString());
+                }
+                if (due.tryAcquire(Ticker.aligned(POLL).toNanos(), TimeUnit.NANOSECONDS)) {
+                    Thread.sleep(PAUSE);
+                    due.drainPermits();
+                }
             }
-            LockSupport.parkNanos(Ticker.aligned(POLL).toNanos());
+        } catch (InterruptedException ended) {
+            LOG.trace("the call has ended");
+        }
+    }
+
+    /** @param again whether to look for the container in any case, which a reboot stops */
+    private void hold(NodeVolumeList present, boolean again) throws IOException, StatusException {
+        if (!(idle instanceof List<String> named)) {
+            return;
+        }
+        List<String> wanted =
+                present.getVolumesList().stream().map(NodeVolume::getName).filter(named::contains).toList();
+        if (!wanted.equals(held) || (again && !wanted.isEmpty())) {
+            try {
+                new VolumeHolder(engine.current()).hold(wanted);
+            } catch (IOException e) {
+                LOG.warn("the engine does not count the volumes {} as in use, so a prune would delete them: {}", wanted,
+                        e.getMessage());
+            }
+            held = wanted;
         }
     }
 
@@ -105,9 +158,8 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
         VolumeReport.Builder report = VolumeReport.newBuilder().setOrderId(order.getId());
         try {
             if (order.getAction() == Action.MARK) {
-                told.set(order.getCopiesList());
                 runtime.mark(order.getCopiesList());
-                LockSupport.unpark(threads.get("")); // for a report with the new marks
+                due.release(); // for a report with the new marks
             } else {
                 report.setOutput(new OrderRun(order, engine.of(order.getEngine()), engine, manager).run());
             }

@@ -5,6 +5,7 @@ import com.google.protobuf.Timestamp;
 import io.osmia.agent.EngineMounts;
 import io.osmia.agent.MachineDisk;
 import io.osmia.engineproxy.internal.engine.NodeEngine;
+import io.osmia.settings.ImageVolume;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
@@ -46,11 +47,22 @@ final class VolumeSurvey {
     private final Map<String, Timestamp> used = new HashMap<>();
     private final Map<Path, UnnamedVolume> unnamed = new HashMap<>();
     private final Map<String, Boolean> remote = new HashMap<>();
+    private final CodeVolumes code = new CodeVolumes();
+    private final Set<Path> unfilled = new HashSet<>();
     private Set<String> anonymous = Set.of();
     private int listingsLeft;
 
-    /** @param thorough whether to list the containers in any case */
-    NodeVolumeList take(NodeEngine.Current node, List<LocalData> records, boolean thorough) throws IOException {
+    /** The folders of the last list whose first file would make them data. */
+    Set<Path> unfilled() {
+        return unfilled;
+    }
+
+    /**
+     * @param thorough whether to list the containers in any case
+     * @param started whether a task has started since the last list
+     */
+    NodeVolumeList take(NodeEngine.Current node, List<LocalData> records, boolean thorough, boolean started)
+            throws IOException {
         EngineVolumes engine = new EngineVolumes(node.engine());
         List<JsonElement> volumes = engine.volumes();
         Map<String, Path> found = new TreeMap<>(EngineVolumes.local(volumes));
@@ -59,9 +71,14 @@ final class VolumeSurvey {
                 .map(volume -> GoJson.text(volume, "Name")).collect(Collectors.toCollection(HashSet::new));
         records.forEach(record -> present.remove(record.getName()));
         found.keySet().removeAll(present);
-        records.stream().map(LocalData::getName)
-                .filter(name -> NamedVolumes.isFolder(name) && Files.exists(Path.of(name)))
-                .forEach(name -> found.put(name, Path.of(name)));
+        records.stream().filter(record -> hasFolder(record, node.scope().nodeId()))
+                .forEach(record -> found.put(record.getName(), Path.of(record.getName())));
+        if (thorough || started) {
+            code.review(engine, found);
+        }
+        if (thorough) {
+            code.deleteUnchanged(engine);
+        }
         Set<String> disputed =
                 records.stream().filter(LocalData::getDisputed).map(LocalData::getName).collect(Collectors.toSet());
         measured.keySet().retainAll(thorough && ++thoroughLists % MEASURING == 0 ? Set.of() : disputed);
@@ -76,6 +93,9 @@ final class VolumeSurvey {
             volume.setEmpty(mark.filter(DataMark::getFilled).isEmpty() && MachineDisk.isEmpty(files))
                     .setRemote(NamedVolumes.isFolder(name)
                             && remote.computeIfAbsent(name, _ -> MachineDisk.isRemote(files)));
+            if (CodeVolumes.is(name)) {
+                volume.setEmpty(!code.hasUnusedFiles(name));
+            }
             if (disputed.contains(name)) {
                 volume.clearUsed().mergeFrom(measured.computeIfAbsent(name, _ -> VolumeFiles.survey(files)));
                 if (volume.getBytes() == 0) {
@@ -83,6 +103,7 @@ final class VolumeSurvey {
                 }
             }
         });
+        noteUnfilled(list.getVolumesList(), records, found);
         listingsLeft = present.equals(anonymous) ? Math.max(0, listingsLeft - 1) : LISTINGS;
         anonymous = present;
         if (listingsLeft > 0 || (thorough && !present.isEmpty())) {
@@ -92,6 +113,30 @@ final class VolumeSurvey {
                 .sorted(Comparator.comparing(UnnamedVolume::getServiceId).thenComparing(UnnamedVolume::getPath))
                 .forEach(list::addUnnamed);
         return list.build();
+    }
+
+    /** The folder of a removed node only counts with its mark: then this is the same machine. */
+    private static boolean hasFolder(LocalData record, String nodeId) {
+        if (!NamedVolumes.isFolder(record.getName())) {
+            return false;
+        }
+        Path folder = Path.of(record.getName());
+        return record.getNodeId().equals(nodeId) ? Files.exists(folder)
+                : MachineDisk.markOf(folder).filter(mark -> mark.getId().equals(record.getId())).isPresent();
+    }
+
+    private void noteUnfilled(List<NodeVolume> volumes, List<LocalData> records, Map<String, Path> folders) {
+        Set<String> names = records.stream()
+                .filter(record -> !record.getFormer() && record.getContent() != LocalData.Content.FILLED)
+                .map(LocalData::getName).collect(Collectors.toSet());
+        unfilled.clear();
+        for (NodeVolume volume : volumes) {
+            String name = volume.getName();
+            if (volume.getEmpty() && !volume.getRemote()
+                    && (names.contains(name) || (ImageVolume.is(name) && !CodeVolumes.is(name)))) {
+                unfilled.add(Objects.requireNonNull(folders.get(name)));
+            }
+        }
     }
 
     private void findUnnamed(EngineVolumes engine, Map<String, Path> folders) throws IOException {

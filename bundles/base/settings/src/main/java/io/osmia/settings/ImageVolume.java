@@ -1,0 +1,37 @@
+package io.osmia.settings;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A volume that an executor has made for a {@code VOLUME} of an image, such as {@code cache.1.image.data} (rule 4.9.19).
+ *
+ * @param slot 0 for a global service
+ * @param isCode whether the image has filled it, so that it belongs to that image
+ */
+public record ImageVolume(String name, String service, long slot, boolean isCode) {
+
+    private static final Pattern NAME = Pattern.compile("([\\w-]+)\\.(\\d{1,18})\\.(image|code-\\p{XDigit}{12})\\..*");
+
+    public static Optional<ImageVolume> parse(String name) {
+        Matcher parts = NAME.matcher(name);
+        return parts.matches()
+                ? Optional.of(new ImageVolume(name, parts.group(1), Long.parseLong(parts.group(2)),
+                        !parts.group(3).equals("image")))
+                : Optional.empty();
+    }
+
+    public static boolean is(String name) {
+        return NAME.matcher(name).matches();
+    }
+
+    public String slotName() {
+        return service + "." + slot;
+    }
+
+    /** The name for any slot. */
+    public String template() {
+        return service + ".{{.Task.Slot}}" + name.substring(slotName().length());
+    }
+}
