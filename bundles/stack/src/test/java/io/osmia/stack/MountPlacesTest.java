@@ -178,7 +178,7 @@ class MountPlacesTest {
         mount(mount);
 
         assertThat(spec("web")).isEqualTo(before);
-        assertThat(ServiceSettings.VOLUMES.find(before)).contains("stay");
+        assertThat(ServiceSettings.VOLUMES.find(before)).isEmpty();
     }
 
     @Test

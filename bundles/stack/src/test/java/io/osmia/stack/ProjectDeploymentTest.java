@@ -210,8 +210,20 @@ class ProjectDeploymentTest {
     }
 
     @Test
+    void aNewServiceLeavesTheVolumeOfItsImageToItsNode() {
+        assertThat(volumes(deploy(""), 1)).isEmpty();
+    }
+
+    @Test
+    void aStoredPolicyGoesWithTheNextChangeOfTheTasks() {
+        ServiceSpec stored = deploy("volumes: [/data]\ndeploy: {labels: {osmia.volumes: stay}}");
+        assertThat(deploy("volumes: [/data]")).isEqualTo(stored);
+        assertThat(ServiceSettings.VOLUMES.find(deploy("volumes: [/data]\nuser: other"))).isEmpty();
+    }
+
+    @Test
     void theVolumeOfAnImageOutlastsAnOutageOfItsRegistry() {
-        ServiceSpec first = deploy("");
+        ServiceSpec first = deploy("volumes: [/data]");
         assertThat(volumes(first, 1)).containsExactly("s_web-data-1");
         published = 0;
         assertThat(deploy("")).isEqualTo(first);

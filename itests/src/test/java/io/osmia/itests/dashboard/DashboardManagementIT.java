@@ -113,6 +113,17 @@ class DashboardManagementIT {
     }
 
     @Test
+    void aRenamedVolumeNeedsConsent() throws IOException {
+        String file =
+                "services:\n  db: {image: localhost/db:1, volumes: ['%s:/data'], deploy: {replicas: 0}}\nvolumes: {%1$s: {}}\n";
+        deploy("notes", file.formatted("one"));
+        browser.go("/deploy").type("Name", "notes").type("Compose file", file.formatted("two")).click("Show the plan")
+                .await("would start on notes_two").picture("stack-other-data").click("Let services start on other data")
+                .click("Show the plan").confirm("Deploy").await("Last deployment");
+        assertThat(osmia("stack export notes")).contains("two");
+    }
+
+    @Test
     void aPlanThatIsOutdatedIsShownAgainAndNotApplied() throws IOException {
         deploy("race", IDLE);
         browser.go("/stacks/race/file");

@@ -85,6 +85,7 @@ enum Event {
             machine.switchOff();
             cluster.afterEvent(machine::boot);
             cluster.awaitServiceWithout(machine, "node-down", "is down");
+            cluster.uploads.ifPresent(uploads -> uploads.awaitCache(cluster.beside(machine)));
         }
     },
 

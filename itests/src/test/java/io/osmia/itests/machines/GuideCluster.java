@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,6 +35,8 @@ final class GuideCluster {
     final Machine laptop;
     final Clients clients;
     final PublicCapture capture;
+    /** The last release splits a shared folder, so only this build has one. */
+    final Optional<Uploads> uploads;
     private final Deque<Site.Action> repairs = new ArrayDeque<>();
     private int earlierAlerts;
 
@@ -65,6 +68,7 @@ final class GuideCluster {
         setUp(version == Version.THIS_BUILD ? laptop : first);
         first.sh("osmia stack deploy -c /media/data.yml --wait data");
         clients = new Clients(site, machines);
+        uploads = version == Version.THIS_BUILD ? Optional.of(new Uploads(site, machines)) : Optional.empty();
     }
 
     private void joinByHand() throws IOException, InterruptedException {

@@ -108,6 +108,10 @@ class MachinesIT {
         if (whole) {
             attempt(step,
                     () -> Site.progress("all " + cluster.clients.assertNoRowIsLost() + " confirmed rows are there"));
+            for (Uploads uploads : cluster.uploads.stream().toList()) {
+                attempt(step,
+                        () -> Site.progress("all " + uploads.assertNoneIsMissing() + " confirmed uploads are there"));
+            }
         }
         return whole;
     }

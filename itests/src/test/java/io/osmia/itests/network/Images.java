@@ -54,6 +54,21 @@ public final class Images {
         commit(image, root, change("CMD", command));
     }
 
+    /** Builds an image with a {@code VOLUME} at each of the paths. */
+    public void buildWithVolumes(String image, Path root, String... paths) throws IOException {
+        commit(image, root, change("VOLUME", paths));
+    }
+
+    /** Builds Redis as the official image has it: with a {@code VOLUME} for its files. */
+    public void buildRedis() throws IOException, InterruptedException {
+        Wanted.command("redis-server", "redis-server");
+        Path redis = with("redis", "redis-server", "redis-cli");
+        Files.createDirectories(redis.resolve("data"));
+        copyScript("redis", redis.resolve("entrypoint"));
+        commit("redis", redis,
+                change("ENTRYPOINT", "/entrypoint") + change("CMD", "redis-server") + change("VOLUME", "/data"));
+    }
+
     /** Builds an image that starts like the official one of this name. */
     public void buildWithEntrypoint(String name, Path root, String command) throws IOException {
         copyScript(name, root.resolve("entrypoint"));
@@ -86,14 +101,11 @@ public final class Images {
     /** Builds stand-ins for the public images that the examples name. */
     public void buildThoseOfTheManual() throws IOException, InterruptedException {
         Wanted.command("nginx", "nginx-light");
-        Wanted.command("redis-server", "redis-server");
         Path nginx = with("nginx", "nginx");
         assertThat(Distribution.run(Map.of(), List.of("sh", "-ec", "cd $0\n" + NGINX, nginx.toString())).code())
                 .isZero();
         build("nginx", nginx, "nginx", "-g", "daemon off;");
-        Path redis = with("redis", "redis-server", "redis-cli");
-        Files.createDirectory(redis.resolve("data"));
-        buildWithEntrypoint("redis", redis, "redis-server");
+        buildRedis();
         for (String tag : List.of("alpine", "1.27-alpine", "1.28-alpine", "1.30-alpine")) {
             engine.post("/images/nginx/tag?repo=nginx&tag=" + tag, "");
         }

@@ -144,6 +144,28 @@ class LiveSwarmIT {
         assertThat(docker(1, "stack ps -q blog")).isEqualTo(blogTasks);
     }
 
+    @Test
+    void aServiceStartsOnTheMachineWithItsDataOrIsNotImported() throws Exception {
+        Path folder = Files.createDirectory(dir.resolve("rows"));
+        docker(1,
+                "service create --no-resolve-image --name notes_db --label com.docker.stack.namespace=notes --stop-signal KILL"
+                        + " --constraint node.role==worker --mount type=bind,src=" + folder
+                        + ",dst=/data localhost/busybox:1 sleep 9999");
+        docker(1, "service update -d --constraint-rm node.role==worker notes_db");
+        docker(1, "network create -d overlay later"); // commits the entries before it
+        String copy = dir.resolve("copy").toString();
+        run(List.of(), "cp -a --sparse=always " + dir.resolve("d1/data/swarm") + " " + copy);
+
+        cluster.osmia("cluster", "import", "--stack", "notes", "--stopped", copy);
+        assertThat(cluster.osmia("service", "inspect", "notes_db")).contains("osmia.volumes.first-node",
+                cluster.on(2).id().orElseThrow());
+
+        cluster.on(2).kill();
+        cluster.osmia("node", "rm", "--force", "n2");
+        assertThat(cluster.manager().cli("cluster", "import", "--stack", "notes", copy).out())
+                .containsPattern("notes_db +refused +its data are on n2, which has not joined");
+    }
+
     private void deploy(String stack, int number) throws Exception {
         Files.writeString(dir.resolve("word"), stack);
         Path file = Files.writeString(dir.resolve("stack.yml"), STACK.formatted(number));

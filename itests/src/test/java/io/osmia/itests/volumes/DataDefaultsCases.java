@@ -3,6 +3,7 @@ package io.osmia.itests.volumes;
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.docker.DockerHost;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.LocalData.Content;
@@ -120,6 +121,91 @@ abstract class DataDefaultsCases {
         assertThat(hosts.refusal("volume rm notes_one")).contains("on node n" + host, "volume rm notes_one'");
         assertThat(docker("-X DELETE http://localhost/volumes/notes_one")).isEmpty();
         assertThat(hosts.engine(host).get("/volumes")).doesNotContain("notes_one");
+    }
+
+    @Test
+    void dockersCommandNeitherRenamesAVolumeNorInventsAnExternalOne() throws Exception {
+        String deploy = "stack deploy --resolve-image never -c " + wikiFile() + " wiki";
+        writeWiki("{name: wiki-pages, external: true}");
+        assertThat(hosts.docker(deploy)).contains("no node has the external volume wiki-pages", "exit 1");
+        assertThat(hosts.refusal(deploy)).contains("no node has the external volume wiki-pages", "--allow-other-data");
+        hosts.docker("volume create wiki-pages");
+        assertThat(hosts.docker(deploy)).contains("exit 0");
+        awaitContent("wiki-pages", Content.FILLED);
+
+        writeWiki("{name: wiki-other}");
+        assertThat(hosts.docker(deploy)).contains("has its data of /data in wiki-pages, and would start on wiki-other",
+                "exit 1");
+    }
+
+    private void writeWiki(String volume) throws Exception {
+        Files.writeString(wikiFile(), """
+                version: "3.8"
+                services:
+                  db: {image: "%s", command: [sh, -c, "%s"], volumes: ["pages:/data"]}
+                volumes: {pages: %s}
+                """.formatted(PrivateDocker.IMAGE, WRITER, volume));
+    }
+
+    private Path wikiFile() {
+        return hosts.ownFolder().resolveSibling("wiki.yml");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aPruneOnTheMachineSparesTheVolumeOfAStoppedService(int host) throws Exception {
+        String name = "spared" + host;
+        hosts.create(name, "--constraint node.hostname==n" + host + " --volume " + name + ":/data", WRITER);
+        awaitContent(name, Content.FILLED);
+        hosts.osmia("service scale " + name + "=0");
+        await("only the holder has the volume",
+                () -> hosts.engine(host).get("/containers/json").contains("/volumes/" + name)
+                        && !hosts.engine(host).get("/containers/json?all=1").contains(name + ".1."));
+
+        String onMachine = DockerHost.COMMAND + " -H unix://" + hosts.engine(host).socket();
+        assertThat(cluster.hosts().sh(host,
+                "%1$s container prune -f; %1$s volume ls -qf dangling=true".formatted(onMachine))).doesNotContain(name);
+        assertThat(cluster.hosts().sh(host, onMachine + " volume rm " + name + " 2>&1 || echo refused"))
+                .contains("refused");
+
+        hosts.osmia("service scale " + name + "=1");
+        hosts.awaitOutput("task exec " + name + ".1 cat /data/rows", "row row");
+        await("the holder is gone",
+                () -> !hosts.engine(host).get("/containers/json?all=1").contains("/volumes/" + name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aWriterThatIsKilledAfterItsGracePeriodIsReported(int host) throws Exception {
+        String name = "slow" + host;
+        hosts.create(name,
+                "--stop-grace-period 1s --constraint node.hostname==n" + host + " --volume " + name + ":/data",
+                "echo row >/data/rows; trap 'sleep 3; exit' TERM; sleep 9999 & wait");
+        Task first = hosts.task(name);
+        awaitContent(name, Content.FILLED);
+        hosts.osmia("service update --force " + name);
+        Task second = hosts.task(name, first);
+        assertThat(hosts.osmia("task why " + name + ".1").replaceAll("\\s+", " "))
+                .contains("killed after its stop_grace_period of 1s");
+        assertThat(hosts.awaitOutput("status", name + ".1 was killed")).contains("task-killed", "stop_grace_period");
+
+        hosts.osmia("service update --stop-grace-period 1m " + name);
+        hosts.task(name, first, second);
+        assertThat(hosts.osmia("task why " + name + ".1")).doesNotContain("killed");
+        await("the end of the problem", () -> !cluster.manager().cli("status").out().contains("task-killed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aHealthCheckLetsADatabaseInitialize(int host) throws Exception {
+        String name = "fresh" + host;
+        hosts.create(name,
+                "--health-cmd cat</data/ready --health-interval 500ms --health-retries 1 --constraint node.hostname==n"
+                        + host
+                        + " --volume " + name + ":/data",
+                "echo start >>/data/starts; sleep 4; touch /data/ready; " + IDLE);
+        hosts.task(name);
+        assertThat(hosts.in(host, name, "cat starts")).isEqualTo("start");
     }
 
     private String deployment(String volume) throws Exception {

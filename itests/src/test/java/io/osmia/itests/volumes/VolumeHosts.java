@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.engines.PrivatePodman;
+import io.osmia.itests.docker.DockerHost;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Wanted;
@@ -134,12 +135,28 @@ public final class VolumeHosts implements AutoCloseable {
 
     /** Creates a service with busybox, and returns the warnings. */
     public String create(String name, String flags, String script) throws IOException, InterruptedException {
+        return create(name, flags, PrivateDocker.IMAGE, script);
+    }
+
+    String create(String name, String flags, String image, String script) throws IOException, InterruptedException {
         Distribution.Result result = cluster.manager().cli(Stream.concat(
                 Stream.of(("service create --no-resolve-image --restart-delay 100ms --name " + name + " " + flags)
                         .split(" ")),
-                Stream.of(PrivateDocker.IMAGE, "sh", "-c", script)).toArray(String[]::new));
+                Stream.of(image, "sh", "-c", script)).toArray(String[]::new));
         assertThat(result.code()).as(result.err()).isZero();
         return result.err();
+    }
+
+    /** Runs the docker command against the cluster's socket, and returns both outputs and the exit code. */
+    String docker(String line) throws IOException, InterruptedException {
+        return cluster.hosts().sh(1, "%s -H unix://%s/docker.sock %s 2>&1; echo exit $?".formatted(DockerHost.COMMAND,
+                cluster.manager().stateDir(), line));
+    }
+
+    /** Kills the container of a task, as a crash would. */
+    void crash(Task task) throws IOException {
+        engine(cluster.hostOf(task)).post("/containers/" + task.getStatus().getContainer().getContainerId() + "/kill",
+                "");
     }
 
     /** Runs a script on the machine, in the folder of the volume. */

@@ -65,6 +65,13 @@ class VolumesIT {
     }
 
     @Nested
+    class OfImages extends ImageVolumeCases {
+        OfImages() {
+            super(VolumesIT.hosts, dir);
+        }
+    }
+
+    @Nested
     class Safety extends DataSafetyCases {
         Safety() {
             super(VolumesIT.hosts);

@@ -1,5 +1,7 @@
 package io.osmia.settings;
 
+import io.osmia.wire.swarmkit.Mount;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +30,13 @@ public record ImageVolume(String name, String service, long slot, boolean isCode
 
     public String slotName() {
         return service + "." + slot;
+    }
+
+    /** Whether the mount puts other files at the path of this volume. */
+    public boolean isHiddenBy(Mount mount) {
+        return !isCode
+                && name.equals(slotName() + ".image" + NamedVolumes.normalized(mount.getTarget()).replace('/', '.'))
+                && !List.of(name, template()).contains(mount.getSource());
     }
 
     /** The name for any slot. */

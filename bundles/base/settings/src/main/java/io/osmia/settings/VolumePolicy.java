@@ -47,8 +47,8 @@ public enum VolumePolicy {
         return this == STAY || (this == AUTOMATIC && !isScratch(mount.getTarget()));
     }
 
-    /** A target with dots may lead anywhere. */
-    private static boolean isScratch(String target) {
+    /** Whether files at this target are no data by default. A target with dots may lead anywhere. */
+    public static boolean isScratch(String target) {
         return SCRATCH.matcher(NamedVolumes.normalized(target)).matches() && !target.contains("/..");
     }
 }

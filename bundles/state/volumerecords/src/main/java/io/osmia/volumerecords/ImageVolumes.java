@@ -44,7 +44,8 @@ public final class ImageVolumes {
                                     volume.slot() == 0 ? By.node(nodeId) : By.slot(service.getId(), volume.slot()))
                             .stream())
                     .filter(task -> isOf(task) && TaskFacts.isRunning(task)).toList();
-            boolean mounted = !volume.isCode() && running.stream().anyMatch(task -> task.getNodeId().equals(nodeId));
+            boolean mounted = !volume.isCode() && running.stream().anyMatch(task -> task.getNodeId().equals(nodeId)
+                    && task.getSpec().getContainer().getMountsList().stream().noneMatch(volume::isHiddenBy));
             return mounted ? Optional.empty() : running.stream().findFirst();
         }
     }

@@ -71,10 +71,12 @@ enum NodeRule {
         }
         boolean replacesRunning = facts.view().find(Table.TASKS, By.slot(task.getServiceId(), task.getSlot())).stream()
                 .anyMatch(other -> other.getNodeId().equals(nodeId) && isStopping(other));
-        return replacesRunning && facts.meetsConstraints(nodeId) && !DataNodes.isAway(facts.view(), nodeId)
-                ? Optional.of(new Wait("it waits until its former task on " + DataNodes.name(facts.view(), nodeId)
-                        + " has stopped: " + veto.text(), List.of(nodeId)))
-                : Optional.empty();
+        return replacesRunning && !veto.temporary() && facts.meetsConstraints(nodeId)
+                && !DataNodes.isAway(facts.view(), nodeId)
+                        ? Optional
+                                .of(new Wait("it waits until its former task on " + DataNodes.name(facts.view(), nodeId)
+                                        + " has stopped: " + veto.text(), List.of(nodeId)))
+                        : Optional.empty();
     }
 
     /** Whether the task is to stop, and its node still observes it. */

@@ -11,6 +11,7 @@ import io.osmia.volumerecords.Copy;
 import io.osmia.volumerecords.CopySlots;
 import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataUse;
+import io.osmia.volumerecords.ImageVolumes;
 import io.osmia.wire.DeploymentId;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Service;
@@ -34,13 +35,14 @@ public final class OtherData {
                 || Ownership.stack(stored.getSpec().getAnnotations()).isEmpty()) {
             return Optional.empty();
         }
-        return check(access.store().view(), stored, request.getSpec());
+        View view = access.store().view();
+        ServiceSpec spec = request.getSpec();
+        return VolumePolicy.of(spec, () -> view.find(Table.CLUSTERS, By.ALL)) == VolumePolicy.DISPOSABLE
+                ? Optional.empty()
+                : checkMounts(view, stored, spec).or(() -> checkImage(view, stored, spec));
     }
 
-    private static Optional<Refusal> check(View view, Service stored, ServiceSpec spec) {
-        if (VolumePolicy.of(spec, () -> view.find(Table.CLUSTERS, By.ALL)) == VolumePolicy.DISPOSABLE) {
-            return Optional.empty();
-        }
+    private static Optional<Refusal> checkMounts(View view, Service stored, ServiceSpec spec) {
         DataUse before = DataUse.of(view, stored, 1);
         List<Mount> next = NamedVolumes.mounts(before.task().toBuilder().setSpec(spec.getTask()).build(), true);
         for (Mount former : NamedVolumes.mounts(before.task(), true)) {
@@ -54,14 +56,32 @@ public final class OtherData {
                 // The way back to its former data is open.
                 if (NamedVolumes.normalized(mount.getTarget()).equals(NamedVolumes.normalized(former.getTarget()))
                         && ownCopies(view, stored, other).findAny().isEmpty()) {
-                    return Optional.of(Refusal.precondition("service " + stored.getSpec().getAnnotations().getName()
-                            + " has its data of "
-                            + former.getTarget() + " in " + name + ", and would start on " + other
-                            + "; if that is meant, deploy with 'osmia stack deploy --allow-other-data', or remove the service first"));
+                    return refusal(stored, mount, name);
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** A new mount may also hide the files in a volume of the image. */
+    private static Optional<Refusal> checkImage(View view, Service stored, ServiceSpec spec) {
+        List<Mount> former = stored.getSpec().getTask().getContainer().getMountsList();
+        for (ImageVolumes.Found found : ImageVolumes.of(view, stored.getSpec().getAnnotations().getName())) {
+            for (Mount mount : spec.getTask().getContainer().getMountsList()) {
+                if (found.hasFiles() && found.volume().isHiddenBy(mount) && !mount.getSource().isEmpty()
+                        && former.stream().noneMatch(found.volume()::isHiddenBy)) {
+                    return refusal(stored, mount, found.volume().name());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Refusal> refusal(Service service, Mount next, String present) {
+        return Optional.of(Refusal.precondition("service " + service.getSpec().getAnnotations().getName()
+                + " has its data of "
+                + next.getTarget() + " in " + present + ", and would start on " + next.getSource()
+                + "; if that is meant, deploy with 'osmia stack deploy --allow-other-data', or remove the service first"));
     }
 
     private static Stream<Copy> ownCopies(View view, Service service, String name) {

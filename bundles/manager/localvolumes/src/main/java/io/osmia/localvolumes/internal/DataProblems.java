@@ -104,11 +104,12 @@ public record DataProblems(View view) {
     /** Finds tasks that run on different copies. Replicas that spread, and services with different constraints, do so on purpose. */
     private Optional<Problem> split(String name, List<DataUse> all) {
         List<DataUse> uses = all.stream().filter(use -> use.stays() || !use.spreads()).toList();
-        // The advice has to lead to the same copy each time: the one with the most tasks.
+        // The advice has to lead to the same copy each time: on an active node, with the most tasks.
         Map<String, Long> counts =
                 uses.stream().collect(Collectors.groupingBy(use -> use.task().getNodeId(), Collectors.counting()));
         Comparator<DataUse> keptFirst =
-                Comparator.<DataUse, Long>comparing(use -> -counts.getOrDefault(use.task().getNodeId(), 0L))
+                Comparator.<DataUse, Boolean>comparing(use -> DataNodes.isAway(view, use.task().getNodeId()))
+                        .thenComparing(use -> -counts.getOrDefault(use.task().getNodeId(), 0L))
                         .thenComparing(use -> use.task().getNodeId()).thenComparing(DataUse::slotName);
         for (DataUse writer : uses.stream().filter(use -> use.written().contains(name)).sorted(keptFirst).toList()) {
             for (DataUse other : uses) {

@@ -55,7 +55,8 @@ record ImageVolumeProblems(View view) {
         ImageVolumes.Found files = all.getFirst().files();
         String service = files.volume().service();
         String more = all.size() == 1 ? "" : " 'osmia volume local' lists " + (all.size() - 1) + " more.";
-        String way = files.volume().isCode() ? "" : " A task gets them back when it runs on that node.";
+        String way = files.nodeId().equals(task.getNodeId()) || files.volume().isCode() ? ""
+                : " A task gets them back when it runs on that node.";
         return Problem.warning(FILES_LEFT_BEHIND, "service", task.getServiceId(), service,
                 TaskFacts.name(task, "") + " runs on " + DataNodes.name(view, task.getNodeId())
                         + " without its former files, which are in volume "

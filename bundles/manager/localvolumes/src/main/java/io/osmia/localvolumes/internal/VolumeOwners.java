@@ -54,7 +54,7 @@ final class VolumeOwners {
             if (found.hasFiles() || service.isPresent()) {
                 owned.add(OwnedVolume.newBuilder().setNodeId(nodeId).setName(found.volume().name())
                         .setService(service.orElse(""))
-                        .setLeftBehind(found.leftBy(view).isPresent()).build());
+                        .setEmpty(!found.hasFiles()).setLeftBehind(found.leftBy(view).isPresent()).build());
             }
         }
         for (String name : names) {

@@ -1,12 +1,17 @@
 package io.osmia.stack.internal.deploy;
 
+import io.grpc.Status;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.MissingVolumes;
 import io.osmia.model.ImageReference;
+import io.osmia.settings.ImageVolume;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.stack.model.StackChange;
+import io.osmia.wire.ExpectedStatus;
+import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
@@ -26,7 +31,9 @@ public record DataChanges(List<StackChange> changes) {
             }
             MissingVolumes.of(client, change.former(), change.spec())
                     .forEach(line -> lines.add(change.origin() + ": " + line));
-            for (Mount former : predecessors(change).flatMap(DataChanges::data).toList()) {
+            for (Mount former : Stream
+                    .concat(predecessors(change).flatMap(DataChanges::data), hiddenVolumesOfImage(client, change))
+                    .toList()) {
                 otherStart(former, change).ifPresent(start -> lines.add(change.origin() + ": service " + change.name()
                         + " has its data of " + former.getTarget() + " in " + former.getSource() + ", and would start "
                         + start));
@@ -69,6 +76,28 @@ public record DataChanges(List<StackChange> changes) {
             }
         }
         return lines;
+    }
+
+    /** The volumes of the image with files, at the targets of new mounts. Only an operator or a viewer of all teams learns of them. */
+    private static Stream<Mount> hiddenVolumesOfImage(OsmiaClient client, StackChange change) {
+        List<Mount> added =
+                mounts(change.spec()).filter(mount -> !mount.getSource().isEmpty() && change.former().hasTask()
+                        && mounts(change.former()).noneMatch(former -> target(former).equals(target(mount)))).toList();
+        if (added.isEmpty()) {
+            return Stream.empty();
+        }
+        return ExpectedStatus
+                .emptyOn(
+                        () -> LocalVolumesGrpc.newBlockingStub(client.channel())
+                                .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                                .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getVolumesList(),
+                        Status.Code.UNIMPLEMENTED)
+                .orElse(List.of()).stream()
+                .filter(volume -> volume.getService().equals(change.name()) && !volume.getEmpty())
+                .flatMap(volume -> ImageVolume.parse(volume.getName()).stream())
+                .flatMap(volume -> added.stream().filter(volume::isHiddenBy)
+                        .map(mount -> mount.toBuilder().setSource(volume.name()).build()))
+                .limit(1);
     }
 
     /** A new service counts as renamed if the changes remove one with the same image. */

@@ -2,6 +2,7 @@ package io.osmia.stack.internal.project;
 
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.VolumePolicy;
 import io.osmia.stack.internal.mounts.ProjectMounts;
 import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.translate.VolumeKeys;
@@ -146,7 +147,8 @@ final class AnonymousVolumes {
                     }
                 });
             }
-        } else if (project.deployed(service).hasReplicated() && mountAt(project.deployed(service), target).isEmpty()) {
+        } else if (project.deployed(service).hasReplicated() && !VolumePolicy.isScratch(target)
+                && mountAt(project.deployed(service), target).isEmpty()) {
             for (Task task : project.nodes().tasksOf(project.name(service))) {
                 volumeOf(task, target).ifPresent(name -> bySlot.put((int) task.getSlot(), name));
             }
