@@ -155,11 +155,12 @@ abstract class DataDefaultsCases {
     @ValueSource(ints = {2, 3})
     void aPruneOnTheMachineSparesTheVolumeOfAStoppedService(int host) throws Exception {
         String name = "spared" + host;
+        String held = "\"/volumes/" + name;
         hosts.create(name, "--constraint node.hostname==n" + host + " --volume " + name + ":/data", WRITER);
         awaitContent(name, Content.FILLED);
         hosts.osmia("service scale " + name + "=0");
         await("only the holder has the volume",
-                () -> hosts.engine(host).get("/containers/json").contains("/volumes/" + name)
+                () -> hosts.engine(host).get("/containers/json").contains(held)
                         && !hosts.engine(host).get("/containers/json?all=1").contains(name + ".1."));
 
         String onMachine = DockerHost.COMMAND + " -H unix://" + hosts.engine(host).socket();
@@ -171,7 +172,7 @@ abstract class DataDefaultsCases {
         hosts.osmia("service scale " + name + "=1");
         hosts.awaitOutput("task exec " + name + ".1 cat /data/rows", "row row");
         await("the holder is gone",
-                () -> !hosts.engine(host).get("/containers/json?all=1").contains("/volumes/" + name));
+                () -> !hosts.engine(host).get("/containers/json?all=1").contains(held));
     }
 
     @ParameterizedTest

@@ -86,6 +86,21 @@ abstract class ImageVolumeCases {
         assertThat(hosts.refusal("volume rm " + name + ".1.image.data")).contains("on node n1");
     }
 
+    /** Docker would reset the owner of the empty volume when it creates the successor. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --volume owner:/data"})
+    void aTaskKeepsItsEmptyVolumeWhileItsSuccessorIsPrepared(String mount) throws Exception {
+        String name = "owner" + mount.length();
+        Path root = Files.createDirectories(dir.resolve("owner/data")).getParent();
+        new Images(hosts.engine(2), dir).buildWithVolumes("localhost/owner", root, "/data");
+        hosts.create(name, "--constraint node.hostname==n2" + mount, "localhost/owner",
+                "[ -e /data/owner ] || chown 7 /data; trap 'sleep 2; stat -c %u /data >/tmp/owner; cp /tmp/owner /data; exit' TERM; sleep 9999 & wait");
+        Task first = hosts.task(name);
+        hosts.osmia("service update --force " + name);
+        hosts.task(name, first);
+        assertThat(hosts.osmia("task exec " + name + ".1 cat /data/owner")).isEqualTo("7\n");
+    }
+
     @Test
     void aNewMountDoesNotHideThemByAccident() throws Exception {
         String file = """

@@ -87,7 +87,8 @@ class LostMachineIT {
         Task first = hosts.task(one);
         hosts.awaitOutput("task exec " + one + ".1 redis-cli set key kept", "OK");
         hosts.osmia("service restart " + one);
-        hosts.task(one, first);
+        assertThat(cluster.hostOf(hosts.task(one, first))).as(hosts.osmia("volume local")).isEqualTo(host);
+        assertThat(hosts.osmia("service logs " + one)).contains("DB saved on disk");
         hosts.awaitOutput("task exec " + one + ".1 redis-cli get key", "kept");
 
         hosts.osmia("node drain n" + host);
@@ -109,18 +110,17 @@ class LostMachineIT {
         Path example = Files.createDirectories(dir.resolve("photos"));
         Files.copy(Distribution.HOME.resolve("examples/uploads/compose.yaml"), example.resolve("compose.yaml"));
         Files.writeString(example.resolve(".env"), "DB_PASSWORD=secret");
-        System.out.println(hosts.osmia("stack up --wait -f " + example.resolve("compose.yaml")));
+        hosts.osmia("stack up --wait -f " + example.resolve("compose.yaml"));
         String url = "http://" + cluster.hosts().address(1) + ":8080/";
         String curl = "curl -fsS --noproxy '*' -H 'Connection: close' ";
         cluster.hosts().sh(cluster.hosts().client(),
                 "echo photo >%s/p; for n in 1 2 3 4; do %s -T %1$s/p %s$n.jpg; done".formatted(dir, curl, url));
         String count = "task exec photos_worker.1 psql -Atc table/**/photos";
         hosts.awaitOutput(count, "4.jpg");
-        System.out.println(hosts.osmia("volume local"));
 
         Task web = hosts.task("photos_web");
         String node = "n" + cluster.hostOf(web);
-        System.out.println(hosts.refusal("node drain " + node));
+        assertThat(hosts.refusal("node drain " + node)).contains("photos_web").doesNotContain("photos_cache");
         hosts.osmia("node drain --move-volumes " + node);
         try {
             await("both servers have moved", () -> running("photos_web").stream()

@@ -149,8 +149,9 @@ public final class VolumeHosts implements AutoCloseable {
 
     /** Runs the docker command against the cluster's socket, and returns both outputs and the exit code. */
     String docker(String line) throws IOException, InterruptedException {
-        return cluster.hosts().sh(1, "%s -H unix://%s/docker.sock %s 2>&1; echo exit $?".formatted(DockerHost.COMMAND,
-                cluster.manager().stateDir(), line));
+        return cluster.hosts().sh(1,
+                "%s -H unix://%s/docker.sock %s 2>&1 && echo exit 0 || echo exit $?".formatted(DockerHost.COMMAND,
+                        cluster.manager().stateDir(), line));
     }
 
     /** Kills the container of a task, as a crash would. */

@@ -143,8 +143,10 @@ public final class ServiceSettings {
 
     /** {@link StartPeriod} has the default. */
     public static final Setting<Duration> START_PERIOD = add(label(AVAILABILITY, "osmia.min-start-period", TIME)
-            .describe("The least start period of the health check. Default in Compose mode: 24h with a writable"
-                    + " volume or bind mount, else 5m.", "30m"));
+            .describe(
+                    "The least start period of the health check. Default: 24h for a task that starts on empty data. In Compose mode 24h with a writable"
+                            + " volume or bind mount, else 5m.",
+                    "30m"));
 
     public static final Setting<MinRunning> MIN_RUNNING = add(label(AVAILABILITY, "osmia.min-running", MinRunning.TYPE)
             .flag("--min-running").modes(Modes.REPLICATED)

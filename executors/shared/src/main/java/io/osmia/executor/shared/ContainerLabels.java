@@ -10,9 +10,9 @@ public final class ContainerLabels {
     public static final String TASK = "com.docker.swarm.task";
     public static final String TASK_ID = "com.docker.swarm.task.id";
     public static final String NODE_ID = "com.docker.swarm.node.id";
+    public static final String SERVICE_ID = "com.docker.swarm.service.id";
 
     private static final String TASK_NAME = "com.docker.swarm.task.name";
-    private static final String SERVICE_ID = "com.docker.swarm.service.id";
     private static final String SERVICE_NAME = "com.docker.swarm.service.name";
 
     private ContainerLabels() {}

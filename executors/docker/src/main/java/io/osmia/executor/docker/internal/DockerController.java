@@ -62,7 +62,7 @@ final class DockerController implements TaskController, NamespaceAtStart {
             }
             check(request);
             Images.Provided image = host.images().provide(task, request.image());
-            if (image.task().workload().mounts().size() > task.workload().mounts().size()) {
+            if (!image.task().workload().mounts().equals(task.workload().mounts())) {
                 request = ContainerRequest.of(host.files().mounted(image.task()), specDigest);
             }
             if (!task.network().isNone() && host.watch().hook().install()) {

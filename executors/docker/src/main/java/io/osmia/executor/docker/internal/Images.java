@@ -2,13 +2,11 @@ package io.osmia.executor.docker.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.executor.docker.internal.Settings.PullPolicy;
-import io.osmia.executor.shared.engine.ImageVolumes;
 import io.osmia.executor.shared.engine.Pulls;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,10 +22,11 @@ final class Images {
 
     private final Engine engine;
     private final Pulls pulls;
-    private final ImageVolumes volumes = new ImageVolumes();
+    private final TaskVolumes volumes;
 
     Images(Engine engine) {
         this.engine = engine;
+        this.volumes = new TaskVolumes(engine);
         this.pulls = new Pulls(this::request, engine.settings().pullSilence(), FRESH,
                 failure -> failure.temporary() ? Duration.ZERO : FAILED);
     }
@@ -47,7 +46,7 @@ final class Images {
             notPulled = pull(image, task.workload().registryAuth());
             local = inspect(image);
         }
-        return new Provided(local.isEmpty() ? task : withVolumes(task, local.get()), notPulled);
+        return new Provided(local.isEmpty() ? task : volumes.complete(task, local.get()), notPulled);
     }
 
     private Optional<JsonNode> inspect(String image) throws EngineException, InterruptedException {
@@ -61,32 +60,6 @@ final class Images {
             return Optional.of(new Pulls.Failure("localhost is no registry; copy it with 'osmia image push'", false));
         }
         return engine.settings().pull() == PullPolicy.NEVER ? Optional.empty() : pulls.pull(image, registryAuth);
-    }
-
-    private ExecutorTask withVolumes(ExecutorTask task, JsonNode image) throws ExecutorException, InterruptedException {
-        String id = image.path("Id").asText();
-        return volumes.mounted(task, id,
-                image.path("Config").path("Volumes").propertyStream().map(Map.Entry::getKey).toList(),
-                path -> fills(id, path, "osmia-inspect-" + task.id()));
-    }
-
-    /** The engine shows the files of an image only through a container. This one never starts. */
-    private boolean fills(String imageId, String path, String container) throws EngineException, InterruptedException {
-        Containers containers = new Containers(engine);
-        ObjectNode body = Engine.JSON.createObjectNode().put("Image", imageId);
-        body.putArray("Entrypoint").add("none");
-        body.putObject("HostConfig").put("NetworkMode", "none");
-        containers.remove(container); // an interrupted attempt leaves it behind
-        containers.create(container, body);
-        try (Response archive =
-                engine.open(Request.Method.GET, "/containers/" + container + "/archive?path=" + Query.encode(path),
-                        Map.of(), engine.settings().work(), "read " + path + " of the image")) {
-            return ImageVolumes.hasFiles(archive.getBody());
-        } catch (IOException e) {
-            throw engine.unreachable(e);
-        } finally {
-            containers.remove(container);
-        }
     }
 
     private Optional<Pulls.Failure> request(String image, Map<String, String> headers, Pulls.Progress progress)

@@ -60,7 +60,8 @@ public final class ImageVolumes {
         return task.with(task.workload().toBuilder().mounts(mounts).build());
     }
 
-    private boolean fills(String imageId, String path, Probe probe) throws ExecutorException, InterruptedException {
+    /** Asks the probe once for each image and path. */
+    public boolean fills(String imageId, String path, Probe probe) throws ExecutorException, InterruptedException {
         if (filled.get(imageId + path) instanceof Boolean known) {
             return known;
         }

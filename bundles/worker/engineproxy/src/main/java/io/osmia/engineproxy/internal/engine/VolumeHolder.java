@@ -20,12 +20,21 @@ public record VolumeHolder(NodeEngine.Current node) {
 
     private static final String LABEL = "io.osmia.volume-holder";
 
+    /** A release has to see the container that is being started, and the end of one that is being removed. */
+    private static final Object TURN = new Object();
+
     public static boolean is(JsonElement container) {
         return !GoJson.text(GoJson.member(container, "Labels"), LABEL).isEmpty();
     }
 
     /** Holds exactly these volumes, which have to exist. The former container goes after the new one has started. */
     public void hold(List<String> volumes) throws IOException {
+        synchronized (TURN) {
+            replace(volumes);
+        }
+    }
+
+    private void replace(List<String> volumes) throws IOException {
         String nodeId = node.scope().nodeId();
         String name = "osmia-volumes-"
                 + Hashing.sha256().hashString(nodeId + volumes, StandardCharsets.UTF_8).toString().substring(0, 12);
@@ -46,9 +55,11 @@ public record VolumeHolder(NodeEngine.Current node) {
 
     /** Lets a command delete the volume. The machine may also have the holder of a former node. */
     public void release(String volume) throws IOException {
-        for (JsonElement holder : node.engine().containers(LABEL)) {
-            if (EngineMounts.mounted(holder, false).anyMatch(volume::equals)) {
-                remove(EngineMounts.name(holder));
+        synchronized (TURN) {
+            for (JsonElement holder : node.engine().containers(LABEL)) {
+                if (EngineMounts.mounted(holder, false).anyMatch(volume::equals)) {
+                    remove(EngineMounts.name(holder));
+                }
             }
         }
     }
