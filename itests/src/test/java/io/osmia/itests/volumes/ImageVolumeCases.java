@@ -122,6 +122,42 @@ abstract class ImageVolumeCases {
         Files.writeString(path, file.formatted("'rows:/data'", "rows: {name: hidden_db.1.image.data}"));
         hosts.osmia(deploy);
         hosts.awaitOutput("task exec hidden_db.1 cat /data/rows", "row row");
+
+        Files.writeString(path, file.formatted("", ""));
+        await("the refusal", () -> cluster.manager().cli((deploy + " --plan").split(" ")).err()
+                .contains("would start without them"));
+        assertThat(hosts.docker(deploy)).contains("would start without them");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aMountWithoutANameIsKeptToo(int host) throws Exception {
+        String name = "nameless" + host;
+        hosts.create(name, "--volume /data --constraint node.hostname==n" + host,
+                "echo row >>/data/rows; trap exit TERM; sleep 9999 & wait");
+        Task first = hosts.task(name);
+        hosts.osmia("service restart " + name);
+        hosts.task(name, first);
+        hosts.awaitOutput("task exec " + name + ".1 cat /data/rows", "row row");
+    }
+
+    @Test
+    void theAdviceOfStatusBringsTheFilesBack() throws Exception {
+        hosts.create("back", "--volume /data --constraint node.hostname==n2",
+                "hostname >>/data/rows; trap exit TERM; sleep 9999 & wait");
+        Task first = hosts.task("back");
+        hosts.awaitOutput("volume local", "back.1.image.data n2");
+        hosts.osmia("service update --constraint-rm node.hostname==n2 --constraint-add node.hostname==n1 back");
+        Task second = hosts.task("back", first);
+        hosts.awaitOutput("status", "osmia service update --mount-add 'src=back.1.image.data,dst=/data' back");
+
+        hosts.osmia(
+                "service update --constraint-rm node.hostname==n1 --mount-add src=back.1.image.data,dst=/data back");
+        assertThat(hosts.awaitOutput("status", "back.1 has different copies")).doesNotContain("volume return");
+        hosts.awaitOutput("task why back.1", "osmia volume release back.1 NODE");
+        hosts.osmia("volume release back.1 n2");
+        assertThat(cluster.hostOf(hosts.task("back", first, second))).isEqualTo(2);
+        assertThat(hosts.in(2, "back.1.image.data", "cat rows").lines()).hasSize(2);
     }
 
     @Test

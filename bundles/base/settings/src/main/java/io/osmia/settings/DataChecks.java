@@ -47,7 +47,9 @@ public final class DataChecks {
             }
             if ((missing || DataCopy.showsLoss(copy.mark(), record)) && claim.getStay()) {
                 return Optional
-                        .of(("its node has lost the files of %s; 'osmia volume restore %2$s' fetches a backup, and"
+                        .of(("its node has lost the files of %s"
+                                + (NamedVolumes.isFolder(record.getName()) ? ", or their disk is not mounted" : "")
+                                + "; 'osmia volume restore %2$s' fetches a backup, and"
                                 + " 'osmia volume release %2$s' lets it start without them").formatted(data, slot)
                                 + otherwise);
             }

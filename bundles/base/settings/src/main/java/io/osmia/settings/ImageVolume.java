@@ -36,7 +36,14 @@ public record ImageVolume(String name, String service, long slot, boolean isCode
     public boolean isHiddenBy(Mount mount) {
         return !isCode
                 && name.equals(slotName() + ".image" + NamedVolumes.normalized(mount.getTarget()).replace('/', '.'))
-                && !List.of(name, template()).contains(mount.getSource());
+                && !List.of(name, template()).contains(mount.getSource())
+                && !(mount.getType() == Mount.Type.VOLUME && mount.getSource().isEmpty());
+    }
+
+    /** The path in the container. For one with unusual characters, the name only has a hash. */
+    public Optional<String> path() {
+        String dotted = name.substring(name.indexOf('.', slotName().length() + 1));
+        return dotted.startsWith("..") ? Optional.empty() : Optional.of(dotted.replace('.', '/'));
     }
 
     /** The name for any slot. */

@@ -51,13 +51,14 @@ public final class OtherData {
                     || ownCopies(view, stored, name).noneMatch(copy -> before.keeps(view, copy))) {
                 continue;
             }
-            for (Mount mount : next) {
-                String other = NamedVolumes.normalized(mount.getSource());
-                // The way back to its former data is open.
-                if (NamedVolumes.normalized(mount.getTarget()).equals(NamedVolumes.normalized(former.getTarget()))
-                        && ownCopies(view, stored, other).findAny().isEmpty()) {
-                    return refusal(stored, mount, name);
-                }
+            Optional<Mount> other = spec.getTask().getContainer().getMountsList().stream()
+                    .filter(mount -> !mount.getSource().isEmpty()
+                            && NamedVolumes.normalized(mount.getTarget())
+                                    .equals(NamedVolumes.normalized(former.getTarget())))
+                    .findFirst();
+            if (other.filter(mount -> isFormerData(view, stored, mount)).isEmpty()) {
+                return refusal(stored, former, name,
+                        other.map(mount -> "on " + mount.getSource()).orElse("without them"));
             }
         }
         return Optional.empty();
@@ -69,18 +70,26 @@ public final class OtherData {
         for (ImageVolumes.Found found : ImageVolumes.of(view, stored.getSpec().getAnnotations().getName())) {
             for (Mount mount : spec.getTask().getContainer().getMountsList()) {
                 if (found.hasFiles() && found.volume().isHiddenBy(mount) && !mount.getSource().isEmpty()
-                        && former.stream().noneMatch(found.volume()::isHiddenBy)) {
-                    return refusal(stored, mount, found.volume().name());
+                        && former.stream().noneMatch(found.volume()::isHiddenBy)
+                        && !isFormerData(view, stored, mount)) {
+                    return refusal(stored, mount, found.volume().name(),
+                            "on " + mount.getSource() + " (to keep them, mount that volume by its name)");
                 }
             }
         }
         return Optional.empty();
     }
 
-    private static Optional<Refusal> refusal(Service service, Mount next, String present) {
+    /** The way back to its former data is open. */
+    private static boolean isFormerData(View view, Service service, Mount mount) {
+        return NamedVolumes.names(Stream.of(mount)).stream()
+                .anyMatch(name -> ownCopies(view, service, name.replace("{{.Task.Slot}}", "1")).findAny().isPresent());
+    }
+
+    private static Optional<Refusal> refusal(Service service, Mount at, String present, String start) {
         return Optional.of(Refusal.precondition("service " + service.getSpec().getAnnotations().getName()
                 + " has its data of "
-                + next.getTarget() + " in " + present + ", and would start on " + next.getSource()
+                + at.getTarget() + " in " + present + ", and would start " + start
                 + "; if that is meant, deploy with 'osmia stack deploy --allow-other-data', or remove the service first"));
     }
 

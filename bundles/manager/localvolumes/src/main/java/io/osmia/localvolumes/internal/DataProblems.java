@@ -11,8 +11,11 @@ import io.osmia.store.View;
 import io.osmia.volumerecords.Copy;
 import io.osmia.volumerecords.DataNodes;
 import io.osmia.volumerecords.DataRecord;
+import io.osmia.volumerecords.DataSlots;
 import io.osmia.volumerecords.DataUse;
 import io.osmia.wire.osmia.LocalData.State;
+import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,6 +48,13 @@ public record DataProblems(View view) {
         for (DataUse use : uses) {
             (use.isRecorded() ? unresolved(use).or(() -> lost(use)) : readsElsewhere(use)).ifPresent(problems::add);
         }
+        for (SlotVolumes slot : DataSlots.all(view)) {
+            if (view.get(Table.SERVICES, slot.getServiceId()) instanceof Service service
+                    && service.getSpec().hasReplicated()
+                    && service.getSpec().getReplicated().getReplicas() == 0) {
+                lost(DataUse.of(view, service, slot.getSlot())).ifPresent(problems::add);
+            }
+        }
         byName.forEach((name, mounting) -> split(name, mounting).ifPresent(problems::add));
         problems.addAll(new ImageVolumeProblems(view).all());
         return problems.stream().distinct().toList();
@@ -75,7 +85,16 @@ public record DataProblems(View view) {
         String others = conflicts.stream()
                 .map(copy -> NamedVolumes.text(List.of(copy.name())) + " on " + DataNodes.describe(view, copy))
                 .collect(Collectors.joining(" and "));
-        boolean runs = !VolumeSlot.of(use.task()).tasks(view, Rejections::isOnNode).isEmpty();
+        List<String> nodes =
+                VolumeSlot.of(use.task()).tasks(view, Rejections::isOnNode).stream().map(Task::getNodeId).toList();
+        boolean runs = !nodes.isEmpty();
+        if (nodes.contains(conflicts.getFirst().nodeId()) && use.task().getNodeId().isEmpty()) {
+            // An update adds the volume, so nothing tells which copy the user means.
+            return Optional.of(
+                    critical(TASK_WITHOUT_DATA, use, " has different copies: " + others + ", and one on " + home + ".")
+                            .next("Choose the copy to keep with 'osmia volume release " + use.slotName()
+                                    + " NODE'; no file is deleted.", "osmia volume local"));
+        }
         Problem problem = critical(TASK_WITHOUT_DATA, use,
                 (runs ? " runs on " : " would start on ") + home + " without its data, which are in " + others + ".");
         String choice = "Choose the copy to keep with 'osmia volume release " + use.slotName() + " NODE'";

@@ -55,14 +55,20 @@ record ImageVolumeProblems(View view) {
         ImageVolumes.Found files = all.getFirst().files();
         String service = files.volume().service();
         String more = all.size() == 1 ? "" : " 'osmia volume local' lists " + (all.size() - 1) + " more.";
-        String way = files.nodeId().equals(task.getNodeId()) || files.volume().isCode() ? ""
-                : " A task gets them back when it runs on that node.";
+        boolean single = view.get(Table.SERVICES, task.getServiceId()) instanceof Service stored
+                && stored.getSpec().getReplicated().getReplicas() == 1;
+        String mount = files.volume().path()
+                .map(path -> "osmia service update --mount-add 'src="
+                        + (single ? files.volume().name() : files.volume().template())
+                        + ",dst=" + path + "' " + service)
+                .orElse("osmia volume local");
         return Problem.warning(FILES_LEFT_BEHIND, "service", task.getServiceId(), service,
                 TaskFacts.name(task, "") + " runs on " + DataNodes.name(view, task.getNodeId())
                         + " without its former files, which are in volume "
-                        + files.volume().name() + " on " + DataNodes.name(view, files.nodeId()) + "." + way + more)
-                .next("If they are data, mount a named volume; for a cache, set the label osmia.volumes=disposable, or delete them.",
-                        "osmia volume discard " + files.volume().slotName());
+                        + files.volume().name() + " on " + DataNodes.name(view, files.nodeId()) + "." + more)
+                .next("If they are data, mount that volume, and the task returns to them. 'osmia volume discard "
+                        + files.volume().slotName()
+                        + "' deletes them; for a cache, set the label osmia.volumes=disposable.", mount);
     }
 
     /** The policy stay only covers the volumes of an image beside a mounted one. */
@@ -74,7 +80,7 @@ record ImageVolumeProblems(View view) {
                         "a task on another node starts without them"));
     }
 
-    /** An anonymous volume with files, which the executors of release 1.3.0 make. A mount declares them as scratch. */
+    /** An anonymous volume with files, as the executors of release 1.3.0 make them. */
     private Optional<Problem> anonymous(UnnamedVolume volume) {
         if (!(view.get(Table.SERVICES, volume.getServiceId()) instanceof Service service)) {
             return Optional.empty();
@@ -83,9 +89,7 @@ record ImageVolumeProblems(View view) {
         boolean isData =
                 DataUse.policy(view, service.getId()).keeps(Mount.newBuilder().setTarget(volume.getPath()).build());
         boolean hasOtherData = ServiceSettings.VOLUMES.isSet(spec) || NamedVolumes.anyWritten(spec.getTask(), true);
-        boolean isMounted = spec.getTask().getContainer().getMountsList().stream()
-                .anyMatch(mount -> NamedVolumes.normalized(mount.getTarget()).equals(volume.getPath()));
-        return isData && hasOtherData && !isMounted
+        return isData && hasOtherData
                 ? Optional.of(unnamed(service, volume.getPath(), "its next task starts without them"))
                 : Optional.empty();
     }
@@ -93,8 +97,8 @@ record ImageVolumeProblems(View view) {
     private static Problem unnamed(Service service, String place, String effect) {
         String name = service.getSpec().getAnnotations().getName();
         return Problem.warning(UNNAMED_VOLUME, "service", service.getId(), name,
-                name + " has files in " + place + ", a VOLUME of its image. They are not saved, and " + effect + ".")
-                .next("Copy them out before any update, then mount a named volume there; for scratch files, mount one without a name.",
+                name + " has files in " + place + ", which has no named mount. They are not saved, and " + effect + ".")
+                .next("Copy them out before any update, then mount a named volume there, or set the label osmia.volumes=disposable.",
                         "osmia service ps " + name);
     }
 }

@@ -66,7 +66,7 @@ final class SlotSync {
         return edits;
     }
 
-    /** The volumes of the image that have got files beside the other data of a running task, and so become data too (rule 4.9.19). */
+    /** The volumes of the image that have got files in a task which also mounts a volume for data, and so become data too (rule 4.9.19). */
     private static List<String> newVolumesOfImage(View view, Task given) {
         List<String> filled = ImageVolumes.on(view, given.getNodeId()).stream()
                 .filter(found -> found.isOf(given) && found.hasFiles() && !found.volume().isCode()
@@ -78,8 +78,7 @@ final class SlotSync {
             return List.of();
         }
         DataUse use = DataUse.of(view, task);
-        boolean atHome = use.hasHome() && use.isPinned(view)
-                && Copy.distinctNodes(use.homes(view)).equals(List.of(task.getNodeId()));
+        boolean atHome = use.hasHome() && Copy.distinctNodes(use.homes(view)).equals(List.of(task.getNodeId()));
         return atHome && use.slot(view).getOperation().getStep() == VolumeOperation.Step.ENDED
                 ? filled.stream().filter(name -> !use.written().contains(name)).toList()
                 : List.of();

@@ -1,17 +1,12 @@
 package io.osmia.stack.internal.deploy;
 
-import io.grpc.Status;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.MissingVolumes;
 import io.osmia.model.ImageReference;
-import io.osmia.settings.ImageVolume;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.stack.model.StackChange;
-import io.osmia.wire.ExpectedStatus;
-import io.osmia.wire.osmia.ListSlotVolumesRequest;
-import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
@@ -22,27 +17,30 @@ import java.util.stream.Stream;
 /** Finds the mounts at which changes would give a service other data than it has now. */
 public record DataChanges(List<StackChange> changes) {
 
+    private static final String KEEP = " (to keep them, give the file's volume that name)";
+
     /** Compares with the deployed services, and looks for the external volumes. */
     public List<String> inCluster(OsmiaClient client) {
         List<String> lines = new ArrayList<>();
+        WrittenData written = new WrittenData(client);
         for (StackChange change : changes) {
             if (!change.spec().hasTask() || isDisposable(change.spec())) {
                 continue;
             }
             MissingVolumes.of(client, change.former(), change.spec())
                     .forEach(line -> lines.add(change.origin() + ": " + line));
-            for (Mount former : Stream
-                    .concat(predecessors(change).flatMap(DataChanges::data), hiddenVolumesOfImage(client, change))
-                    .toList()) {
-                otherStart(former, change).ifPresent(start -> lines.add(change.origin() + ": service " + change.name()
-                        + " has its data of " + former.getTarget() + " in " + former.getSource() + ", and would start "
-                        + start));
+            for (Mount former : predecessors(change).flatMap(DataChanges::data).toList()) {
+                otherStart(former, change)
+                        .or(() -> Optional.of("without them")
+                                .filter(_ -> isDropped(former, change) && written.hasFiles(change.name(), former)))
+                        .ifPresent(start -> lines.add(line(change, former.getTarget(), former.getSource(), start)));
             }
+            leftVolumeOfImage(written, change).ifPresent(lines::add);
         }
         return lines;
     }
 
-    /** Warnings for the mounts that are only dropped, which {@link #inCluster} leaves out. */
+    /** Warnings for the mounts that are only dropped. */
     public List<String> dropped() {
         List<String> lines = new ArrayList<>();
         for (StackChange change : changes) {
@@ -78,26 +76,33 @@ public record DataChanges(List<StackChange> changes) {
         return lines;
     }
 
-    /** The volumes of the image with files, at the targets of new mounts. Only an operator or a viewer of all teams learns of them. */
-    private static Stream<Mount> hiddenVolumesOfImage(OsmiaClient client, StackChange change) {
-        List<Mount> added =
-                mounts(change.spec()).filter(mount -> !mount.getSource().isEmpty() && change.former().hasTask()
-                        && mounts(change.former()).noneMatch(former -> target(former).equals(target(mount)))).toList();
-        if (added.isEmpty()) {
-            return Stream.empty();
+    private static String line(StackChange change, String target, String source, String start) {
+        return change.origin() + ": service " + change.name() + " has its data of " + target + " in " + source
+                + ", and would start " + start;
+    }
+
+    /** A new mount hides a volume of the image, and a renamed service gets another one. */
+    private Optional<String> leftVolumeOfImage(WrittenData written, StackChange change) {
+        List<Mount> added = mounts(change.spec()).filter(mount -> !mount.getSource().isEmpty()
+                && mounts(change.former())
+                        .noneMatch(former -> !former.getSource().isEmpty() && target(former).equals(target(mount))))
+                .toList();
+        if (change.request().hasCreateService()) {
+            return removedWithImageOf(change).flatMap(removed -> written.ofImage(removed.getAnnotations().getName()))
+                    .filter(volume -> added.stream()
+                            .noneMatch(mount -> List.of(volume.name(), volume.template()).contains(mount.getSource())))
+                    .findFirst().map(volume -> line(change, volume.path().orElse("its image"), volume.name(),
+                            "without them" + KEEP));
         }
-        return ExpectedStatus
-                .emptyOn(
-                        () -> LocalVolumesGrpc.newBlockingStub(client.channel())
-                                .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
-                                .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getVolumesList(),
-                        Status.Code.UNIMPLEMENTED)
-                .orElse(List.of()).stream()
-                .filter(volume -> volume.getService().equals(change.name()) && !volume.getEmpty())
-                .flatMap(volume -> ImageVolume.parse(volume.getName()).stream())
-                .flatMap(volume -> added.stream().filter(volume::isHiddenBy)
-                        .map(mount -> mount.toBuilder().setSource(volume.name()).build()))
-                .limit(1);
+        return added.stream().flatMap(mount -> written.ofImage(change.name())
+                .filter(volume -> volume.isHiddenBy(mount) && !written.hasFiles(change.name(), mount))
+                .map(volume -> line(change, mount.getTarget(), volume.name(), "on " + mount.getSource() + KEEP)))
+                .findFirst();
+    }
+
+    private Stream<ServiceSpec> removedWithImageOf(StackChange change) {
+        return changes.stream().filter(other -> other.request().hasRemoveService()).map(StackChange::former)
+                .filter(removed -> repository(removed).equals(repository(change.spec())));
     }
 
     /** A new service counts as renamed if the changes remove one with the same image. */
@@ -105,9 +110,7 @@ public record DataChanges(List<StackChange> changes) {
         if (!change.request().hasCreateService()) {
             return Stream.of(change.former());
         }
-        return changes.stream().filter(other -> other.request().hasRemoveService()).map(StackChange::former)
-                .filter(removed -> repository(removed).equals(repository(change.spec())))
-                .filter(removed -> !data(removed).allMatch(this::isStillMounted));
+        return removedWithImageOf(change).filter(removed -> !data(removed).allMatch(this::isStillMounted));
     }
 
     private boolean isStillMounted(Mount former) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Completes the volumes of a task by what its image has. */
@@ -29,7 +30,7 @@ final class TaskVolumes {
     /** @param image the engine's description */
     ExecutorTask complete(ExecutorTask task, JsonNode image) throws ExecutorException, InterruptedException {
         String id = image.path("Id").asText();
-        ImageVolumes.Probe probe = path -> fills(id, path, "osmia-inspect-" + task.id());
+        ImageVolumes.Probe probe = path -> contents(id, path, "osmia-inspect-" + task.id());
         List<String> declared = image.path("Config").path("Volumes").propertyStream().map(Map.Entry::getKey).toList();
         return keepingOwners(ofImages.mounted(task, id, declared, probe), id, probe);
     }
@@ -48,7 +49,7 @@ final class TaskVolumes {
         List<Mount> mounts = new ArrayList<>();
         for (Mount mount : task.workload().mounts()) {
             boolean keeps = mount.type() == Mount.Type.VOLUME && inUse.contains(mount.source())
-                    && !ofImages.fills(imageId, mount.target(), probe);
+                    && !mount.volume().noCopy() && ofImages.contents(imageId, mount.target(), probe).isEmpty();
             mounts.add(keeps ? withoutCopy(mount) : mount);
         }
         return task.with(task.workload().toBuilder().mounts(mounts).build());
@@ -72,7 +73,8 @@ final class TaskVolumes {
     }
 
     /** The engine shows the files of an image only through a container. This one never starts. */
-    private boolean fills(String imageId, String path, String container) throws EngineException, InterruptedException {
+    private Optional<String> contents(String imageId, String path, String container)
+            throws EngineException, InterruptedException {
         Containers containers = new Containers(engine);
         ObjectNode body = Engine.JSON.createObjectNode().put("Image", imageId);
         body.putArray("Entrypoint").add("none");
@@ -82,10 +84,10 @@ final class TaskVolumes {
         try (Response archive =
                 engine.open(Request.Method.GET, "/containers/" + container + "/archive?path=" + Query.encode(path),
                         Map.of(), engine.settings().work(), "read " + path + " of the image")) {
-            return ImageVolumes.hasFiles(archive.getBody());
+            return ImageVolumes.digest(archive.getBody());
         } catch (EngineException e) {
             if (e.notFound()) {
-                return false;
+                return Optional.empty();
             }
             throw e;
         } catch (IOException e) {

@@ -50,11 +50,12 @@ final class Images {
     /** The task with the volumes of the image. */
     ExecutorTask withVolumes(ExecutorTask task, Local image) throws ExecutorException, InterruptedException {
         return volumes.mounted(task, image.id(), image.volumes(),
-                path -> fills(image, path, "osmia-inspect-" + task.id()));
+                path -> contents(image, path, "osmia-inspect-" + task.id()));
     }
 
     /** Podman shows the files of an image only through a container. This one never starts. */
-    private boolean fills(Local image, String path, String container) throws ExecutorException, InterruptedException {
+    private Optional<String> contents(Local image, String path, String container)
+            throws ExecutorException, InterruptedException {
         JsonObject request = Json.object(Map.of("name", container, "image", image.id(), "image_volume_mode", "ignore"));
         request.add("entrypoint", Json.array(List.of("none")));
         request.add("netns", Json.object(Map.of("nsmode", "none")));
@@ -70,7 +71,7 @@ final class Images {
             if (!response.isSuccessful() && response.code() != 404) {
                 throw Refusals.of(container, "read " + path, Answer.of(response.code(), response.body().string()));
             }
-            return response.isSuccessful() && ImageVolumes.hasFiles(response.body().byteStream());
+            return response.isSuccessful() ? ImageVolumes.digest(response.body().byteStream()) : Optional.empty();
         } catch (IOException e) {
             throw api.failed(e, Duration.ZERO);
         } finally {

@@ -75,7 +75,8 @@ abstract class SlotCommand extends SessionCommand {
         protected void run() {
             SlotVolumes slot = session.localVolumes().releaseVolumes(request(node).build());
             print(slot.getNodeId().isEmpty() ? "is released; its former node keeps the files"
-                    : "is released, and goes on with the files on " + NodeNames.ask(session).get(slot.getNodeId()));
+                    : "is released, and goes on with whatever files it finds on "
+                            + NodeNames.ask(session).get(slot.getNodeId()));
         }
     }
 

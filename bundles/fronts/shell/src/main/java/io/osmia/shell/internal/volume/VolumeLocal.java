@@ -50,10 +50,10 @@ final class VolumeLocal extends SessionCommand {
                         String.join(",", slot.getVolumesList()),
                         nodes.get(slot.getNodeId()), formerCopies(slot, nodes),
                         backup(slot),
-                        state(slot, nodes)));
+                        isLost(slot, answer) ? "lost" : state(slot, nodes)));
         for (LocalData copy : answer.getDataList()) {
             if (slots.stream().noneMatch(slot -> shows(slot, copy))) {
-                table.row("", copy.getName(), nodes.get(copy.getNodeId()), "", "", state(copy));
+                table.row("-", copy.getName(), nodes.get(copy.getNodeId()), "", "", state(copy));
             }
         }
         for (OwnedVolume volume : answer.getVolumesList()) {
@@ -61,7 +61,7 @@ final class VolumeLocal extends SessionCommand {
                     .anyMatch(copy -> copy.getName().equals(volume.getName())
                             && copy.getNodeId().equals(volume.getNodeId()));
             if (!recorded && ImageVolume.parse(volume.getName()).orElse(null) instanceof ImageVolume ofImage) {
-                table.row(volume.getService().isEmpty() && !volume.getLeftBehind() ? "" : ofImage.slotName(),
+                table.row(volume.getService().isEmpty() && !volume.getLeftBehind() ? "-" : ofImage.slotName(),
                         volume.getName(),
                         nodes.get(volume.getNodeId()), "", "",
                         volume.getLeftBehind() ? "left behind" : "kept, from a VOLUME of the image");
@@ -72,8 +72,12 @@ final class VolumeLocal extends SessionCommand {
 
     private static boolean shows(SlotVolumes slot, LocalData copy) {
         List<String> nodes = copy.getFormer() ? slot.getFormerNodeIdsList() : List.of(slot.getNodeId());
-        return slot.getVolumesList().contains(copy.getName()) && nodes.contains(copy.getNodeId())
-                && copy.getState() != LocalData.State.LOST;
+        return slot.getVolumesList().contains(copy.getName()) && nodes.contains(copy.getNodeId());
+    }
+
+    private static boolean isLost(SlotVolumes slot, ListSlotVolumesResponse answer) {
+        return answer.getDataList().stream()
+                .anyMatch(copy -> copy.getState() == LocalData.State.LOST && shows(slot, copy));
     }
 
     private static String state(SlotVolumes slot, NodeNames nodes) {

@@ -46,7 +46,7 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
     @Override
     protected ListObjectionsResponse find() {
-        task = TaskLookup.get(session, given);
+        task = TaskLookup.waitingFirst(session, given);
         return session.placements()
                 .listObjections(
                         ListObjectionsRequest.newBuilder().setTaskId(task.getId()).setRanks(isPlaced()).build());

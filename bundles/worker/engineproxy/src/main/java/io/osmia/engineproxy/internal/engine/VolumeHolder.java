@@ -68,7 +68,7 @@ public record VolumeHolder(NodeEngine.Current node) {
         new PauseContainers(node).provideImage();
         String nodeId = node.scope().nodeId();
         Map<String, Object> host = Map.of("NetworkMode", "none", "ReadonlyRootfs", true, "CapDrop", List.of("ALL"),
-                "SecurityOpt", List.of("no-new-privileges"),
+                "SecurityOpt", List.of("no-new-privileges"), "RestartPolicy", Map.of("Name", "always"),
                 "Binds", volumes.stream().map(volume -> volume + ":/volumes/" + volume + ":ro").toList());
         node.engine().send(LocalEngine.request("POST", "/containers/create", "name", name)
                 .setJson(new Gson().toJson(Map.of("Image", PauseImage.NAME, "Entrypoint", List.of(PauseImage.PROGRAM),
