@@ -113,7 +113,7 @@ class MountPlacesTest {
 
     private ProjectDeployment deployment(Stack stack) {
         return stack.deployment(new DeployOptions(false, DeployOptions.Resolve.NEVER, _ -> Optional.empty()),
-                new ClusterFacts(services, places, Map.of("n1", "n1", "n2", "n2"), this::ask, () -> copies),
+                new ClusterFacts(services, places, Map.of("n1", "n1", "n2", "n2"), this::ask, () -> copies, true),
                 new NodeFacts(List.of(), List.of(), _ -> List.of(), _ -> ResolveImageResponse.getDefaultInstance()),
                 new ProjectRecord(new Namespace("s"), Secret.getDefaultInstance()), new Findings(warnings::add));
     }

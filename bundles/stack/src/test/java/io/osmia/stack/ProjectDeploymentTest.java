@@ -120,7 +120,7 @@ class ProjectDeploymentTest {
         ProjectDeployment deployment = stack.deployment(options,
                 new ClusterFacts(services, Map.of(), Map.of("n1", "n1", "n2", "n2"),
                         path -> new NodePath(Map.of(NODES.get(1), PathState.of(Path.of(path))), List.of()),
-                        () -> copies),
+                        () -> copies, true),
                 new NodeFacts(NODES, tasks, this::ask, this::resolve), record, new Findings(warnings::add));
         List<ServiceSpec.Builder> specs =
                 stack.placed(deployment).services().stream().map(service -> service.spec().toBuilder()).toList();

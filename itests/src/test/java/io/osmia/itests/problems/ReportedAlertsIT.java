@@ -11,6 +11,7 @@ import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Faketime;
 import io.osmia.itests.harness.Node;
+import io.osmia.itests.volumes.VolumeHosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,7 +146,7 @@ class ReportedAlertsIT extends AlertScenario {
         operator.runs("service scale db=0");
         Awaitility.await("the container is gone").atMost(Node.SOON)
                 .until(() -> !engine.get("/containers/json?all=1").contains("db.1"));
-        engine.delete("/volumes/data");
+        VolumeHosts.deleteVolume(engine, "data");
         provoke("task-without-data db", "service scale db=1");
         operator.awaits("problem ls", "task-without-data");
         holder.terminate();

@@ -69,7 +69,8 @@ abstract class DataSafetyCases {
                 () -> records(name).anyMatch(data -> data.getContent() == LocalData.Content.FILLED));
         hosts.osmia("service scale " + name + "=0");
         await("the containers are gone", () -> !engine.get("/containers/json?all=1").contains(name + ".1"));
-        engine.delete("/volumes/" + name);
+        VolumeHosts.deleteVolume(engine, name);
+        hosts.awaitOutput("status", name + ".1 is without its data");
         hosts.osmia("service scale " + name + "=1");
         awaitReason("lost the files of volume " + name);
         hosts.osmia("volume release " + name + ".1");

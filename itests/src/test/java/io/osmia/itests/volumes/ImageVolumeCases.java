@@ -153,7 +153,7 @@ abstract class ImageVolumeCases {
 
         hosts.osmia(
                 "service update --constraint-rm node.hostname==n1 --mount-add src=back.1.image.data,dst=/data back");
-        assertThat(hosts.awaitOutput("status", "back.1 has different copies")).doesNotContain("volume return");
+        hosts.awaitOutput("status", "task-without-data");
         hosts.awaitOutput("task why back.1", "osmia volume release back.1 NODE");
         hosts.osmia("volume release back.1 n2");
         assertThat(cluster.hostOf(hosts.task("back", first, second))).isEqualTo(2);

@@ -1,6 +1,7 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.grpc.StatusRuntimeException;
 import io.osmia.engines.PrivateDocker;
@@ -16,6 +17,8 @@ import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,6 +155,17 @@ public final class VolumeHosts implements AutoCloseable {
         return cluster.hosts().sh(1,
                 "%s -H unix://%s/docker.sock %s 2>&1 && echo exit 0 || echo exit $?".formatted(DockerHost.COMMAND,
                         cluster.manager().stateDir(), line));
+    }
+
+    /** Deletes the volume of a stopped service, against the container that holds it. */
+    public static void deleteVolume(PrivateEngine engine, String name) throws IOException {
+        String users = "/containers/json?filters="
+                + URLEncoder.encode("{\"volume\":[\"" + name + "\"]}", StandardCharsets.UTF_8);
+        HostCluster.await("the holder of " + name, () -> engine.get(users).contains("osmia-volumes-"));
+        for (JsonElement holder : JsonParser.parseString(engine.get(users)).getAsJsonArray()) {
+            engine.delete("/containers/" + GoJson.text(holder, "Id") + "?force=1");
+        }
+        engine.delete("/volumes/" + name);
     }
 
     /** Kills the container of a task, as a crash would. */

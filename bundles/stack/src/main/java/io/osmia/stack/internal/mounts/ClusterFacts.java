@@ -6,6 +6,8 @@ import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.client.engine.NodePath;
+import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeSoftware;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Namespace;
@@ -36,13 +38,17 @@ import java.util.stream.Collectors;
  * @param nodeNames by id
  * @param paths asks the nodes for a path
  * @param copies asks the leader for its records of local data
+ * @param keepsData false if a node is a stock worker or has release 1.3.0: those keep data only by a mount and a label
  */
 public record ClusterFacts(Map<String, Service> services, Map<String, String> places, Map<String, String> nodeNames,
-        Function<String, NodePath> paths, Supplier<List<LocalData>> copies) {
+        Function<String, NodePath> paths, Supplier<List<LocalData>> copies, boolean keepsData) {
 
     public static ClusterFacts of(OsmiaClient client, NodeEngines engines, Namespace namespace) {
+        List<Node> nodes = client.nodes().list();
         return new ClusterFacts(new StoredStack(client, namespace).services(), placesOf(client, namespace),
-                nodeNamesOf(client), pathsOf(engines), Suppliers.memoize(() -> copies(client)));
+                namesOf(nodes), pathsOf(engines), Suppliers.memoize(() -> copies(client)),
+                nodes.stream().noneMatch(node -> NodeSoftware.isStock(node)
+                        || (NodeSoftware.isOsmia(node) && FeatureLevel.of(node) < FeatureLevel.CURRENT)));
     }
 
     public static Map<String, String> placesOf(OsmiaClient client, Namespace namespace) {
@@ -55,7 +61,11 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
     }
 
     public static Map<String, String> nodeNamesOf(OsmiaClient client) {
-        return client.nodes().list().stream().collect(Collectors.toMap(Node::getId, NodeName::of));
+        return namesOf(client.nodes().list());
+    }
+
+    private static Map<String, String> namesOf(List<Node> nodes) {
+        return nodes.stream().collect(Collectors.toMap(Node::getId, NodeName::of));
     }
 
     public static Function<String, NodePath> pathsOf(NodeEngines engines) {

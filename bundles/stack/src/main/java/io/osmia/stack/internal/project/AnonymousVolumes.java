@@ -54,7 +54,7 @@ final class AnonymousVolumes {
         for (String target : targets(service, writtenKey, image)) {
             Value at = service.get("image").child("target", target);
             Value definition = VolumeKeys.anonymous(project.namespace(), service, writtenKey, at);
-            if (shared || exists(service, target, definition.get("name").text())) {
+            if (shared || !project.cluster().keepsData() || exists(service, target, definition.get("name").text())) {
                 added.add(at.with(null).put(at).put("type", "volume").put(VolumeKeys.ANONYMOUS, true).put("source",
                         definition.key()));
             }

@@ -3,6 +3,7 @@ package io.osmia.stack.internal.project;
 import com.google.common.base.Suppliers;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.EngineReply;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
 import io.osmia.stack.internal.compose.LongForms;
@@ -192,10 +193,11 @@ public final class ProjectDeployment {
     }
 
     /** A stored {@code stay} may come from the file or from release 1.3.0. It goes with the next change of the tasks. */
-    private static void keepPolicy(ServiceSpec.Builder wanted, ServiceSpec deployed) {
-        if (ServiceSettings.VOLUMES.find(deployed).equals(Optional.of("stay"))
-                && !ServiceSettings.VOLUMES.isSet(wanted.build())
-                && StackDiff.keepsTasks(wanted.getTask(), deployed.getTask())) {
+    private void keepPolicy(ServiceSpec.Builder wanted, ServiceSpec deployed) {
+        boolean isStored = ServiceSettings.VOLUMES.find(deployed).equals(Optional.of("stay"));
+        boolean keepsTasks = StackDiff.keepsTasks(wanted.getTask(), deployed.getTask());
+        boolean isNeeded = !project.cluster().keepsData() && NamedVolumes.anyMounted(wanted.getTask());
+        if (!ServiceSettings.VOLUMES.isSet(wanted.build()) && (keepsTasks ? isStored : isNeeded)) {
             ServiceSettings.VOLUMES.set(wanted, "stay");
         }
     }
