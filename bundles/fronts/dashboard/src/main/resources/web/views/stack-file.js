@@ -117,7 +117,7 @@ function DeployForm({ running, exported = draft }) {
         ${further.length > 0 && html`<div class="tags">${further.map(chosen)}</div>`}
         ${!running && html`<label><input type="checkbox" name="compose" />${COMPOSE}</label>`}
         <label><input type="checkbox" name="prune" defaultChecked=${Boolean(running)} />${PRUNE}</label>
-        ${running && html`<label><input type="checkbox" name="other-data" />${OTHER_DATA}</label>`}
+        <label><input type="checkbox" name="other-data" />${OTHER_DATA}</label>
         <label><input type="checkbox" name="atomic" />Take all back if a service fails</label>
         <button class="primary" aria-haspopup="dialog">Show the plan</button>
       </div>

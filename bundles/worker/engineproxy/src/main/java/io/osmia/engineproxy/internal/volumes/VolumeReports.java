@@ -8,6 +8,7 @@ import io.grpc.StatusException;
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.engineproxy.internal.engine.NodeEngine;
 import io.osmia.engineproxy.internal.engine.VolumeHolder;
+import io.osmia.roles.loops.Defects;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
@@ -149,6 +150,7 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
             } catch (IOException e) {
                 LOG.warn("the engine does not count the volumes {} as in use, so a prune would delete them: {}", wanted,
                         e.getMessage());
+                Defects.recurs("the volumes of stopped services are not protected from a prune", REPETITION);
             }
             held = wanted;
         }
