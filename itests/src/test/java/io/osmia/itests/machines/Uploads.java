@@ -38,7 +38,8 @@ final class Uploads {
         Site.await("the cache on another machine", Duration.ofMinutes(2), () -> {
             long containers = 0;
             for (Machine machine : working) {
-                containers += machine.sh("docker ps -q -f label=com.docker.swarm.service.name=uploads_cache").lines().count();
+                containers +=
+                        machine.sh("docker ps -q -f label=com.docker.swarm.service.name=uploads_cache").lines().count();
             }
             assertThat(containers).isEqualTo(1);
         });

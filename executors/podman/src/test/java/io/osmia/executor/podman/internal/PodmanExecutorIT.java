@@ -198,31 +198,36 @@ class PodmanExecutorIT {
     }
 
     @Test
-    void namedVolumesStayAndAnonymousOnesGo() throws Exception {
+    void volumesStayApartFromAnonymousScratchFolders() throws Exception {
         List<Mount> mounts = List.of(
                 new Mount(
                         Mount.Type.VOLUME, "kept", "/kept", false, "", Mount.Bind.DEFAULT,
                         new Mount.Volume(false, Map.of("by", "test"), Driver.NONE, ""), Mount.Tmpfs.DEFAULT),
-                Mount.volume("", "/gone", false));
+                Mount.volume("", "/slot", false), Mount.volume("", "/tmp/gone", false));
         for (int run = 1; run <= 2; run++) {
-            ExecutorTask task = Tasks.of(Tasks.shell("echo x >>/kept/f; wc -l </kept/f; ls /gone").mounts(mounts));
+            ExecutorTask task = Tasks.of(
+                    Tasks.shell("for d in /kept /slot /tmp/gone; do echo x >>$d/f; wc -l <$d/f; done").mounts(mounts));
             TaskController controller = started(task);
             controller.await();
-            assertThat(output(task)).containsExactly(Integer.toString(run));
+            assertThat(output(task)).containsExactly(Integer.toString(run), Integer.toString(run), "1");
             controller.remove();
         }
         try (PodmanApi api = new PodmanApi(podman.socket())) {
             Answer volumes = api.get(PodmanApi.at("volumes", "json"), Duration.ofSeconds(10));
-            assertThat(volumes.body().getAsJsonArray()).singleElement()
-                    .satisfies(v -> assertThat(v.getAsJsonObject().get("Name").getAsString()).isEqualTo("kept"));
-            api.delete(PodmanApi.at("volumes", "kept"), Duration.ofSeconds(10));
+            List<String> names = volumes.body().getAsJsonArray().asList().stream()
+                    .map(volume -> volume.getAsJsonObject().get("Name").getAsString()).toList();
+            for (String name : names) {
+                api.delete(PodmanApi.at("volumes", name), Duration.ofSeconds(10));
+            }
+            assertThat(names).hasSize(2).contains("kept").anyMatch(name -> name.endsWith(".image.slot"));
         }
     }
 
     @Test
     void anAdoptedVolumeOutlastsItsUserAndTheContainerThatCreatedIt() throws Exception {
         TaskController creator =
-                started(Tasks.of(Tasks.shell("echo rows >/data/f").mounts(List.of(Mount.volume("", "/data", false)))));
+                started(Tasks.of(
+                        Tasks.shell("echo rows >/tmp/data/f").mounts(List.of(Mount.volume("", "/tmp/data", false)))));
         creator.await();
         try (PodmanApi api = new PodmanApi(podman.socket())) {
             String name = api.get(PodmanApi.at("volumes", "json"), Duration.ofSeconds(10)).body().getAsJsonArray()
