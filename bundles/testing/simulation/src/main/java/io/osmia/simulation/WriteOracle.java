@@ -88,7 +88,12 @@ final class WriteOracle {
      */
     private void disposed(SimulatedCluster cluster, ServiceSpec spec) {
         spec.getTask().getContainer().getMountsList().forEach(mount -> part(mount.getSource()));
-        accept(cluster, writer -> service(writer).equals(spec.getAnnotations().getName()), Set.of());
+        Predicate<Writer> own = writer -> service(writer).equals(spec.getAnnotations().getName());
+        // The source of a mount can be a template.
+        confirmed.keySet().stream().filter(own)
+                .filter(writer -> wouldWrite(Service.newBuilder().setSpec(spec).build(), slot(writer), writer.volume))
+                .forEach(writer -> part(writer.volume));
+        accept(cluster, own, Set.of());
     }
 
     void started(SimulatedCluster cluster, Machine machine, Task task) {
