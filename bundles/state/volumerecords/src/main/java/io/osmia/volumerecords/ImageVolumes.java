@@ -52,11 +52,6 @@ public final class ImageVolumes {
 
     private ImageVolumes() {}
 
-    /** The index term of a report with such volumes of the service. No volume has this name. */
-    static String term(String service) {
-        return "image of " + service;
-    }
-
     public static List<Found> on(View view, String nodeId) {
         List<Found> found = new ArrayList<>();
         for (NodeVolume reported : ReportedVolumes.REPORTS.get(view, nodeId).getVolumesList()) {
@@ -66,7 +61,7 @@ public final class ImageVolumes {
     }
 
     public static List<Found> of(View view, String service) {
-        return ReportedVolumes.REPORTS.withTerm(view, term(service)).keySet().stream()
+        return ReportedVolumes.REPORTS.withTerm(view, ReportedVolumes.imageTerm(service)).keySet().stream()
                 .flatMap(node -> on(view, node).stream())
                 .filter(found -> found.volume.service().equals(service)).toList();
     }
@@ -74,7 +69,8 @@ public final class ImageVolumes {
     /** Whether a node keeps such volumes for any slot of the task's service, and the task would get them. */
     static boolean any(View view, Task task) {
         return task.getSlot() != 0 && !task.hasJobIteration()
-                && !ReportedVolumes.REPORTS.withTerm(view, term(task.getServiceAnnotations().getName())).isEmpty()
+                && !ReportedVolumes.REPORTS
+                        .withTerm(view, ReportedVolumes.imageTerm(task.getServiceAnnotations().getName())).isEmpty()
                 && DataUse.policy(view, task.getServiceId()) != VolumePolicy.DISPOSABLE;
     }
 

@@ -44,7 +44,8 @@ public final class ReportedVolumes {
             List<String> names = list.getVolumesList().stream().map(NodeVolume::getName).toList();
             Stream<String> services = names.stream().flatMap(name -> ImageVolume.parse(name).stream())
                     .map(ImageVolume::service).distinct();
-            REPORTS.put(tx, nodeId, list, Stream.concat(names.stream(), services.map(ImageVolumes::term)).toList());
+            REPORTS.put(tx, nodeId, list,
+                    Stream.concat(names.stream(), services.map(ReportedVolumes::imageTerm)).toList());
         }
     }
 
@@ -58,5 +59,10 @@ public final class ReportedVolumes {
                 ? node.getDescription().getEngine().getLabelsOrDefault(ContainerTasks.ENGINE_LABEL, "")
                 : "";
         return described.isEmpty() ? REPORTS.get(view, nodeId).getEngine() : described;
+    }
+
+    /** The index term of a report with image volumes of the service. No volume has this name. */
+    static String imageTerm(String service) {
+        return "image of " + service;
     }
 }
