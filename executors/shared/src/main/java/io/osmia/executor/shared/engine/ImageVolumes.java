@@ -15,8 +15,12 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 
 /**
@@ -38,7 +42,7 @@ public final class ImageVolumes {
     private static final int TAR_BLOCK = 512;
 
     /** By image id and path. */
-    private final Map<String, Optional<String>> known = new ConcurrentHashMap<>();
+    private final Map<String, Future<Optional<String>>> known = new ConcurrentHashMap<>();
 
     /**
      * The task with a named volume at each path that it does not mount otherwise.
@@ -80,18 +84,27 @@ public final class ImageVolumes {
                 && mount.volume().driver().equals(Driver.NONE) && mount.volume().labels().isEmpty();
     }
 
-    /** Asks the probe once for each image and path. */
+    /**
+     * Asks the probe once for each image and path. It has its own thread, so that it removes its container also if the caller is
+     * interrupted. A failure is temporary: the container of an earlier attempt may be in the way.
+     */
     public Optional<String> contents(String imageId, String path, Probe probe)
             throws ExecutorException, InterruptedException {
-        if (known.get(imageId + path) instanceof Optional<String> remembered) {
-            return remembered;
-        }
         if (known.size() > MOST_REMEMBERED) {
             known.clear();
         }
-        Optional<String> found = probe.contents(path);
-        known.put(imageId + path, found);
-        return found;
+        Future<Optional<String>> found = known.computeIfAbsent(imageId + path, _ -> {
+            FutureTask<Optional<String>> reading = new FutureTask<>(() -> probe.contents(path));
+            Thread.ofVirtual().name("image-volume").start(reading);
+            return reading;
+        });
+        try {
+            return found.get();
+        } catch (ExecutionException e) {
+            known.remove(imageId + path, found);
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new ExecutorException("cannot read " + path + " of the image: " + cause.getMessage(), true, cause);
+        }
     }
 
     private static String normalized(String path) {
