@@ -9,6 +9,7 @@ import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Release;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
+import io.osmia.itests.network.Images;
 import io.osmia.model.TaskFacts;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.ListResourcesRequest;
@@ -16,6 +17,8 @@ import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +43,34 @@ class DataUpgradeIT {
     @Test
     void fromTheLastReleaseNoTaskRestartsEachProblemIsKeptAndEachBackupRestores() throws Throwable {
         upgrade(Release.last(), List.of(cluster -> cluster.upgrade(2), cluster -> cluster.upgrade(1)));
+    }
+
+    @Test
+    @LongTest
+    void theNextTaskGetsTheFilesInTheAnonymousVolumeOfTheLastRelease() throws Throwable {
+        try (VolumeHosts hosts = new VolumeHosts(dir, 3)) {
+            hosts.cluster().of(Release.last().launcher());
+            HostCluster cluster = hosts.start(JoinTokens::getWorker);
+            hosts.osmia("cluster update --heartbeat-period 40s");
+            Map<String, Task> tasks = new TreeMap<>();
+            for (int host : List.of(2, 3)) {
+                new Images(hosts.engine(host), dir).buildWithVolumes("localhost/old",
+                        Files.createDirectories(dir.resolve("root")), "/data");
+                hosts.create("old" + host, "--constraint node.hostname==n" + host, "localhost/old", WRITER);
+                tasks.put("old" + host, hosts.task("old" + host));
+                hosts.osmia("task exec old" + host + ".1 cp /etc/hostname /data/first");
+            }
+
+            cluster.upgradeAtOnce();
+
+            for (String name : tasks.keySet()) {
+                String first = hosts.osmia("task exec " + name + ".1 cat /data/first");
+                hosts.osmia("service restart " + name + ".1");
+                hosts.task(name, tasks.get(name));
+                assertThat(hosts.osmia("task exec " + name + ".1 cat /data/first")).isNotBlank().isEqualTo(first);
+                hosts.awaitOutput("volume local", name + ".1.image.data");
+            }
+        }
     }
 
     @Test

@@ -38,9 +38,15 @@ public record EngineMounts(Path socket) {
 
     /** The containers whose processes exist, or are about to return. */
     public List<JsonElement> running() throws IOException {
-        return get("/containers/json?all=1") instanceof JsonArray all
-                ? all.asList().stream().filter(container -> ALIVE.contains(GoJson.text(container, "State"))).toList()
-                : List.of();
+        return all().stream().filter(EngineMounts::isAlive).toList();
+    }
+
+    public List<JsonElement> all() throws IOException {
+        return get("/containers/json?all=1") instanceof JsonArray all ? all.asList() : List.of();
+    }
+
+    public static boolean isAlive(JsonElement container) {
+        return ALIVE.contains(GoJson.text(container, "State"));
     }
 
     /** The id of the task's container, in any state. */

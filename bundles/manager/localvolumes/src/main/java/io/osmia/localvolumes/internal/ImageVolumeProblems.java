@@ -88,9 +88,15 @@ record ImageVolumeProblems(View view) {
         ServiceSpec spec = service.getSpec();
         boolean isData =
                 DataUse.policy(view, service.getId()).keeps(Mount.newBuilder().setTarget(volume.getPath()).build());
-        boolean hasOtherData = ServiceSettings.VOLUMES.isSet(spec) || NamedVolumes.anyWritten(spec.getTask(), true);
-        return isData && hasOtherData
-                ? Optional.of(unnamed(service, volume.getPath(), "its next task starts without them"))
+        if (isData && NamedVolumes.anyWritten(spec.getTask(), true)) {
+            String name = spec.getAnnotations().getName();
+            return Optional.of(Problem.warning(UNNAMED_VOLUME, "service", service.getId(), name,
+                    name + " has files in " + volume.getPath()
+                            + ", which backups and moves leave out until its task is replaced.")
+                    .next("Restart it; the next task keeps the files.", "osmia service restart " + name));
+        }
+        return isData && ServiceSettings.VOLUMES.isSet(spec)
+                ? Optional.of(unnamed(service, volume.getPath(), "only a next task on the same node gets them"))
                 : Optional.empty();
     }
 

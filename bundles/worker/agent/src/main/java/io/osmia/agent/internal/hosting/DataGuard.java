@@ -36,6 +36,7 @@ public final class DataGuard {
     private static final String COMPOSE_FOLDER = COMPOSE_PROJECT + ".working_dir";
 
     private final DataChecks checks = new DataChecks();
+    private final AnonymousVolumes anonymous = new AnonymousVolumes();
     private volatile Consumer<LocalData> engineInUse = _ -> {};
     private volatile Runnable afterStart = () -> {};
 
@@ -78,6 +79,9 @@ public final class DataGuard {
             }
             Task checked = checkable(task, executor);
             checks.starting(checked, check(checked, executor));
+            if (engine(executor).orElse(null) instanceof EngineMounts engine) {
+                anonymous.passOn(task, engine);
+            }
         } catch (IOException e) {
             throw unchecked(e);
         }
