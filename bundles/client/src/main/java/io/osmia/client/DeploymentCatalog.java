@@ -8,8 +8,14 @@ import io.osmia.wire.osmia.CancelDeploymentRequest;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.DeploymentRequest;
 import io.osmia.wire.osmia.DeploymentsGrpc;
+import io.osmia.wire.osmia.FindOtherDataRequest;
 import io.osmia.wire.osmia.ListDeploymentsRequest;
+import io.osmia.wire.osmia.OtherDataFinding;
+import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
+import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -37,6 +43,24 @@ public final class DeploymentCatalog {
         SubmitDeploymentRequest once =
                 request.getId().isEmpty() ? request.toBuilder().setId(UUID.randomUUID().toString()).build() : request;
         return client.retry(() -> stub().submitDeployment(once));
+    }
+
+    /** {@return why {@link #submit} would need {@code allow_other_data} for these writes} A leader of 1.3.0 reports nothing. */
+    public List<OtherDataFinding> findOtherData(List<ServiceWrite> writes) {
+        FindOtherDataRequest.Builder request = FindOtherDataRequest.newBuilder().addAllWrites(writes);
+        for (ServiceWrite.Builder write : request.getWritesBuilderList()) { // whole specs may exceed the size of a request
+            if (write.hasBefore()) {
+                write.setBefore(ServiceSpec.newBuilder().setAnnotations(
+                        Annotations.newBuilder().setName(write.getBefore().getAnnotations().getName())));
+            }
+            if (write.hasAfter()) {
+                ContainerSpec container = write.getAfter().getTask().getContainer();
+                write.getAfterBuilder().getTaskBuilder().setContainer(ContainerSpec.newBuilder()
+                        .setImage(container.getImage()).addAllMounts(container.getMountsList()));
+            }
+        }
+        return ExpectedStatus.emptyOn(() -> client.retry(() -> stub().findOtherData(request.build())).getFindingsList(),
+                Status.Code.UNIMPLEMENTED).orElse(List.of());
     }
 
     /** {@return the deployment with this id, or the stack's last one for an empty id} */

@@ -1,7 +1,7 @@
 /** The Java client of a cluster. {@link io.osmia.client.OsmiaClient} is the entry point. */
 @Export
 @NullMarked
-@Version("1.3.0")
+@Version("1.4.0")
 package io.osmia.client;
 
 import org.jspecify.annotations.NullMarked;

@@ -171,7 +171,11 @@ abstract class DataDefaultsCases {
 
         hosts.osmia("service scale " + name + "=1");
         hosts.awaitOutput("task exec " + name + ".1 cat /data/rows", "row row");
-        await("the holder is gone",
+        awaitContent(name, Content.FILLED);
+        assertThat(hosts.engine(host).get("/containers/json")).as("after a reboot, the task's container is stopped")
+                .contains(held);
+        hosts.osmia("service rm " + name);
+        await("the holder lets go",
                 () -> !hosts.engine(host).get("/containers/json?all=1").contains(held));
     }
 

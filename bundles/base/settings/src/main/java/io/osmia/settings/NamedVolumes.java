@@ -142,6 +142,11 @@ public final class NamedVolumes {
                 || options.getDriverConfig().getOptionsMap().values().stream().anyMatch(Template::is);
     }
 
+    /** The name for slot 1, if it depends on the slot. */
+    public static String ofFirstSlot(String name) {
+        return name.replace(SLOT, "1");
+    }
+
     /** The usual template needs no parser, which would run for each question about a task. */
     private static Mount withSlot(Mount mount, long slot) {
         if (slot == 0 || !mount.getSource().contains(SLOT)) {

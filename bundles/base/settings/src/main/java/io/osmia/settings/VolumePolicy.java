@@ -47,6 +47,14 @@ public enum VolumePolicy {
         return this == STAY || (this == AUTOMATIC && !isScratch(mount.getTarget()));
     }
 
+    /** The mounts to which the service may write data. Volumes of other drivers and of the cluster hold data too. */
+    public List<Mount> dataMounts(ServiceSpec spec) {
+        return spec.getTask().getContainer().getMountsList().stream()
+                .filter(mount -> keeps(mount) && !mount.getReadonly() && !mount.getSource().isEmpty()
+                        && (mount.getType() != Mount.Type.BIND || NamedVolumes.outlivesTask(mount, true)))
+                .toList();
+    }
+
     /** Whether files at this target are no data by default. A target with dots may lead anywhere. */
     public static boolean isScratch(String target) {
         return SCRATCH.matcher(NamedVolumes.normalized(target)).matches() && !target.contains("/..");

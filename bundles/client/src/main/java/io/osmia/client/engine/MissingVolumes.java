@@ -1,5 +1,6 @@
 package io.osmia.client.engine;
 
+import com.google.common.base.Suppliers;
 import io.grpc.Status;
 import io.osmia.model.NodeSoftware;
 import io.osmia.wire.ExpectedStatus;
@@ -11,25 +12,32 @@ import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Finds the external volumes of a stack that no node has. An engine would create them empty. */
 public final class MissingVolumes {
 
-    private MissingVolumes() {}
+    private final Supplier<List<EngineReply>> volumeLists;
+
+    /** Asks the engines at most once. */
+    public MissingVolumes(OsmiaClient client) {
+        volumeLists = Suppliers.memoize(
+                () -> client.nodes().list().stream().anyMatch(NodeSoftware::isStock) ? List.of() : ask(client));
+    }
 
     /**
      * A sentence for each such volume that the change adds. None if the caller may not ask the engines, or a node has none to ask.
      *
      * @param former the default instance for a new service
      */
-    public static List<String> of(OsmiaClient client, ServiceSpec former, ServiceSpec spec) {
+    public List<String> of(ServiceSpec former, ServiceSpec spec) {
         List<String> added =
                 external(spec).stream().filter(name -> former.getTask().getContainer().getMountsList().stream()
                         .noneMatch(mount -> mount.getSource().equals(name))).toList();
-        if (added.isEmpty() || client.nodes().list().stream().anyMatch(NodeSoftware::isStock)) {
+        if (added.isEmpty()) {
             return List.of();
         }
-        List<EngineReply> replies = volumeLists(client);
+        List<EngineReply> replies = volumeLists.get();
         List<String> present = replies.stream().filter(EngineReply::isOk)
                 .flatMap(reply -> GoJson.list(reply.json(), "Volumes").stream())
                 .map(volume -> GoJson.text(volume, "Name")).toList();
@@ -56,7 +64,7 @@ public final class MissingVolumes {
                         .toList();
     }
 
-    private static List<EngineReply> volumeLists(OsmiaClient client) {
+    private static List<EngineReply> ask(OsmiaClient client) {
         try {
             return ExpectedStatus.emptyOn(() -> NodeEngines.of(client).ask(EngineCall.request("", "GET", "/volumes")),
                     Status.Code.PERMISSION_DENIED).orElse(List.of());

@@ -134,6 +134,8 @@ final class StackAction {
 
     private void deploy(StackChanges changes) {
         operation.deploy(changes,
-                SubmitDeploymentRequest.newBuilder().setSource("dashboard").setAtomic(request.getAtomic()));
+                SubmitDeploymentRequest.newBuilder().setSource("dashboard").setAtomic(request.getAtomic())
+                        .setAllowOtherData(request.getAllowOtherData()
+                                || request.getAction() == PageStackRequest.Action.ROLL_BACK));
     }
 }

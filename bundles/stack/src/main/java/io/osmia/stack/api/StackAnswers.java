@@ -101,7 +101,8 @@ public final class StackAnswers {
     private static SubmitDeploymentRequest.Builder settings(DeployStackRequest request) {
         SubmitDeploymentRequest.Builder settings = SubmitDeploymentRequest.newBuilder().setId(request.getId())
                 .setSource(request.getSource().isEmpty() ? "api" : request.getSource())
-                .setAtomic(request.getAtomic()).setUnattended(request.getUnattended());
+                .setAtomic(request.getAtomic()).setUnattended(request.getUnattended())
+                .setAllowOtherData(request.getAllowOtherData());
         return request.hasTimeout() ? settings.setTimeout(request.getTimeout()) : settings;
     }
 
@@ -157,7 +158,8 @@ public final class StackAnswers {
         StackRollback history = new StackRollback(client, request.getStack());
         long revision = request.hasRevision() ? request.getRevision() : history.previous();
         return submit(operation, operation.toRevision(history, revision), SubmitDeploymentRequest.newBuilder()
-                .setId(request.getId()).setChecksum(checksum(request)).setSource("rollback to revision " + revision));
+                .setId(request.getId()).setChecksum(checksum(request)).setSource("rollback to revision " + revision)
+                .setAllowOtherData(true));
     }
 
     private static StackResponse submit(StackOperation operation, StackChanges changes,

@@ -99,8 +99,7 @@ public final class DataScheduling {
         Supplier<List<Cluster>> clusters = () -> view.find(Table.CLUSTERS, By.ALL);
         VolumeWriters mounted = VolumeWriters.of(spec, clusters);
         List<String> ofImage = ImageVolumes.of(view, spec.getAnnotations().getName()).stream()
-                .filter(found -> found.hasFiles() && !found.volume().isCode()
-                        && spec.getTask().getContainer().getMountsList().stream().noneMatch(found.volume()::isHiddenBy))
+                .filter(found -> found.hasDataOf(spec.getTask()))
                 .map(found -> found.volume().template())
                 .distinct().toList();
         return ofImage.isEmpty() || VolumePolicy.of(spec, clusters) == VolumePolicy.DISPOSABLE ? mounted

@@ -1,5 +1,6 @@
 package io.osmia.volumerecords;
 
+import io.osmia.model.DataClaims;
 import io.osmia.model.Ownership;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.DataSharing;
@@ -70,9 +71,13 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
 
     /** The local data of the task that the slot would get now. */
     public static DataUse of(View view, Service service, long slot) {
-        return of(view,
-                Task.newBuilder().setServiceId(service.getId()).setSlot(slot).setSpec(service.getSpec().getTask())
-                        .setServiceAnnotations(service.getSpec().getAnnotations()).build());
+        return of(view, sampleTask(service, slot));
+    }
+
+    /** A task as the slot would get it now. */
+    public static Task sampleTask(Service service, long slot) {
+        return Task.newBuilder().setServiceId(service.getId()).setSlot(slot).setSpec(service.getSpec().getTask())
+                .setServiceAnnotations(service.getSpec().getAnnotations()).build();
     }
 
     /** The service's policy; DISPOSABLE if it is removed. */
@@ -103,6 +108,16 @@ public record DataUse(Task task, ServiceSpec service, VolumePolicy policy, List<
         return LeftFiles.is(task.getStatus())
                 || (!TaskFacts.isWanted(task) && task.getStatus().getState() == TaskState.RUNNING
                         && !DataNodes.isDown(view, task.getNodeId()));
+    }
+
+    /** Whether the task has started on empty data, and has begun to fill them. */
+    public boolean initializes(View view) {
+        return task.getStatus().getState() == TaskState.STARTING && DataClaims.of(task).getInitializes()
+                && DataClaims.of(task).getCopiesList().stream()
+                        .filter(claimed -> written.contains(claimed.getName())
+                                && claimed.getContent() != Content.FILLED)
+                        .flatMap(claimed -> new DataRecord(view, claimed.getName()).on(task.getNodeId()).stream())
+                        .anyMatch(copy -> copy.content() == Content.FILLED);
     }
 
     /** Whether the task starts on its homes or not at all. */

@@ -9,6 +9,7 @@ import io.osmia.store.View;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,12 @@ public final class ImageVolumes {
 
         public boolean hasFiles() {
             return !reported.getEmpty();
+        }
+
+        /** Whether it has files that a task with this spec would mount, and that are not the image's. */
+        public boolean hasDataOf(TaskSpec spec) {
+            return hasFiles() && !volume.isCode()
+                    && spec.getContainer().getMountsList().stream().noneMatch(volume::isHiddenBy);
         }
 
         public boolean isOf(Task task) {
@@ -44,8 +51,8 @@ public final class ImageVolumes {
                                     volume.slot() == 0 ? By.node(nodeId) : By.slot(service.getId(), volume.slot()))
                             .stream())
                     .filter(task -> isOf(task) && TaskFacts.isRunning(task)).toList();
-            boolean mounted = !volume.isCode() && running.stream().anyMatch(task -> task.getNodeId().equals(nodeId)
-                    && task.getSpec().getContainer().getMountsList().stream().noneMatch(volume::isHiddenBy));
+            boolean mounted =
+                    running.stream().anyMatch(task -> task.getNodeId().equals(nodeId) && hasDataOf(task.getSpec()));
             return mounted ? Optional.empty() : running.stream().findFirst();
         }
     }
@@ -72,6 +79,12 @@ public final class ImageVolumes {
                 && !ReportedVolumes.REPORTS
                         .withTerm(view, ReportedVolumes.imageTerm(task.getServiceAnnotations().getName())).isEmpty()
                 && DataUse.policy(view, task.getServiceId()) != VolumePolicy.DISPOSABLE;
+    }
+
+    /** Those of the task's slot on its node. */
+    public static List<Found> mountedBy(View view, Task task) {
+        return any(view, task) ? on(view, task.getNodeId()).stream().filter(found -> found.isOf(task)).toList()
+                : List.of();
     }
 
     /** Those of the task's slot. */

@@ -151,9 +151,13 @@ public final class StackSync {
         }
     }
 
+    private boolean allowsOtherData() {
+        return stack.request().isOpen() && stack.request().allowsOtherData();
+    }
+
     private void refuseOtherData(StackPlan plan) {
         List<String> found = plan.dataChanges();
-        if (found.isEmpty() || (stack.request().isOpen() && stack.request().allowsOtherData())) {
+        if (found.isEmpty() || allowsOtherData()) {
             warnings.addAll(found);
             return;
         }
@@ -219,7 +223,8 @@ public final class StackSync {
         Set<String> watched = new TreeSet<>(writing.watched().keySet());
         watched.retainAll(services().keySet());
         SubmitDeploymentRequest settings = CommitDeployments.settings(writing.commit())
-                .setAtomic(stack.source().atomic()).addAllWatched(watched).addAllWarnings(lines(warnings, MOST_LINES))
+                .setAtomic(stack.source().atomic()).setAllowOtherData(allowsOtherData()).addAllWatched(watched)
+                .addAllWarnings(lines(warnings, MOST_LINES))
                 .build();
         CommitDeployments deployments = new CommitDeployments(context.client(), stack.name());
         return plan.deploy(settings).map(deployments::begunWith)

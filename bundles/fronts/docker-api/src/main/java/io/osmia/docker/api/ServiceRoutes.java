@@ -117,7 +117,7 @@ final class ServiceRoutes {
 
     private static void requireExternalVolumes(Request request, ServiceSpec former, ServiceSpec spec)
             throws HttpException {
-        List<String> missing = MissingVolumes.of(request.client(), former, spec);
+        List<String> missing = new MissingVolumes(request.client()).of(former, spec);
         if (!missing.isEmpty()) {
             throw new HttpException(400, missing.getFirst());
         }

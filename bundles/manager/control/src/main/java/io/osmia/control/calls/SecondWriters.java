@@ -38,7 +38,7 @@ final class SecondWriters {
 
     /** Records keep the slots after a scale-down, so a service that has had several writers may have them again. */
     private static boolean hasOneWriter(View view, ServiceSpec service, String name) {
-        String first = name.replace("{{.Task.Slot}}", "1");
+        String first = NamedVolumes.ofFirstSlot(name);
         return ImageVolume.is(first) || new DataRecord(view, first).copies().stream()
                 .mapToInt(copy -> new CopySlots(view, copy).of(service.getAnnotations().getName()).size()).sum() == 1;
     }

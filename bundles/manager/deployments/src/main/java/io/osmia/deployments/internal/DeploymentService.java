@@ -11,6 +11,7 @@ import io.osmia.control.Founded;
 import io.osmia.control.Refusal;
 import io.osmia.control.RefusedException;
 import io.osmia.control.admission.Policies;
+import io.osmia.control.calls.OtherData;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.localvolumes.SlotBackups;
 import io.osmia.roles.Clock;
@@ -24,6 +25,8 @@ import io.osmia.wire.osmia.CancelDeploymentRequest;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.DeploymentRequest;
 import io.osmia.wire.osmia.DeploymentsGrpc;
+import io.osmia.wire.osmia.FindOtherDataRequest;
+import io.osmia.wire.osmia.FindOtherDataResponse;
 import io.osmia.wire.osmia.ListDeploymentsRequest;
 import io.osmia.wire.osmia.ListDeploymentsResponse;
 import io.osmia.wire.osmia.StoredDeployment;
@@ -71,6 +74,15 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
     @Override
     public void submitDeployment(SubmitDeploymentRequest request, StreamObserver<Deployment> answer) {
         Answers.unary(request, _ -> onLoop(() -> driver.submit(request)), answer);
+    }
+
+    @Override
+    public void findOtherData(FindOtherDataRequest request, StreamObserver<FindOtherDataResponse> answer) {
+        Answers.unary(request, _ -> {
+            Submissions.checkSize(request.getWritesCount());
+            return FindOtherDataResponse.newBuilder()
+                    .addAllFindings(new OtherData(parts.access(), request.getWritesList()).find()).build();
+        }, answer);
     }
 
     @Override

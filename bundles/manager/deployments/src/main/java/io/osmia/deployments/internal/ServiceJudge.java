@@ -8,11 +8,13 @@ import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.queries.ServiceView;
 import io.osmia.settings.Dependencies;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.UpdateTimes;
 import io.osmia.settings.convergence.UpdateVerdict;
 import io.osmia.settings.convergence.WaitingTasks;
 import io.osmia.store.Table;
+import io.osmia.volumerecords.DataUse;
 import io.osmia.wire.TaskCondition;
 import io.osmia.wire.Times;
 import io.osmia.wire.UpdateCodes;
@@ -184,7 +186,7 @@ final class ServiceJudge {
     /** The limit of a person or program that waits. Unlike the deadline, it does not rest. */
     Optional<Finding> timedOut() {
         boolean byDefault = stored.getDeployment().getAtomic() && !times.unattended()
-                && !ServiceSettings.DEADLINE.isSet(service.getSpec());
+                && !ServiceSettings.DEADLINE.isSet(service.getSpec()) && !isInitializing();
         Duration limit =
                 stored.hasTimeout() ? Times.of(stored.getTimeout()) : UpdateTimes.COMMAND_TIMEOUT.plus(times.monitor());
         boolean applies = (stored.hasTimeout() || byDefault) && !stored.getStaged() && !rollsBack;
@@ -210,7 +212,7 @@ final class ServiceJudge {
     /** The finding while the deadline rests. */
     private Optional<Finding> excuse() {
         UpdateCode code = UpdateCodes.of(service.getUpdateStatus());
-        if (code == UpdateCode.PROMOTABLE || isWorkingJob()) {
+        if (code == UpdateCode.PROMOTABLE || isWorkingJob() || isInitializing()) {
             return Optional.of(Finding.BUSY);
         }
         if (!state().getStopVeto().isEmpty()) {
@@ -246,6 +248,13 @@ final class ServiceJudge {
         return state().getJob() && !ServiceSettings.DEADLINE.isSet(service.getSpec())
                 && state().getWaitingList().stream()
                         .anyMatch(task -> task.getState() == TaskState.RUNNING && task.getPreviousErr().isEmpty());
+    }
+
+    /** A database that is stopped during its initialization comes back with half of its tables. The task's start period limits the wait. */
+    private boolean isInitializing() {
+        return !ServiceSettings.DEADLINE.isSet(service.getSpec())
+                && NamedVolumes.anyWritten(service.getSpec().getTask(), true)
+                && tasks.counted().stream().anyMatch(task -> DataUse.of(tasks.view(), task).initializes(tasks.view()));
     }
 
     private Finding failedUpdate(String why) {

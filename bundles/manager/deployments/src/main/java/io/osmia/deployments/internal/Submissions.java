@@ -2,6 +2,7 @@ package io.osmia.deployments.internal;
 
 import io.grpc.Status;
 import io.osmia.control.Refusal;
+import io.osmia.control.calls.OtherData;
 import io.osmia.control.calls.ServiceCalls;
 import io.osmia.model.Ownership;
 import io.osmia.orchestrator.DirtyCheck;
@@ -44,6 +45,9 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
             return records;
         }
         ServiceWriter.tryAll(parts, request.getWritesList());
+        if (!request.getAllowOtherData()) {
+            Refusal.raise(new OtherData(parts.access(), request.getWritesList()).refusal("set allow_other_data"));
+        }
 
         View view = parts.view();
         List<ServiceWrite> undo =
@@ -74,10 +78,7 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                 "a deployment needs a write, or a service to watch");
         require(request.getTimeout().getSeconds() >= 0 && request.getTimeout().getNanos() >= 0,
                 "the timeout is negative");
-        if (Math.max(request.getWritesCount(), request.getWatchedCount()) > MOST_SERVICES) {
-            throw new Refusal(Status.Code.RESOURCE_EXHAUSTED, "a deployment has at most " + MOST_SERVICES + " services")
-                    .exception();
-        }
+        checkSize(Math.max(request.getWritesCount(), request.getWatchedCount()));
         Set<String> names = new TreeSet<>();
         for (ServiceWrite write : request.getWritesList()) {
             String name = Lines.cut(ServiceWrites.name(write));
@@ -89,6 +90,13 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                             + Ownership.STACK_LABEL);
             require(!ServiceSettings.PROMOTE.isSet(write.getAfter()),
                     "service " + name + ": a promotion is no deployment; call PromoteService");
+        }
+    }
+
+    static void checkSize(int services) {
+        if (services > MOST_SERVICES) {
+            throw new Refusal(Status.Code.RESOURCE_EXHAUSTED, "a deployment has at most " + MOST_SERVICES + " services")
+                    .exception();
         }
     }
 

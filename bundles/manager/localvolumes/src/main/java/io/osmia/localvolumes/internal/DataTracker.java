@@ -94,10 +94,7 @@ public final class DataTracker implements Reconciler {
                         touchContainer(task);
                     }
                 }
-                case Task task -> {
-                    touch(task);
-                    noteUse(view, change.former() instanceof Task former ? former : task, task);
-                }
+                case Task task -> touch(task);
                 case Service service -> {
                     nodesToTell.addAll(VolumeOwners.nodesOf(view, service));
                     if (change.former() instanceof Service former) {
@@ -116,6 +113,7 @@ public final class DataTracker implements Reconciler {
                     copyChanged(view, new Copy(DataRecord.COPIES.get(view, key)));
                 case Resource resource when ReportedVolumes.REPORTS.key(resource)
                         .orElse(null) instanceof String nodeId -> {
+                    nodesToTell.add(nodeId); // of the volumes to hold
                     if (!ImageVolumes.on(view, nodeId).isEmpty()) {
                         view.find(Table.TASKS, By.node(nodeId)).forEach(this::touch);
                     }
@@ -138,16 +136,6 @@ public final class DataTracker implements Reconciler {
         }
         for (String slotName : copy.divergedSlots()) {
             new DataRecord(view, copy.name()).homeOf(slotName).ifPresent(home -> nodesToTell.add(home.nodeId()));
-        }
-    }
-
-    /** Notes the node if the task begins or ceases to use volumes there, which changes the idle ones. */
-    private void noteUse(View view, Task former, Task task) {
-        boolean changed =
-                TaskFacts.isAlive(former) != TaskFacts.isAlive(task) || !former.getNodeId().equals(task.getNodeId());
-        if (changed && !task.getNodeId().isEmpty() && (NamedVolumes.anyMounted(task.getSpec())
-                || ImageVolumes.on(view, task.getNodeId()).stream().anyMatch(found -> found.isOf(task)))) {
-            nodesToTell.add(task.getNodeId());
         }
     }
 

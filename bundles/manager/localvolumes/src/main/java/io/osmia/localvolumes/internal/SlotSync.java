@@ -68,11 +68,9 @@ final class SlotSync {
 
     /** The volumes of the image that have got files in a task which also mounts a volume for data, and so become data too (rule 4.9.19). */
     private static List<String> newVolumesOfImage(View view, Task given) {
-        List<String> filled = ImageVolumes.on(view, given.getNodeId()).stream()
-                .filter(found -> found.isOf(given) && found.hasFiles() && !found.volume().isCode()
-                        && given.getSpec().getContainer().getMountsList().stream()
-                                .noneMatch(found.volume()::isHiddenBy))
-                .map(found -> found.volume().name()).toList();
+        List<String> filled =
+                ImageVolumes.mountedBy(view, given).stream().filter(found -> found.hasDataOf(given.getSpec()))
+                        .map(found -> found.volume().name()).toList();
         if (filled.isEmpty() || !(view.get(Table.TASKS, given.getId()) instanceof Task task)
                 || !TaskFacts.isRunning(task)) {
             return List.of();

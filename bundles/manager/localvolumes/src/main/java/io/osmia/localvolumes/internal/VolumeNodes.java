@@ -262,7 +262,7 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
                 Collection<LocalData> records = ReportSync.toTell(view, nodeId());
                 if (!records.isEmpty() || !ReportedVolumes.isBlank(ReportedVolumes.REPORTS.get(view, nodeId()))) {
                     send(order(Action.MARK, "").setId(access.ids().next()).addAllCopies(records)
-                            .addAllIdleVolumes(new VolumeOwners(view).idleOn(nodeId())).build());
+                            .addAllHeldVolumes(new VolumeOwners(view).filledOn(nodeId())).build());
                 }
             }
         }

@@ -1,7 +1,6 @@
 package io.osmia.localvolumes.internal;
 
 import com.google.common.base.Suppliers;
-import io.osmia.model.TaskFacts;
 import io.osmia.settings.ImageVolume;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
@@ -22,7 +21,6 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,22 +62,10 @@ final class VolumeOwners {
         return owned;
     }
 
-    /** The volumes with files that belong to a service, and that no task of the node uses. */
-    List<String> idleOn(String nodeId) {
-        List<String> filled =
-                ReportedVolumes.REPORTS.get(view, nodeId).getVolumesList().stream().filter(volume -> !volume.getEmpty())
-                        .map(NodeVolume::getName).toList();
-        Set<String> used = new HashSet<>();
-        Set<String> slots = new HashSet<>();
-        for (Task task : filled.isEmpty() ? List.<Task>of() : view.find(Table.TASKS, By.node(nodeId))) {
-            if (TaskFacts.isAlive(task)) {
-                used.addAll(NamedVolumes.names(NamedVolumes.mounts(task, false).stream()));
-                slots.add(task.getServiceAnnotations().getName() + "." + task.getSlot());
-            }
-        }
-        return filled.stream().filter(name -> !used.contains(name)
-                && ImageVolume.parse(name).filter(volume -> slots.contains(volume.slotName())).isEmpty()
-                && of(nodeId, name).isPresent()).toList();
+    /** The volumes with files that belong to a service. */
+    List<String> filledOn(String nodeId) {
+        return ReportedVolumes.REPORTS.get(view, nodeId).getVolumesList().stream().filter(volume -> !volume.getEmpty())
+                .map(NodeVolume::getName).filter(name -> of(nodeId, name).isPresent()).toList();
     }
 
     private Optional<String> of(String nodeId, String name) {
@@ -122,8 +108,7 @@ final class VolumeOwners {
     static Set<String> nodesOf(View view, Service service) {
         Set<String> nodes = new TreeSet<>();
         ImageVolumes.of(view, service.getSpec().getAnnotations().getName()).forEach(found -> nodes.add(found.nodeId()));
-        Task sample = Task.newBuilder().setSlot(1).setSpec(service.getSpec().getTask())
-                .setServiceAnnotations(service.getSpec().getAnnotations()).build();
+        Task sample = DataUse.sampleTask(service, 1);
         Set<String> names = new TreeSet<>(NamedVolumes.names(NamedVolumes.mounts(sample, false).stream()));
         DataSlots.ofService(view, service.getId()).forEach(slot -> names.addAll(slot.getVolumesList()));
         names.forEach(name -> nodes.addAll(ReportedVolumes.nodesWith(view, name)));

@@ -73,7 +73,7 @@ final class AnonymousVolumes {
 
     /** Whether containers, the service or its removed predecessor have a volume at this target. */
     private boolean exists(Value service, String target, String usualName) {
-        String first = usualName.replace("{{.Task.Slot}}", "1");
+        String first = NamedVolumes.ofFirstSlot(usualName);
         return mountAt(project.former(service), target).isPresent() || !ofContainers(service, target).isEmpty()
                 || (!project.deployed(service).hasTask()
                         && project.cluster().copies().get().stream().anyMatch(copy -> copy.getName().equals(first)));
@@ -130,7 +130,7 @@ final class AnonymousVolumes {
         if (isNew) {
             report.computeIfAbsent(project.name(service), _ -> new ArrayList<>())
                     .add("mount " + target + " of " + service.key() + " stays in the volume "
-                            + adopted.getOrDefault(1, usual.replace("{{.Task.Slot}}", "1")));
+                            + adopted.getOrDefault(1, NamedVolumes.ofFirstSlot(usual)));
         }
     }
 

@@ -127,8 +127,9 @@ final class StackDeploy extends SessionCommand {
         move.ifPresent(project -> project.confirm(deployment, agreed));
         images.forEach(builds::copyToNodes);
         StackRollout rollout = new StackRollout(steps(), stack, deployment, wait, progress());
-        SubmitDeploymentRequest.Builder settings = SubmitDeploymentRequest.newBuilder().setSource("command")
-                .addAllWarnings(files.warnings()).addAllWarnings(warnings);
+        SubmitDeploymentRequest.Builder settings =
+                SubmitDeploymentRequest.newBuilder().setSource("command").setAllowOtherData(allowOtherData || takeOver)
+                        .addAllWarnings(files.warnings()).addAllWarnings(warnings);
         move.ifPresentOrElse(project -> project.run(deployment, settings, () -> rollout.awaitServices(true)),
                 () -> rollout.run(settings.setAtomic(atomic)));
         tags.report(deployment);

@@ -104,7 +104,9 @@ record StackRun(NodeConnection session, String name) {
     }
 
     void rollBack(StackChanges changes, long revision) {
-        deploy(changes, SubmitDeploymentRequest.newBuilder().setSource("rollback to revision " + revision),
+        deploy(changes,
+                SubmitDeploymentRequest.newBuilder().setSource("rollback to revision " + revision)
+                        .setAllowOtherData(true),
                 "'osmia stack rollback " + name + " --to " + revision + "' makes them");
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A container that mounts the volumes of services without a task, so that the engine counts them as in use (rule 4.9.20). It has to
+ * A container that mounts the volumes of services, so that the engine counts them as in use while no task runs (rule 4.9.20). It has to
  * run, since {@code system prune} removes stopped containers before it looks at the volumes.
  */
 public record VolumeHolder(NodeEngine.Current node) {

@@ -58,7 +58,7 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     private final AtomicBoolean started = new AtomicBoolean();
 
     /** The volumes to hold; null until the leader has named them. */
-    private volatile @Nullable List<String> idle;
+    private volatile @Nullable List<String> toHold;
     /** Only the reporting thread uses it. */
     private @Nullable List<String> held;
 
@@ -87,7 +87,7 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
         } else if (order.getAction() != Action.CANCEL) {
             if (order.getAction() == Action.MARK) { // here, since the threads of two orders can overtake each other
                 told.set(order.getCopiesList());
-                idle = order.getIdleVolumesList();
+                toHold = order.getHeldVolumesList();
             }
             start(order.getId(), () -> carryOut(order));
         } else if (threads.get(order.getId()) instanceof Thread thread) {
@@ -139,7 +139,7 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
 
     /** @param again whether to look for the container in any case, which a reboot stops */
     private void hold(NodeVolumeList present, boolean again) throws IOException, StatusException {
-        if (!(idle instanceof List<String> named)) {
+        if (!(toHold instanceof List<String> named)) {
             return;
         }
         List<String> wanted =
@@ -150,7 +150,7 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
             } catch (IOException e) {
                 LOG.warn("the engine does not count the volumes {} as in use, so a prune would delete them: {}", wanted,
                         e.getMessage());
-                Defects.recurs("the volumes of stopped services are not protected from a prune", REPETITION);
+                Defects.recurs("the volumes of services are not protected from a prune", REPETITION);
             }
             held = wanted;
         }
