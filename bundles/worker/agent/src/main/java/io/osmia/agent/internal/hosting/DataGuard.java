@@ -79,6 +79,14 @@ public final class DataGuard {
             }
             Task checked = checkable(task, executor);
             checks.starting(checked, check(checked, executor));
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    /** Called before each start, also of a task without mounts. */
+    public void adoptAnonymousVolumes(Task task, InstalledExecutor executor) throws ExecutorException {
+        try {
             if (engine(executor).orElse(null) instanceof EngineMounts engine) {
                 anonymous.passOn(task, engine);
             }

@@ -362,6 +362,7 @@ final class TaskLifecycle {
                 if (NamedVolumes.anyMounted(known.task().getSpec())) {
                     checkData();
                 }
+                context.host().data().adoptAnonymousVolumes(known.task(), executor());
                 context.host().volumes().prepare(known.task());
                 context.host().sockets().prepare(known.task());
                 unstarted = false;
