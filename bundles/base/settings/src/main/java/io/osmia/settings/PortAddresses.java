@@ -2,6 +2,7 @@ package io.osmia.settings;
 
 import static io.osmia.settings.ServiceSettings.PORT_ADDRESSES;
 import io.osmia.model.Subnet;
+import io.osmia.wire.KeptPortMarks;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.Protocol;
@@ -100,7 +101,7 @@ public final class PortAddresses {
 
     /**
      * The allocated ports with their addresses, in their order. A port that the spec no longer has is left out, since its entry has
-     * gone with it.
+     * gone with it; see {@link KeptPorts}.
      */
     public static List<Binding> allocated(Service service) {
         PortAddresses addresses = in(service.getSpec().getAnnotations());
@@ -110,7 +111,7 @@ public final class PortAddresses {
         for (PortConfig port : service.getEndpoint().getPortsList()) {
             PortConfig written = asked.contains(Key.of(port)) || wanted.contains(Key.of(port)) ? port
                     : port.toBuilder().clearPublishedPort().build();
-            if (wanted.contains(Key.of(written))) {
+            if (wanted.contains(Key.of(written)) && !KeptPortMarks.isMarked(port)) {
                 ports.add(new Binding(port, addresses.of(written)));
             }
         }

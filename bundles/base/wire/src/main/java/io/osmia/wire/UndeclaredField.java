@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.TaskStatus;
 import io.osmia.wire.swarmkit.UpdateStatus;
 
@@ -40,6 +41,8 @@ public enum UndeclaredField {
     TASK_KILLED(TaskStatus.class, 1022),
     /** Repeated text; see {@link RoleAddresses}. */
     ROLE_ADDRESSES(Endpoint.VirtualIP.class, 1001),
+    /** A message; see {@link KeptPortMarks}. */
+    KEPT_PORT(PortConfig.class, 1001),
     /** A mark of the message. */
     MASS_SILENCE(NodeStatus.class, 1001),
     /** A fixed64; see {@link UpdateCodes}. */
