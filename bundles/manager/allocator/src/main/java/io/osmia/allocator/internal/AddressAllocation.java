@@ -2,6 +2,7 @@ package io.osmia.allocator.internal;
 
 import io.osmia.model.AddressWait;
 import io.osmia.model.PredefinedNetworks;
+import io.osmia.settings.OutdatedTasks;
 import io.osmia.settings.PortAddresses;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
@@ -11,6 +12,7 @@ import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Allocates the addresses of tasks and nodes in their networks (rules 5.2.1, 5.2.2 and 5.5). */
@@ -28,7 +31,7 @@ final class AddressAllocation {
 
     private AddressAllocation() {}
 
-    /** The task with its addresses and the endpoint of its service. */
+    /** The task with its addresses and its endpoint. An outdated task gets those of its own spec (rule 5.18). */
     static Allocation<Task> give(View view, Task task, AllocationIndex index) {
         if (AddressWait.is(task)) {
             return AddressHandover.complete(task, index);
@@ -37,19 +40,24 @@ final class AddressAllocation {
         List<NetworkAttachmentConfig> wanted = new ArrayList<>(task.getSpec().getNetworksList());
         Task.Builder given = task.toBuilder().clearNetworks();
         if (service != null) {
-            if (!ServiceEndpoints.allocated(service, index)) {
+            boolean outdated = OutdatedTasks.is(service, task);
+            ServiceSpec spec = outdated ? OutdatedTasks.copiedSpec(task) : service.getSpec();
+            if (!outdated && !ServiceEndpoints.coversSpec(service, index)) {
                 return new Allocation.Waits<>("service " + service.getId() + " has no endpoint yet");
             }
             if (wanted.isEmpty()) {
-                wanted.addAll(NetworkUse.named(service.getSpec()));
+                wanted.addAll(serviceNetworks(service, outdated));
             }
-            if (NetworkUse.publishes(service.getSpec())) {
-                String ingress = index.ingress().orElseThrow();
-                wanted.addFirst(NetworkAttachmentConfig.newBuilder().setTarget(ingress).build());
+            if (NetworkUse.publishes(spec)) {
+                index.ingress().ifPresent(
+                        ingress -> wanted.addFirst(NetworkAttachmentConfig.newBuilder().setTarget(ingress).build()));
             }
-            if (service.hasEndpoint()) {
-                given.setEndpoint(service.getEndpoint()).setServiceAnnotations(
-                        PortAddresses.copied(service.getSpec().getAnnotations(), task.getServiceAnnotations()));
+            if (service.hasEndpoint() || spec.getEndpoint().getPortsCount() > 0) {
+                Set<String> networks =
+                        wanted.stream().map(NetworkAttachmentConfig::getTarget).collect(Collectors.toSet());
+                given.setEndpoint(ServiceEndpoints.ofTask(service, spec.getEndpoint(), networks))
+                        .setServiceAnnotations(
+                                PortAddresses.copied(spec.getAnnotations(), task.getServiceAnnotations()));
             }
         }
         Map<String, String> awaited = awaited(view, task, wanted, index);
@@ -66,6 +74,12 @@ final class AddressAllocation {
             }
         }
         return new Allocation.Given<>(given.build());
+    }
+
+    /** The networks of a task that names none. An outdated one only gets those of the service's deprecated field. */
+    private static List<NetworkAttachmentConfig> serviceNetworks(Service service, boolean outdated) {
+        ServiceSpec spec = service.getSpec();
+        return NetworkUse.named(outdated ? spec.toBuilder().clearTask().build() : spec);
     }
 
     /** By network id, the addresses that the task will take over from its predecessor. */

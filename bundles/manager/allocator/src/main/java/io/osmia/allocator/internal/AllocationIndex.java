@@ -62,6 +62,7 @@ final class AllocationIndex {
     private final Predicate<String> isMember;
     private final NodeUse nodes = new NodeUse();
     private final KeptAddresses slots = new KeptAddresses();
+    private final KeptEndpoints kept = new KeptEndpoints();
     private @Nullable String ingress;
     private boolean released;
 
@@ -97,6 +98,7 @@ final class AllocationIndex {
         roles.clear();
         published.clear();
         nodes.clear();
+        kept.clear();
         ingress = null;
         released = false;
     }
@@ -117,6 +119,10 @@ final class AllocationIndex {
 
     KeptAddresses slots() {
         return slots;
+    }
+
+    KeptEndpoints kept() {
+        return kept;
     }
 
     NodeUse nodes() {
@@ -159,6 +165,9 @@ final class AllocationIndex {
         hold(service(serviceId), addresses);
         holdRoles(serviceId, endpoint);
         publish(serviceId, endpoint.getPortsList());
+        if (service == null) {
+            kept.forget(serviceId);
+        }
     }
 
     private void holdRoles(String serviceId, Endpoint endpoint) {

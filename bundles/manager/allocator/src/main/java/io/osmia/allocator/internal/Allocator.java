@@ -23,6 +23,7 @@ import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -41,7 +42,7 @@ public final class Allocator implements Reconciler {
     private final AllocationQueue<Network> networks =
             new AllocationQueue<>(Table.NETWORKS, index::learn, network -> NetworkAllocation.subnet(network).isEmpty());
     private final AllocationQueue<Service> services =
-            new AllocationQueue<>(Table.SERVICES, index::learn, service -> !ServiceEndpoints.allocated(service, index));
+            new AllocationQueue<>(Table.SERVICES, index::learn, this::needsEndpoint);
     private final AllocationQueue<Task> tasks =
             new AllocationQueue<>(Table.TASKS, index::learn, this::needsAddresses);
     private final AllocationQueue<Node> nodes =
@@ -58,6 +59,10 @@ public final class Allocator implements Reconciler {
 
     PoolUsage.Pools usage() {
         return index.usage();
+    }
+
+    private boolean needsEndpoint(Service service) {
+        return !ServiceEndpoints.allocated(Objects.requireNonNull(current), service, index);
     }
 
     private boolean needsAddresses(Task task) {
@@ -90,6 +95,7 @@ public final class Allocator implements Reconciler {
         for (Change<?> change : commit.changes()) {
             all.forEach(pending -> pending.touched(change));
             index.slots().touched(change);
+            index.kept().released(change, commit.after()).forEach(services::touched);
             if (change.table() == Table.CLUSTERS) {
                 networks.retry(); // the address pools may have changed
             } else if (change.table() == Table.NODES && commit.after().get(Table.NODES, change.id()) == null) {
@@ -109,7 +115,7 @@ public final class Allocator implements Reconciler {
         List<Edit> edits =
                 networks.give(view, network -> NetworkAllocation.give(view, network, index), GiveNetwork::new);
         if (edits.isEmpty()) {
-            edits = services.give(view, service -> ServiceEndpoints.give(service, index), GiveService::new);
+            edits = services.give(view, service -> ServiceEndpoints.give(view, service, index), GiveService::new);
         }
         boolean more = !edits.isEmpty();
         if (!more) {

@@ -137,6 +137,12 @@ class NetworksTest extends AllocatedCluster {
         change("db", ServiceSpec.Builder::clearEndpoint);
         assertThat(service("db").getEndpoint().getVirtualIpsList()).hasSize(1);
         change("db", spec -> spec.getTaskBuilder().clearNetworks());
+        assertThat(service("db").getEndpoint().getVirtualIpsList()).as("kept for the outdated task").hasSize(1);
+        store.update(1, tx -> {
+            tx.delete(Table.TASKS, "t");
+            return null;
+        });
+        simulation.settle();
         assertThat(service("db").hasEndpoint()).isFalse();
     }
 

@@ -3,11 +3,13 @@ package io.osmia.allocator.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Table;
+import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +28,34 @@ class PortsTest extends AllocatedCluster {
         change("one", publishing(81));
         assertThat(ports("one")).containsExactly(81);
         assertThat(ports("two")).containsExactly(80);
+        assertThat(task("t").getStatus().getState()).isEqualTo(TaskState.PENDING);
+    }
+
+    @Test
+    void aPortIsKeptForAStoppingTaskByEachLeaderUntilItsNodeIsDown() {
+        start();
+        network("ingress", "");
+        node("a", "192.168.0.1");
+        service("one", publishing(80));
+        task("old", "one");
+        simulation.settle();
+        move("old", TaskState.RUNNING, "a");
+        change("one", publishing(81));
+        store.update(1,
+                tx -> tx.update(Table.TASKS, task("old").toBuilder().setDesiredState(TaskState.SHUTDOWN).build()));
+        loseLeader();
+        start();
+        service("two", publishing(80)
+                .andThen(spec -> spec.getEndpointBuilder().getPortsBuilder(0).setPublishMode(PublishMode.HOST)));
+        task("t", "two");
+        simulation.settle();
+        assertThat(ports("one")).containsExactly(81, 80);
+        assertThat(task("t").getStatus().getErr()).contains("its port 80 is in use until the update of service one");
+
+        store.update(1, tx -> tx.update(Table.NODES, Objects.requireNonNull(tx.get(Table.NODES, "a")).toBuilder()
+                .setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.DOWN)).build()));
+        simulation.settle();
+        assertThat(ports("one")).containsExactly(81);
         assertThat(task("t").getStatus().getState()).isEqualTo(TaskState.PENDING);
     }
 

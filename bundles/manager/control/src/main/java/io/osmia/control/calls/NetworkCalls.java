@@ -148,7 +148,8 @@ public final class NetworkCalls {
         }
         if (NetworkUse.isIngress(network)) {
             return tx.find(Table.SERVICES, By.ALL).stream()
-                    .filter(service -> NetworkUse.publishes(service.getSpec()))
+                    .filter(service -> NetworkUse.publishes(service.getSpec()) || service.getEndpoint()
+                            .getVirtualIpsList().stream().anyMatch(vip -> vip.getNetworkId().equals(id)))
                     .findFirst()
                     .map(service -> Refusal.precondition("ingress network cannot be removed because service "
                             + shown(tx, service) + " depends on it"));

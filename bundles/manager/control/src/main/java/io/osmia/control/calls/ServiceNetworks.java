@@ -13,6 +13,7 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.wire.HttpRoute;
+import io.osmia.wire.KeptPortMarks;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
@@ -134,9 +135,11 @@ final class ServiceNetworks {
                 .findFirst();
     }
 
+    /** A port that the other service only keeps for its outdated tasks is no conflict: the allocator waits for it (rule 5.18). */
     private static Optional<Refusal> conflict(View view, Map<PortNumber, PortConfig> wanted, Service other) {
         return Stream.concat(
-                other.getSpec().getEndpoint().getPortsList().stream(), other.getEndpoint().getPortsList().stream())
+                other.getSpec().getEndpoint().getPortsList().stream(), other.getEndpoint().getPortsList().stream()
+                        .filter(port -> !KeptPortMarks.isMarked(port)))
                 .filter(theirs -> {
                     PortConfig port = wanted.get(PortNumber.of(theirs));
                     return port != null && (onAll(theirs) || onAll(port));

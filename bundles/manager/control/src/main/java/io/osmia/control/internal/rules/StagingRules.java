@@ -49,8 +49,8 @@ public final class StagingRules {
     }
 
     /**
-     * Refuses a staged update of ports or networks: they belong to the service, so the old tasks would get the change
-     * before the promotion.
+     * Refuses a staged update of ports or networks: the two sets are told apart by their task specs alone, and nodes
+     * of the previous release give all tasks the ports of the service.
      */
     public static Optional<Refusal> change(ServiceSpec old, ServiceSpec spec) {
         boolean same = EndpointSpecs.sameForTasks(old, spec) && targets(spec).containsAll(targets(old));
