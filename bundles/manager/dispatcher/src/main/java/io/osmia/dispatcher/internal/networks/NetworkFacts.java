@@ -1,5 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.availability.RoleHolders;
 import io.osmia.availability.TaskConditions;
 import io.osmia.model.AddressWait;
@@ -9,6 +10,7 @@ import io.osmia.model.Subnet;
 import io.osmia.model.TaskNetworking;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.ConditionRules;
+import io.osmia.settings.KeptPorts;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.settings.PortRoles;
@@ -25,6 +27,7 @@ import io.osmia.templates.Template;
 import io.osmia.templates.TemplateException;
 import io.osmia.wire.HttpRoute;
 import io.osmia.wire.Ipv6Visitors;
+import io.osmia.wire.KeptPortMarks;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.RoleAddresses;
@@ -41,12 +44,14 @@ import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.Endpoint.VirtualIP;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
+import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
@@ -57,7 +62,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import static io.osmia.store.RecordKind.STAGED_UPDATE;
 
 /** Derives the network facts for nodes from the state of the store. */
 public final class NetworkFacts {
@@ -119,7 +123,7 @@ public final class NetworkFacts {
         return ids;
     }
 
-    /** The keys of all facts of a network. */
+    /** The keys of all facts of a network, some of them twice. */
     List<Key> all(View view, String network) {
         List<Key> keys = new ArrayList<>();
         keys.add(new Key(network, Table.NETWORKS, network));
@@ -140,9 +144,7 @@ public final class NetworkFacts {
             }
         }
         for (Task task : view.find(Table.TASKS, By.network(network))) {
-            if (task.getServiceId().isEmpty()) {
-                keys.add(new Key(network, Table.TASKS, task.getId()));
-            }
+            keys.add(new Key(network, Table.TASKS, task.getId()));
         }
         return keys;
     }
@@ -250,7 +252,10 @@ public final class NetworkFacts {
                                 Ipv6Visitors.proxyProtocolPorts(task.getSpec().getContainer().getArgsList()))
                         .addAllNameServers(dns.getNameserversList())
                         .addAllAliases(TaskNetworking.aliases(task, network))
-                        .addAllSearch(dns.getSearchList()))
+                        .addAllSearch(dns.getSearchList())
+                        .mergeFrom(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
+                                ? OutdatedTraffic.of(view, service, task, network)
+                                : NetworkEndpoint.getDefaultInstance()))
                 .map(endpoint -> inRole(view, endpoint,
                         TaskRole.of(STAGED_UPDATE.get(view, task.getServiceId()), task)));
     }
@@ -263,10 +268,13 @@ public final class NetworkFacts {
         if (role.getsTraffic()) {
             return endpoint.build();
         }
-        return role == TaskRole.PREVIEW && view.get(Table.NETWORKS, endpoint.getNetworkId()) instanceof Network network
-                && !NetworkUse.isIngress(network)
-                        ? endpoint.setServiceId(PREVIEW + endpoint.getServiceId()).clearHostname().build()
-                        : endpoint.setServing(false).setLeaving(true).build();
+        return role == TaskRole.PREVIEW && !isIngress(view, endpoint.getNetworkId())
+                ? endpoint.setServiceId(PREVIEW + endpoint.getServiceId()).clearHostname().build()
+                : endpoint.setServing(false).setLeaving(true).build();
+    }
+
+    static boolean isIngress(View view, String networkId) {
+        return view.get(Table.NETWORKS, networkId) instanceof Network network && NetworkUse.isIngress(network);
     }
 
     private static Optional<NetworkService> preview(View view, Key key) {
@@ -337,24 +345,30 @@ public final class NetworkFacts {
                         .forEach((role, address) -> role(told, role).setVirtualAddress(Subnet.withoutBits(address)));
             }
         }
-        Set<String> names = new TreeSet<>(Set.of(service.getSpec().getAnnotations().getName()));
-        boolean named = false;
-        for (var attachment : NetworkUse.named(service.getSpec())) {
-            if (attachment.getTarget().equals(network)) {
-                named = true;
-                names.addAll(attachment.getAliasesList());
-            }
-        }
-        if (named) {
-            told.addAllNames(names).setListStarting(ServiceSettings.LIST_STARTING.of(service.getSpec()))
+        if (isIngress(view, network)) {
+            addPorts(service, told);
+        } else {
+            told.addAllNames(names(service, network))
+                    .setListStarting(ServiceSettings.LIST_STARTING.of(service.getSpec()))
                     .setStack(Ownership.stack(service.getSpec().getAnnotations()))
                     .addAllSlots(SlotNames.of(view, service, network))
                     .setReverseHostnames(ServiceSettings.REVERSE_NAME.of(service.getSpec()).equals("hostname"))
                     .setStartingFindsItself(ServiceSettings.COMPOSE.isSet(service.getSpec()));
-        } else {
-            addPorts(service, told); // only the ingress network is one that the spec does not name
         }
         return Optional.of(told.build());
+    }
+
+    /** The names of a service in a network. One that its spec has left has the aliases of the previous spec (rule 5.18). */
+    static Set<String> names(Service service, String network) {
+        Set<String> names = new TreeSet<>(Set.of(service.getSpec().getAnnotations().getName()));
+        List<NetworkAttachmentConfig> current = attachments(service.getSpec(), network);
+        (current.isEmpty() ? attachments(service.getPreviousSpec(), network) : current)
+                .forEach(attachment -> names.addAll(attachment.getAliasesList()));
+        return names;
+    }
+
+    private static List<NetworkAttachmentConfig> attachments(ServiceSpec spec, String network) {
+        return NetworkUse.named(spec).stream().filter(attachment -> attachment.getTarget().equals(network)).toList();
     }
 
     private static void addPorts(Service service, NetworkService.Builder told) {
@@ -364,21 +378,33 @@ public final class NetworkFacts {
         for (Binding one : PortAddresses.allocated(service)) {
             PortConfig port = one.port();
             if (port.getPublishMode() == PublishMode.INGRESS && port.getPublishedPort() != 0) {
-                addPort(told, one, roles)
-                        .setProtocolValue(port.getProtocolValue())
-                        .setPublished(port.getPublishedPort())
-                        .setTarget(port.getTargetPort())
-                        .setPreserveSource(port.getName().equals(PortNames.PRESERVE_SOURCE))
-                        .addAllAddresses(one.addresses().stream().map(Subnet::toString).toList());
+                addPort(told, port, one.addresses().stream().map(Subnet::toString).toList(),
+                        roles.byPort().getOrDefault(port.getPublishedPort(), ""));
             }
+        }
+        for (PortConfig port : KeptPorts.of(service)) {
+            KeptPortMarks.of(port).ifPresent(mark -> addPort(told, port, mark.getAddressesList(), mark.getRole()));
         }
     }
 
-    private static PublishedPort.Builder addPort(NetworkService.Builder told, Binding one, PortRoles roles) {
-        if (roles.byPort().get(one.port().getPublishedPort()) instanceof String role) {
-            return role(told, role).addPortsBuilder();
+    /** @param role empty for a port that leads to all tasks */
+    private static void addPort(NetworkService.Builder told, PortConfig port, List<String> addresses, String role) {
+        PublishedPort.Builder published = published(port).addAllAddresses(addresses)
+                .setPreserveSource(port.getName().equals(PortNames.PRESERVE_SOURCE))
+                .setKept(KeptPortMarks.isMarked(port));
+        if (!role.isEmpty()) {
+            role(told, role).addPorts(published);
+        } else if (addresses.isEmpty()) {
+            told.addPorts(published);
+        } else {
+            told.addBoundPorts(published);
         }
-        return one.addresses().isEmpty() ? told.addPortsBuilder() : told.addBoundPortsBuilder();
+    }
+
+    static PublishedPort.Builder published(PortConfig port) {
+        return PublishedPort.newBuilder().setProtocolValue(port.getProtocolValue())
+                .setPublished(port.getPublishedPort())
+                .setTarget(port.getTargetPort());
     }
 
     private static NetworkRole.Builder role(NetworkService.Builder told, String name) {

@@ -1,5 +1,7 @@
 package io.osmia.dispatcher.internal.networks;
 
+import static io.osmia.settings.ServiceSettings.EXCLUSIVE_ROLES;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.grpc.Status;
 import io.osmia.availability.RoleHolders;
 import io.osmia.availability.TaskConditions;
@@ -28,8 +30,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import static io.osmia.settings.ServiceSettings.EXCLUSIVE_ROLES;
-import static io.osmia.store.RecordKind.STAGED_UPDATE;
 
 /**
  * Sends each node the changes of the networks in which it has an address, and of no others. All methods run on the
@@ -122,6 +122,7 @@ public final class NetworkFeed implements Reactor {
                     Set<String> networks = new TreeSet<>(NetworkFacts.networks(service));
                     if (change.former() instanceof Service former) {
                         networks.addAll(NetworkFacts.networks(former));
+                        specChanged(former, service);
                         if (!EXCLUSIVE_ROLES.find(former.getSpec()).equals(EXCLUSIVE_ROLES.find(service.getSpec()))) {
                             rolesChanged(service.getId());
                         }
@@ -149,6 +150,21 @@ public final class NetworkFeed implements Reactor {
     /** Queues all tasks of the service at once, so that each node moves the traffic in one step. */
     private void rolesChanged(String serviceId) {
         view.find(Table.TASKS, By.service(serviceId)).forEach(this::changed);
+    }
+
+    /** Queues the tasks whose ports or names differ from those of their service in another way than before (rule 5.18). */
+    private void specChanged(Service former, Service service) {
+        if (!OutdatedTraffic.mayDiffer(former, service)) {
+            return;
+        }
+        for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
+            for (String network : NetworkFacts.networks(task)) {
+                if (!OutdatedTraffic.of(view, former, task, network)
+                        .equals(OutdatedTraffic.of(view, service, task, network))) {
+                    changed(new Key(network, Table.TASKS, task.getId()));
+                }
+            }
+        }
     }
 
     private void slotsChanged(Service service) {

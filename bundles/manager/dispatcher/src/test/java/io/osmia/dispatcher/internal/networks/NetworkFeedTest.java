@@ -420,6 +420,30 @@ class NetworkFeedTest {
     }
 
     @Test
+    void anOutdatedTaskHasItsOwnPortsOnlyIfItsEndpointSpecDiffers() {
+        Known known = follow("worker");
+        change(Table.SERVICES, "web", web -> web.toBuilder()
+                .setEndpoint(web.getEndpoint().toBuilder().setSpec(web.getSpec().getEndpoint())).build());
+        Task.Builder old =
+                task("old", "worker", "10.0.0.9/24").toBuilder().addNetworks(attachment("ingress", "10.1.0.9/16"));
+        old.getEndpointBuilder()
+                .setSpec(Objects.requireNonNull(store.view().get(Table.SERVICES, "web")).getSpec().getEndpoint())
+                .addPortsBuilder().setPublishedPort(30_000).setTargetPort(79);
+        create(Table.TASKS, old.build());
+        simulation.settle();
+        assertThat(known.facts.get("ingress/task/old").getEndpoint().hasOwnTraffic()).isFalse();
+
+        change(Table.SERVICES, "web", web -> {
+            Service.Builder changed = web.toBuilder();
+            changed.getSpecBuilder().getEndpointBuilder().removePorts(1);
+            changed.getEndpointBuilder().removePorts(1).setSpec(changed.getSpec().getEndpoint());
+            return changed.build();
+        });
+        assertThat(known.facts.get("ingress/task/old").getEndpoint().getOwnTraffic().getPortsList())
+                .map(port -> port.getPublished() + ":" + port.getTarget()).containsExactly("30000:79");
+    }
+
+    @Test
     void anUnpinnedTaskOnADownNodeHasNoRole() {
         Known known = follow("manager");
         change(Table.TASKS, "t2", task -> task.toBuilder().setStatus(new ProbeResults(false, List.of("primary"))

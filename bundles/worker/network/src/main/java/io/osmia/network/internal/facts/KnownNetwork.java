@@ -6,11 +6,14 @@ import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.OverlayNetwork;
+import io.osmia.wire.osmia.OwnTraffic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -19,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One network as the leader has described it. Not thread-safe. */
@@ -255,10 +259,15 @@ public final class KnownNetwork {
 
     /** Addresses of the tasks that take connections, by service id and by {@link #roleKey}, in order. Those on silent nodes count only without others. */
     public Map<String, List<String>> backends() {
+        return backends(endpoints());
+    }
+
+    /** As {@link #backends()}, among these tasks. */
+    Map<String, List<String>> backends(Collection<NetworkEndpoint> tasks) {
         Map<String, List<String>> backends = new TreeMap<>();
         Map<String, List<String>> onSilentNodes = new TreeMap<>();
         Map<String, List<String>> fallbacks = new TreeMap<>();
-        for (NetworkEndpoint endpoint : endpoints()) {
+        for (NetworkEndpoint endpoint : tasks) {
             if (endpoint.getServing()) {
                 addBackend(isSilent(endpoint.getNodeId()) ? onSilentNodes : backends, endpoint);
             } else if (endpoint.getFallback() && !endpoint.getLeaving()) {
@@ -278,6 +287,33 @@ public final class KnownNetwork {
     }
 
     /**
+     * The routed ports of services with outdated tasks (rule 5.18): by virtual address and its port, the target port of each task's
+     * address. Empty outside of the ingress network.
+     */
+    public Map<String, Map<Integer, Map<String, Integer>>> routedByPort() {
+        Map<String, Map<Integer, Map<String, Integer>>> all = new TreeMap<>();
+        if (ingress()) {
+            PortBackends.of(this).forEach(
+                    (id, backends) -> all.put(Objects.requireNonNull(services.get(id)).getVirtualAddress(),
+                            backends.routed()));
+            all.values().removeIf(Map::isEmpty);
+        }
+        return all;
+    }
+
+    /** The ports of a task that nodes and proxies may connect to in the ingress network, as keys of a set. */
+    public Set<String> openPorts(String taskId) {
+        OwnTraffic own = endpoint(taskId).orElse(NetworkEndpoint.getDefaultInstance()).getOwnTraffic();
+        Set<String> open = new LinkedHashSet<>();
+        // An outdated task admits its service's ports too, because nodes of 1.3.0 know no others.
+        Stream.concat(ports(taskId).stream(), PortPublication.valid(own.getPortsList().stream()).stream())
+                .forEach(port -> open.add(PortPublication.Port.key(port.protocol(), port.target())));
+        Stream.concat(serviceOf(taskId).getRoutedPortsList().stream(), own.getRoutedPortsMap().values().stream())
+                .forEach(port -> open.add(PortPublication.Port.key("tcp", port)));
+        return open;
+    }
+
+    /**
      * The backends of each virtual address that a task can use.
      *
      * @param proxy whether the task is a proxy for routes; others have no such addresses in the ingress network
@@ -286,9 +322,11 @@ public final class KnownNetwork {
         Map<String, List<String>> all = new TreeMap<>();
         if (proxy || !ingress()) {
             Map<String, List<String>> backends = backends();
+            Set<String> routedByPort = routedByPort().keySet();
             services.values().stream()
                     .filter(service -> !service.getVirtualAddress().isEmpty()
-                            && (!ingress() || service.getRoutedPortsCount() > 0))
+                            && (!ingress() || service.getRoutedPortsCount() > 0
+                                    || routedByPort.contains(service.getVirtualAddress())))
                     .forEach(service -> all.put(service.getVirtualAddress(),
                             backends.getOrDefault(service.getServiceId(), List.of())));
             services.forEach((id, service) -> service.getRolesList().stream()

@@ -7,6 +7,7 @@ import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.PublishedPort;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,10 +19,20 @@ import java.util.stream.Stream;
  *
  * @param name name of its part in tables
  * @param backends addresses of the tasks; without any, connections are refused
+ * @param ownTargets by address, the target of each outdated task that has another one than the ports (rule 5.18)
  */
-public record PortPublication(String name, List<Port> ports, List<String> backends) {
+public record PortPublication(String name, List<Port> ports, List<String> backends, Map<String, Integer> ownTargets) {
 
     private static final int HIGHEST = 65_535;
+
+    public PortPublication(String name, List<Port> ports, List<String> backends) {
+        this(name, ports, backends, Map.of());
+    }
+
+    /** The port of a backend to which one of the ports leads. */
+    public int target(Port port, String backend) {
+        return ownTargets.getOrDefault(backend, port.target());
+    }
 
     /**
      * @param protocol as nftables names it
@@ -74,24 +85,59 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
 
     /** The ports of a service, with those of its roles. */
     public static List<Port> ports(NetworkService service) {
-        return of(service, Map.of()).stream().flatMap(one -> one.ports.stream()).toList();
+        return valid(byBackends(service).values().stream().flatMap(List::stream));
     }
 
-    /** One publication for the ports that lead to all tasks of the service, and one for each role. */
-    private static List<PortPublication> of(NetworkService service, Map<String, List<String>> backends) {
-        List<PortPublication> all = new ArrayList<>();
-        all.add(of(service.getServiceId(),
-                Stream.concat(service.getPortsList().stream(), service.getBoundPortsList().stream()), backends));
+    /** The ports that lead to all tasks of the service, and those of each role, by their key among the backends. */
+    private static Map<String, List<PublishedPort>> byBackends(NetworkService service) {
+        Map<String, List<PublishedPort>> ports = new LinkedHashMap<>();
+        ports.put(service.getServiceId(),
+                Stream.concat(service.getPortsList().stream(), service.getBoundPortsList().stream()).toList());
         for (NetworkRole role : service.getRolesList()) {
-            all.add(of(KnownNetwork.roleKey(service.getServiceId(), role.getName()), role.getPortsList().stream(),
-                    backends));
+            ports.put(KnownNetwork.roleKey(service.getServiceId(), role.getName()), role.getPortsList());
+        }
+        return ports;
+    }
+
+    private static List<PortPublication> of(KnownNetwork ingress) {
+        Map<String, List<String>> backends = ingress.backends();
+        Map<String, PortBackends> outdated = PortBackends.of(ingress);
+        List<PortPublication> all = new ArrayList<>();
+        for (NetworkService service : ingress.services()) {
+            byBackends(service).forEach((key, ports) -> {
+                if (outdated.get(service.getServiceId()) instanceof PortBackends byPort) {
+                    all.addAll(split(key, ports, byPort));
+                } else {
+                    all.add(new PortPublication(name(key), valid(ports.stream()),
+                            backends.getOrDefault(key, List.of())));
+                }
+            });
         }
         return all;
     }
 
-    private static PortPublication of(String key, Stream<PublishedPort> ports, Map<String, List<String>> backends) {
-        return new PortPublication("s_" + key.replaceAll("[^A-Za-z0-9]", "_"), valid(ports),
-                backends.getOrDefault(key, List.of()));
+    /** One publication for each group of ports that lead to the same tasks. Where targets differ by task, a group shares those too. */
+    private static List<PortPublication> split(String key, List<PublishedPort> ports, PortBackends byPort) {
+        record Tasks(List<String> addresses, Map<String, Integer> ownTargets, int usualTarget) {}
+        Map<Tasks, List<Port>> groups = new LinkedHashMap<>();
+        for (PublishedPort published : ports) {
+            for (Port port : valid(Stream.of(published))) {
+                Map<String, Integer> targets = byPort.published(key, port, published.getKept());
+                List<String> addresses = List.copyOf(targets.keySet());
+                targets.values().removeIf(target -> target == port.target());
+                groups.computeIfAbsent(new Tasks(addresses, targets, targets.isEmpty() ? 0 : port.target()),
+                        _ -> new ArrayList<>()).add(port);
+            }
+        }
+        List<PortPublication> split = new ArrayList<>();
+        groups.forEach((tasks, group) -> split.add(new PortPublication(
+                name(key) + "_" + group.getFirst().protocol() + group.getFirst().published(), group, tasks.addresses(),
+                tasks.ownTargets())));
+        return split;
+    }
+
+    private static String name(String key) {
+        return "s_" + key.replaceAll("[^A-Za-z0-9]", "_");
     }
 
     /** Leaves out ports that no kernel can have, so that one invalid stored service does not block the rules of all. */
@@ -121,10 +167,7 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
         List<PortPublication> all = new ArrayList<>();
         for (KnownNetwork network : networks) {
             if (network.ingress()) {
-                Map<String, List<String>> backends = network.backends();
-                for (NetworkService service : network.services()) {
-                    all.addAll(of(service, backends));
-                }
+                all.addAll(of(network));
             }
         }
         all.addAll(ofTasks);
@@ -132,7 +175,7 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
         // A node learns the cluster's setting with its networks.
         boolean ipv6IsOff = !networks.isEmpty() && !isIpv6On(networks);
         all.replaceAll(one -> new PortPublication(one.name, one.ports.stream().filter(port -> seen.add(port.key()))
-                .map(port -> ipv6IsOff ? port.withIpv4Fallback() : port).toList(), one.backends));
+                .map(port -> ipv6IsOff ? port.withIpv4Fallback() : port).toList(), one.backends, one.ownTargets));
         all.removeIf(one -> one.ports.isEmpty());
         return all;
     }

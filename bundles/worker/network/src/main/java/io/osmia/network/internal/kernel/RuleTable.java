@@ -1,5 +1,6 @@
 package io.osmia.network.internal.kernel;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +46,25 @@ public record RuleTable(String name, String frame, Map<String, Part> parts) {
             map.append(i == 0 ? "" : ", ").append(i).append(" : ").append(addresses.get(i));
         }
         return map.append(" }").toString();
+    }
+
+    /**
+     * Rules that translate the matching connections to each of the backends in turn.
+     *
+     * @param targets the target port by the address of a backend
+     */
+    public static List<String> roundRobin(String match, Map<String, Integer> targets) {
+        Map<Integer, List<String>> byPort = new TreeMap<>();
+        targets.forEach((address, port) -> byPort.computeIfAbsent(port, _ -> new ArrayList<>()).add(address));
+        List<String> rules = new ArrayList<>();
+        int left = targets.size();
+        for (Map.Entry<Integer, List<String>> group : byPort.entrySet()) {
+            int size = group.getValue().size();
+            String share = size == left ? "" : " numgen inc mod " + left + " < " + size;
+            rules.add(match + share + " dnat to " + roundRobin(group.getValue()) + " : " + group.getKey());
+            left -= size;
+        }
+        return rules;
     }
 
     public RuleTable withoutParts() {

@@ -17,6 +17,7 @@ import io.osmia.wire.osmia.OverlayNetwork;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -116,12 +117,22 @@ public final class GatewayRules {
                 elements.add(new Element("sourced", port.key()));
             }
         }
-        String target = RuleTable.roundRobin(publication.backends()) + " : meta l4proto . th dport map @targets";
         return new Part(elements, publication.ports().stream()
                 .map(Port::protocol)
                 .distinct()
-                .map(protocol -> "meta l4proto " + protocol + " dnat to " + target)
+                .flatMap(protocol -> rules(publication, "meta l4proto " + protocol).stream())
                 .toList());
+    }
+
+    private static List<String> rules(PortPublication publication, String match) {
+        if (publication.ownTargets().isEmpty()) {
+            return List.of(match + " dnat to " + RuleTable.roundRobin(publication.backends())
+                    + " : meta l4proto . th dport map @targets");
+        }
+        Map<String, Integer> targets = new LinkedHashMap<>();
+        publication.backends()
+                .forEach(task -> targets.put(task, publication.target(publication.ports().getFirst(), task)));
+        return RuleTable.roundRobin(match, targets);
     }
 
     /** The publications with a UDP port; their flows have to be removed when the backends change. */
@@ -139,16 +150,17 @@ public final class GatewayRules {
 
     /** Flows of UDP to a published port that do not lead to one of its tasks. */
     static Predicate<Flow> stale(List<PortPublication> publications) {
-        record Targets(List<String> addresses, int port) {}
+        record Targets(PortPublication publication, Port port) {}
         Map<String, Targets> targets = new HashMap<>();
         publications.forEach(one -> one.ports()
-                .forEach(port -> targets.put(port.key(), new Targets(one.backends(), port.target()))));
+                .forEach(port -> targets.put(port.key(), new Targets(one, port))));
         return flow -> {
             if (!flow.udp() || !isPublished(flow)) {
                 return false;
             }
             Targets wanted = targets.get(Port.key(flow.protocol(), flow.port()));
-            return wanted == null || wanted.port() != flow.targetPort() || !wanted.addresses().contains(flow.target());
+            return wanted == null || !wanted.publication().backends().contains(flow.target())
+                    || wanted.publication().target(wanted.port(), flow.target()) != flow.targetPort();
         };
     }
 

@@ -100,7 +100,8 @@ public final class Ipv6Publisher {
             for (Port port : publication.ports().stream().filter(Port::isOpenOnIpv6).toList()) {
                 boolean header = port.protocol().equals("tcp") && port.preserveSource() && !backends.isEmpty()
                         && backends.stream()
-                                .allMatch(task -> accepting.getOrDefault(task, List.of()).contains(port.target()));
+                                .allMatch(task -> accepting.getOrDefault(task, List.of())
+                                        .contains(publication.target(port, task)));
                 forwards.add(new Forward(port, header ? trusted : plain, header));
             }
         }

@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The rules in the namespace of a task. They translate the virtual address of a service to one of its tasks, which
@@ -34,6 +34,7 @@ final class TaskRuleTable {
     private static final String FRAME = """
               map vips { type ipv4_addr : verdict; }
               set idle { type ipv4_addr; }
+              set idle_ports { type ipv4_addr . inet_service; }
               map resolver { type ipv4_addr : ipv4_addr; }
               map spare { type ipv4_addr : ipv4_addr; }
               chain c_out { type nat hook output priority -110;
@@ -44,6 +45,7 @@ final class TaskRuleTable {
               chain c_idle { type filter hook output priority 0;
                 ip daddr @idle meta l4proto tcp reject with tcp reset
                 ip daddr @idle reject
+                ip daddr . tcp dport @idle_ports reject with tcp reset
               }
               chain c_pre { type filter hook prerouting priority -300;
                 ip daddr 127.0.0.0/8 iif != lo drop
@@ -86,15 +88,37 @@ final class TaskRuleTable {
         static VirtualAddresses of(List<KnownNetwork> networks, boolean proxy) {
             Map<String, List<String>> all = new HashMap<>();
             networks.forEach(network -> all.putAll(network.virtualAddresses(proxy)));
+            Map<String, Map<Integer, Map<String, Integer>>> byPort = new HashMap<>();
+            if (proxy) {
+                networks.forEach(network -> byPort.putAll(network.routedByPort()));
+            }
             Map<String, Part> parts = new HashMap<>();
-            all.forEach((address, backends) -> {
-                String chain = "s_" + KernelNames.hex(address);
-                parts.put(chain, backends.isEmpty()
-                        ? Part.of(List.of(new Element("idle", address)))
-                        : new Part(List.of(new Element("vips", address, "goto " + chain)),
-                                List.of("dnat to " + RuleTable.roundRobin(backends))));
-            });
+            all.forEach((address, backends) -> parts.put(chain(address),
+                    part(address, backends, byPort.getOrDefault(address, Map.of()))));
             return new VirtualAddresses(all, parts);
+        }
+
+        private static String chain(String address) {
+            return "s_" + KernelNames.hex(address);
+        }
+
+        /** @param byPort as {@link KnownNetwork#routedByPort} has it for the address */
+        private static Part part(String address, List<String> backends, Map<Integer, Map<String, Integer>> byPort) {
+            if (backends.isEmpty()) {
+                return Part.of(List.of(new Element("idle", address)));
+            }
+            List<Element> elements = new ArrayList<>(List.of(new Element("vips", address, "goto " + chain(address))));
+            List<String> rules = new ArrayList<>();
+            byPort.forEach((port, targets) -> {
+                if (targets.isEmpty()) {
+                    elements.add(new Element("idle_ports", address + " . " + port));
+                    rules.add("tcp dport " + port + " accept");
+                } else {
+                    rules.addAll(RuleTable.roundRobin("tcp dport " + port, targets));
+                }
+            });
+            rules.add("dnat to " + RuleTable.roundRobin(backends));
+            return new Part(elements, rules);
         }
     }
 
@@ -111,16 +135,12 @@ final class TaskRuleTable {
         if (ingress.isEmpty()) {
             return new RuleTable(NAME, FRAME, parts);
         }
-        List<Port> ports = new ArrayList<>(ingress.get().ports(task));
+        Set<String> open = ingress.get().openPorts(task);
         if (networks.size() == 1) {
-            ports.addAll(hostPorts);
+            hostPorts.forEach(port -> open.add(Port.key(port.protocol(), port.target())));
         }
+        parts.put("published", Part.of(open.stream().map(key -> new Element("published", key)).toList()));
         NetworkService service = ingress.get().serviceOf(task);
-        parts.put("published",
-                Part.of(Stream
-                        .concat(ports.stream().map(port -> Port.key(port.protocol(), port.target())),
-                                service.getRoutedPortsList().stream().map(port -> Port.key("tcp", port)))
-                        .map(key -> new Element("published", key)).toList()));
         String subnet = ingress.get().info().orElseThrow().getSubnet();
         String reachable = service.getProxy() ? subnet : ingress.get().own().orElseThrow().getAddress();
         return new RuleTable(NAME, FRAME + INGRESS_FRAME.formatted(Ipv6Visitors.PROXY_SOURCES, subnet, reachable),

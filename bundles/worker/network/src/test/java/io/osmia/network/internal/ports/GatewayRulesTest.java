@@ -53,6 +53,24 @@ class GatewayRulesTest {
     }
 
     @Test
+    void anOutdatedTaskIsReachedOnItsOwnTargetsAndAloneOnAKeptPort() {
+        state.learn(Facts.news(Facts.publishing("web", Facts.udp(5353, 53), Facts.tcp(8079, 79).setKept(true)),
+                Facts.with(Facts.task("ingress", "c", "web", "other", "10.1.0.6", true), task -> task
+                        .getOwnTrafficBuilder().addPorts(Facts.udp(5353, 54)).addPorts(Facts.tcp(8079, 79)))));
+
+        assertThat(parts(publications()).lines().filter(line -> line.startsWith("add rule"))).containsExactly(
+                "add rule ip osm_gateway s_web_tcp8079 meta l4proto tcp dnat to numgen inc mod 1 map { 0 : 10.1.0.6 }"
+                        + " : meta l4proto . th dport map @targets",
+                "add rule ip osm_gateway s_web_udp5353 meta l4proto udp numgen inc mod 3 < 2"
+                        + " dnat to numgen inc mod 2 map { 0 : 10.1.0.7, 1 : 10.1.0.8 } : 53",
+                "add rule ip osm_gateway s_web_udp5353 meta l4proto udp dnat to numgen inc mod 1 map { 0 : 10.1.0.6 } : 54");
+        assertThat(GatewayRules.stale(GatewayRules.withUdp(publications())))
+                .accepts(new Flow("udp", Gateway.ADDRESS, 5353, "10.1.0.6", 53))
+                .rejects(new Flow("udp", Gateway.ADDRESS, 5353, "10.1.0.6", 54),
+                        new Flow("udp", Gateway.ADDRESS, 5353, "10.1.0.7", 53));
+    }
+
+    @Test
     void aPortOnlyForIpv6IsOpenOnIpv4WhileIpv6IsOff() {
         Port port = new Port("tcp", 7011, 80, false);
         PortPublication task = new PortPublication("t_x",
