@@ -163,7 +163,7 @@ public final class RouteCommand implements Command {
     }
 
     private void list(Invocation call) {
-        List<ServiceRoute> routes = RouteTable.routes(call.client().services().list());
+        List<ServiceRoute> routes = RouteTable.routes(call.client(), call.client().services().list());
         ReadyCounts ready = new ReadyCounts(call.client(), routes);
         List<RouteStatus> parts = status(call);
         Map<String, RouteStatus.Row> status = new HashMap<>();
@@ -176,6 +176,7 @@ public final class RouteCommand implements Command {
             rows.add(List.of(address, each.serviceName() + switch (each.source()) {
                 case ROUTE -> ":" + each.route().port();
                 case PREVIEW -> ":" + each.route().port() + " (preview)";
+                case PREVIOUS -> ":" + each.route().port() + " (old tasks)";
                 case TRAEFIK -> " (labels)";
             }, ready.text(each), row.certificateEnd().replaceFirst("T(.....).*", " $1"),
                     row.problem()));

@@ -98,6 +98,7 @@ public final class RouteController implements Controller {
     private static boolean matters(Event<Service> event, Set<String> routed) {
         Service service = event.object();
         boolean matters = RouteTable.isProxy(service) || !ServiceRoute.of(service).isEmpty()
+                || !ServiceRoute.removed(service).isEmpty()
                 || !LabelRouter.labels(service).isEmpty();
         boolean mattered = routed.remove(service.getId());
         if (matters && event.action() != Event.Action.REMOVED) {

@@ -10,12 +10,17 @@ import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +42,7 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
 
     static RouteTable read(OsmiaClient client) {
         List<Service> services = client.services().list();
-        List<ServiceRoute> routes = routes(services);
+        List<ServiceRoute> routes = routes(client, services);
         String ingress = client.networks().list().stream().filter(network -> network.getSpec().getIngress())
                 .map(Network::getId).findFirst().orElse("");
         List<LabelRouter> routers = LabelRouter.of(services);
@@ -45,7 +50,7 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
         routes.stream().filter(route -> route.source() != ServiceRoute.Source.TRAEFIK)
                 .forEach(route -> backends.put(route.route(), new Backend(
                         addresses(client, route, ingress).map(address -> address.split("/", 2)[0]).sorted().toList(),
-                        routers.stream().filter(router -> router.precedes(route)).toList())));
+                        preceding(route, routers))));
         Map<Secret, SecretOptions> secrets = new HashMap<>();
         for (Secret secret : client.secrets().list()) {
             Map<String, String> options = secret.getSpec().getDriver().getOptionsMap();
@@ -64,9 +69,44 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
         return client.clusters().list().stream().anyMatch(cluster -> Ipv6Visitors.isOn(cluster.getSpec()));
     }
 
-    static List<ServiceRoute> routes(List<Service> services) {
-        return services.stream().flatMap(service -> ServiceRoute.of(service).stream())
-                .sorted(Comparator.comparing(route -> route.route().address())).toList();
+    /** A removed route stays guarded by the routers that the previous spec had. */
+    private static List<LabelRouter> preceding(ServiceRoute route, List<LabelRouter> routers) {
+        Stream<LabelRouter> former = route.source() == ServiceRoute.Source.PREVIOUS
+                ? LabelRouter.of(List.of(route.service())).stream().filter(LabelRouter::guards)
+                : Stream.empty();
+        return Stream.concat(routers.stream(), former).filter(router -> router.precedes(route)).toList();
+    }
+
+    static List<ServiceRoute> routes(OsmiaClient client, List<Service> services) {
+        return routes(services, service -> hasOutdatedTasks(client, service));
+    }
+
+    /** A service keeps a removed route while it has outdated tasks, unless another service has taken the route (rule 5.18). */
+    static List<ServiceRoute> routes(List<Service> services, Predicate<Service> hasOutdatedTasks) {
+        List<ServiceRoute> routes = new ArrayList<>();
+        services.forEach(service -> routes.addAll(ServiceRoute.of(service)));
+        Set<String> taken = new HashSet<>();
+        routes.forEach(each -> taken.add(each.route().address()));
+        for (Service service : services) {
+            List<ServiceRoute> removed = ServiceRoute.removed(service).stream()
+                    .filter(each -> !taken.contains(each.route().address())).toList();
+            if (!removed.isEmpty() && hasOutdatedTasks.test(service)) {
+                routes.addAll(removed);
+                removed.forEach(each -> taken.add(each.route().address()));
+            }
+        }
+        return routes.stream().sorted(Comparator.comparing(route -> route.route().address())).toList();
+    }
+
+    /** Lists the current tasks last, so that one that is created in between does not count as outdated. */
+    private static boolean hasOutdatedTasks(OsmiaClient client, Service service) {
+        ListTasksRequest.Filters.Builder wanted = ListTasksRequest.Filters.newBuilder().addServiceIds(service.getId())
+                .addDesiredStates(TaskState.READY).addDesiredStates(TaskState.RUNNING);
+        Set<String> outdated = new HashSet<>();
+        client.tasksWithConditions(wanted.build()).forEach(listed -> outdated.add(listed.task().getId()));
+        client.tasksWithConditions(wanted.clearDesiredStates().setUpToDate(true).build())
+                .forEach(listed -> outdated.remove(listed.task().getId()));
+        return !outdated.isEmpty();
     }
 
     static boolean isOwn(Secret secret) {
@@ -105,7 +145,7 @@ record RouteTable(List<ServiceRoute> routes, Map<HttpRoute, Backend> backends, M
 
     /** Whether the table can change without a change of a service. */
     boolean dependsOnTasks() {
-        return routes.stream().anyMatch(RouteTable::leadsToTasks);
+        return routes.stream().anyMatch(route -> leadsToTasks(route) || route.source() == ServiceRoute.Source.PREVIOUS);
     }
 
     /** Whether a proxy can get the certificates of routes. Otherwise Traefik's labels belong to a proxy that orders its own. */

@@ -6,7 +6,9 @@ import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Service;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A route that a service asks for. */
@@ -15,6 +17,8 @@ record ServiceRoute(HttpRoute route, Service service, Source source) {
     enum Source {
         ROUTE,
         PREVIEW,
+        /** A route of the previous spec that outdated tasks still serve. Its service has that spec. */
+        PREVIOUS,
         /** A router in Traefik's labels with a certresolver. It only needs its certificate, and has no port here. */
         TRAEFIK
     }
@@ -30,6 +34,14 @@ record ServiceRoute(HttpRoute route, Service service, Source source) {
                         .flatMap(name -> valid(() -> List.of(HttpRoute.host(name)))).distinct()
                         .map(host -> new ServiceRoute(new HttpRoute(host, "", 0), service, Source.TRAEFIK)))
                 .flatMap(routes -> routes).toList();
+    }
+
+    /** The routes of the previous spec that the service no longer has. They keep the labels of that spec, such as a password. */
+    static List<ServiceRoute> removed(Service service) {
+        Set<String> current = of(service).stream().map(each -> each.route().address()).collect(Collectors.toSet());
+        return of(service.toBuilder().setSpec(service.getPreviousSpec()).build()).stream()
+                .filter(each -> each.source() == Source.ROUTE && !current.contains(each.route().address()))
+                .map(each -> new ServiceRoute(each.route(), each.service(), Source.PREVIOUS)).toList();
     }
 
     /** Managers refuse invalid routes, but not Traefik's labels; one service must not stop the routes of others. */

@@ -151,7 +151,8 @@ final class TraefikFile {
         if (middleware.name().contains("@")) {
             return middleware.name();
         }
-        String name = middleware.name() + "-" + each.service().getId();
+        String name = middleware.name() + "-" + each.service().getId()
+                + (each.source() == ServiceRoute.Source.PREVIOUS ? "-previous" : "");
         middlewares.computeIfAbsent(name, _ -> nested(middleware.options(new TraefikLabels(each.labels()))));
         return name;
     }

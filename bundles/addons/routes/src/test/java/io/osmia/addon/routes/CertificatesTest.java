@@ -155,7 +155,7 @@ class CertificatesTest {
             service.getSpecBuilder().getAnnotationsBuilder().setName(each.getKey()).putLabels(HttpRoute.LABEL,
                     each.getValue());
             return service.build();
-        }).toList());
+        }).toList(), _ -> false);
         return new RouteTable(routes,
                 routes.stream()
                         .collect(Collectors.toMap(ServiceRoute::route,

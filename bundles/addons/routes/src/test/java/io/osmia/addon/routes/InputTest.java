@@ -3,10 +3,12 @@ package io.osmia.addon.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.wire.HttpRoute;
+import io.osmia.wire.RouteMiddleware;
 import io.osmia.wire.TraefikRule;
 import io.osmia.wire.swarmkit.Service;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +92,30 @@ class InputTest {
 
         assertThat(LabelRouter.of(List.of(other.build())).stream().anyMatch(router -> router.precedes(route)))
                 .isEqualTo(precedes);
+    }
+
+    @Test
+    void aRemovedRouteStaysWithItsOwnMiddlewareUntilItsTasksOrAnotherServiceEndIt() {
+        String allowed = "traefik.http.middlewares.office.ipallowlist.sourcerange";
+        Service.Builder web = Service.newBuilder().setId("web");
+        web.getPreviousSpecBuilder().getAnnotationsBuilder().putAllLabels(Map.of(HttpRoute.LABEL, "a.org:80,b.org:81",
+                RouteMiddleware.LABEL, "office", allowed, "10.1.0.0/16"));
+        web.getSpecBuilder().getAnnotationsBuilder().putAllLabels(
+                Map.of(HttpRoute.LABEL, "a.org:8080", RouteMiddleware.LABEL, "office", allowed, "10.2.0.0/16"));
+        Service.Builder other = Service.newBuilder().setId("other");
+        other.getSpecBuilder().getAnnotationsBuilder().putLabels(HttpRoute.LABEL, "b.org:90");
+
+        List<ServiceRoute> routes = RouteTable.routes(List.of(web.build()), _ -> true);
+        RouteTable table = new RouteTable(routes, routes.stream().collect(
+                Collectors.toMap(ServiceRoute::route, _ -> new RouteTable.Backend(List.of("10.0.0.2"), List.of()))),
+                Map.of(), Map.of(), ProxyFlags.of(List.of()), false, false);
+
+        assertThat(routes).map(each -> each.route().port()).containsExactly(8080, 81);
+        assertThat(TraefikFile.of(table, routes, Map.of(), "")).contains("10.1.0.0/16", "10.2.0.0/16");
+        assertThat(RouteTable.routes(List.of(web.build()), _ -> false)).map(each -> each.route().port())
+                .containsExactly(8080);
+        assertThat(RouteTable.routes(List.of(web.build(), other.build()), _ -> true)).map(each -> each.route().port())
+                .containsExactly(8080, 90);
     }
 
     @Test
