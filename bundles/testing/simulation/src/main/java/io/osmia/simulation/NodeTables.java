@@ -63,6 +63,11 @@ final class NodeTables {
         state.get("ingress").ifPresent(ingress -> tables.put(machine, ingress.backends()));
     }
 
+    /** The networks that a machine knows. */
+    List<KnownNetwork> networks(String machine) {
+        return states.get(machine) instanceof NetworkState state ? state.joined() : List.of();
+    }
+
     /** For each machine that takes requests, the {@link KnownNetwork#backends} of the published ports. */
     SortedMap<String, Map<String, List<String>>> byMachine() {
         return tables;

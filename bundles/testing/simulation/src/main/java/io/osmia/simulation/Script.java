@@ -53,6 +53,7 @@ public final class Script {
 
     private DataCommands data = new DataCommands(cluster, users);
     private @Nullable SimulatedProblems problems;
+    private @Nullable TrafficPaths paths;
 
     private Script() {}
 
@@ -64,7 +65,7 @@ public final class Script {
      * cluster history=2                how many ended tasks a slot keeps, else 3
      * cluster volume-policy=stay       the policy of the services that set none
      * nodes a b c                      three machines join
-     * networks back ingress            two networks are made; published ports lead through 'ingress'
+     * networks back ingress            two networks are made; published ports lead through 'ingress'; also: remove-network back
      * project shop /shop/data          the folder is within the project of the services with compose=shop
      * machine a has memory=8g ...      also: cpus=4, gpus=2, platform=linux/arm64, software=docker for a stock engine
      * machine a uses podman            its node restarts with that engine
@@ -99,6 +100,7 @@ public final class Script {
      * alerts                           a receiver of alerts is added; show alerts: the new ones
      * show problems                    after the command alerts: the problems with their failed tasks and effects
      * show traffic                     the tasks that the leader lets nodes connect to
+     * tables                           the machines follow their networks; show tables: where their ports and names lead
      * show addresses                   those of the workloads on the machines; show roles: the tasks to which roles lead
      * show preemptions                 the tasks that have given way since the last such command
      * show stops                       the causes of the stored tasks that were stopped or have ended
@@ -140,14 +142,17 @@ public final class Script {
                 cluster = new SimulatedCluster(1);
                 users = new Users(cluster);
                 data = new DataCommands(cluster, users);
+                paths = null;
             }
             case "alerts" -> problems = new SimulatedProblems(cluster, Duration.ofMinutes(30));
+            case "tables" -> paths = new TrafficPaths(cluster);
             case "repeat" -> Collections.nCopies(Integer.parseInt(name), String.join(" ", more).split("; ")).stream()
                     .flatMap(Stream::of).forEach(command -> run(List.of(command.split(" "))));
             case "cluster" -> configureCluster(name);
             case "nodes" -> words.subList(1, words.size()).forEach(users::join);
             case "networks" -> words.subList(1, words.size())
                     .forEach(network -> users.network(network, network.equals("ingress")));
+            case "remove-network" -> users.removeNetwork(name);
             case "project" -> users.projectFolder(name, more.getFirst());
             case "node" -> node(name, more);
             case "machine" -> machine(cluster.machine(name), more);
@@ -188,6 +193,9 @@ public final class Script {
                 cluster.rules().data.requireResolved(cluster);
             }
             default -> throw new IllegalArgumentException("nobody knows '" + words.getFirst() + "'");
+        }
+        if (paths != null) {
+            paths.tick();
         }
         cluster.run(Duration.ZERO);
         cluster.rules().data.oracle.requireProblems(cluster);
@@ -273,6 +281,7 @@ public final class Script {
             case "show data operations" -> operations();
             case "show traffic" -> cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> NetworkFacts.serves(cluster.view(), task)).map(this::line).sorted().toList();
+            case "show tables" -> Objects.requireNonNull(paths, "no command 'tables'").lines();
             case "show addresses" -> cluster.machines().stream().flatMap(machine -> machine.workloads().stream())
                     .map(task -> Rules.slot(task) + " on " + task.getNodeId() + ", "
                             + task.getSpec().getContainer().getImage() + ": " + task.getNetworks(0).getAddresses(0))

@@ -107,6 +107,8 @@ final class Settings {
             case "canary", "promote-after", "keep-old", "deadline", "observe", "unready" ->
                 label(spec, "osmia.update." + name, value);
             case "blue-green" -> label(spec, ServiceSettings.ORDER.key(), value.equals("no") ? "" : name);
+            case "route" -> label(spec, ServiceSettings.ROUTE.key(), value);
+            case "port-addresses" -> label(spec, ServiceSettings.PORT_ADDRESSES.key(), value);
             case "port" -> port(spec, PortConfig.PublishMode.HOST, value);
             case "publish" -> port(spec, PortConfig.PublishMode.INGRESS, value);
             default -> {
@@ -135,16 +137,18 @@ final class Settings {
         }
     }
 
-    private static void port(ServiceSpec.Builder spec, PortConfig.PublishMode mode, String number) {
-        if (number.isEmpty()) {
+    /** @param ports a published port, which may be followed by a colon and its target */
+    private static void port(ServiceSpec.Builder spec, PortConfig.PublishMode mode, String ports) {
+        if (ports.isEmpty()) {
             spec.clearEndpoint();
             return;
         }
+        String number = ports.replaceFirst(":.*", "");
         spec.getEndpointBuilder()
                 .clearPorts()
                 .addPorts(PortConfig.newBuilder()
                         .setPublishMode(mode)
-                        .setTargetPort(number.equals("0") ? 80 : Integer.parseInt(number))
+                        .setTargetPort(ports.equals("0") ? 80 : Integer.parseInt(ports.replaceFirst(".*:", "")))
                         .setPublishedPort(Integer.parseInt(number)));
     }
 
@@ -152,6 +156,11 @@ final class Settings {
         switch (name) {
             case "image" -> task.getContainerBuilder().setImage(value);
             case "network" -> task.addNetworksBuilder().setTarget(value);
+            case "only-network" -> {
+                List<String> words = List.of(value.split(","));
+                task.clearNetworks().addNetworksBuilder().setTarget(words.getFirst())
+                        .addAllAliases(words.subList(1, words.size()));
+            }
             case "volume" -> task.getContainerBuilder()
                     .addMounts(Mount.newBuilder().setType(Mount.Type.CLUSTER).setSource(value).setTarget("/data"));
             case "force" -> task.setForceUpdate(Long.parseLong(value));

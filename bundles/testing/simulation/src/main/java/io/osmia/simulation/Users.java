@@ -42,6 +42,7 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.Placement;
+import io.osmia.wire.swarmkit.RemoveNetworkRequest;
 import io.osmia.wire.swarmkit.RemoveNodeRequest;
 import io.osmia.wire.swarmkit.RemoveServiceRequest;
 import io.osmia.wire.swarmkit.Service;
@@ -176,6 +177,10 @@ final class Users {
         CreateNetworkRequest.Builder network = CreateNetworkRequest.newBuilder();
         network.getSpecBuilder().setIngress(ingress).getAnnotationsBuilder().setName(name);
         new NetworkCalls(access(name)).create(network.build());
+    }
+
+    void removeNetwork(String id) {
+        new NetworkCalls(access()).remove(RemoveNetworkRequest.newBuilder().setNetworkId(id).build());
     }
 
     /** The config with which each release records a bind mount within a Compose project. */
