@@ -112,6 +112,13 @@ class NetworkIT {
     }
 
     @Nested
+    class OutdatedTasks extends OutdatedTaskCases {
+        OutdatedTasks() {
+            super(cluster, docker.image());
+        }
+    }
+
+    @Nested
     class Containers extends ContainerCases {
         Containers() {
             super(cluster, docker, workerDocker, podman);
