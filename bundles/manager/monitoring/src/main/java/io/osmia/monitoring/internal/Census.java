@@ -1,5 +1,6 @@
 package io.osmia.monitoring.internal;
 
+import io.osmia.model.ServiceDefaults;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.RouteLabels;
 import io.osmia.settings.Schedule;
@@ -7,12 +8,14 @@ import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.TaskCounts;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -82,6 +85,12 @@ record Census(int wanted, int present, boolean fitsNoNode, @Nullable Task abando
         return spec.getEndpoint().getPortsCount() > 0 || RouteLabels.needIngress(spec.getAnnotations())
                 || "true".equals(spec.getAnnotations().getLabelsMap().get("traefik.enable"))
                 || (!check.isEmpty() && !check.getFirst().equals("NONE"));
+    }
+
+    /** Whether the tasks are meant to exit with 0, and to run again after a delay that the user has chosen. */
+    static boolean isRepeatedWorker(ServiceSpec spec) {
+        Duration delay = Times.of(spec.getTask().getRestart().getDelay());
+        return delay.compareTo(ServiceDefaults.RESTART_DELAY) > 0 && !isServer(spec);
     }
 
     boolean isShort() {

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +31,16 @@ record CrashLoops(int fast, int slow, @Nullable Task latest) {
     private static final Recurrence FAST = new Recurrence(2, Duration.ofMinutes(5), Duration.ofSeconds(30));
     private static final Recurrence SLOW = new Recurrence(ENDS, Duration.ofHours(2), Duration.ZERO);
 
+    /** The ends of tasks that the service does not intend. */
+    static Stream<Task> failures(Service service, TaskIndex.OfService tasks) {
+        boolean exitsOnPurpose = Census.isRepeatedWorker(service.getSpec());
+        return tasks.knownFailures().filter(task -> TaskIndex.hasFailed(task) || !exitsOnPurpose);
+    }
+
     /** Scaling changes the version of the spec, and ends no loop. */
     static CrashLoops of(Service service, TaskIndex.OfService tasks, Instant now) {
         Instant oldest = now.minus(SLOW.window().multipliedBy(3));
-        Collection<List<Task>> slots = tasks.knownFailures()
+        Collection<List<Task>> slots = failures(service, tasks)
                 .filter(task -> TaskIndex.end(task).isAfter(oldest) && task.getDesiredState() != TaskState.REMOVE)
                 .filter(task -> task.getSpecVersion().equals(service.getSpecVersion())
                         || task.getSpec().equals(service.getSpec().getTask()))

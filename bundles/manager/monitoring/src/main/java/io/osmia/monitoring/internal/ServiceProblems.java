@@ -20,11 +20,13 @@ import io.osmia.api.notification.Problem;
 import io.osmia.availability.StopGate;
 import io.osmia.availability.TaskConditions;
 import io.osmia.model.GoDuration;
+import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.StackHistory;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.Schedule;
@@ -190,7 +192,11 @@ final class ServiceProblems {
         return withFailure(code.equals(ROLLED_BACK) ? problem : problem.afterFailureOf(name), failed.orElse(null));
     }
 
+    /** A rebalance waits for no dependency (rule 3.17.2). */
     private Optional<Concern> blocked() {
+        if (Rebalance.isUnderWay(service)) {
+            return Optional.empty();
+        }
         for (String dependency : ServiceSettings.DEPENDS_ON.find(service.getSpec()).orElse(List.of())) {
             if (facts.view().find(Table.SERVICES, By.name(dependency)).stream().filter(ConvergenceRules::isJob)
                     .anyMatch(job -> new ServiceProblems(facts, job).failedInThisRun().isPresent())) {
@@ -294,18 +300,26 @@ final class ServiceProblems {
         if (steady >= desired || census.fitsNoNode() || (looping == 0 && !tasks.held.isEmpty())) {
             return Optional.empty();
         }
+        if (counts.getRunning() >= desired && loops.latest() instanceof Task task && hasServingPredecessor(task)) {
+            return withNextStep(TASKS_FAILING.of(service, false, "The old task keeps running, because its replacement fails; " + failure(task)), task);
+        }
         if (looping == 0 && loops.latest() instanceof Task task && census.abandoned() == null
                 && !Ticker.hasPassed(RESTART, TaskIndex.end(task), facts.now())) {
             return slowLoop();
         }
         // A failure before the last change of the spec does not explain why tasks are missing now, unless it still holds its slot.
         return Stream.concat(Stream.ofNullable(loops.latest()),
-                tasks.knownFailures().filter(
+                CrashLoops.failures(service, tasks).filter(
                         task -> task.getSpecVersion().equals(service.getSpecVersion()) || TaskFacts.isWanted(task)))
                 .max(BY_END).flatMap(task -> withNextStep(TASKS_FAILING.of(service, steady == 0,
                         (looping > 0 ? "Crash loop: " : "") + steady + " of " + desired + " tasks run; "
                                 + failure(task)),
                         task));
+    }
+
+    private boolean hasServingPredecessor(Task failed) {
+        return facts.view().find(Table.TASKS, By.service(service.getId())).stream().anyMatch(task -> slot(task).equals(slot(failed))
+                && TaskFacts.isRunning(task) && TaskStates.BY_CREATION.compare(task, failed) < 0);
     }
 
     private Optional<Concern> slowLoop() {
@@ -346,7 +360,9 @@ final class ServiceProblems {
                     task);
         }
         // An update and repeated tasks may lack one task after the other for hours.
-        boolean lasting = (isUpdating() || TaskIndex.isRepeated(service.getSpec().getTask()))
+        boolean isRepeated =
+                TaskIndex.isRepeated(service.getSpec().getTask()) || Census.isRepeatedWorker(service.getSpec());
+        boolean lasting = (isUpdating() || isRepeated)
                 ? isLongAgo(tasks.lastChange(service), updatePauses())
                 : isLongAgo(shortSince, restartDelay());
         return lasting ? withTask(TASKS_MISSING.of(service, critical, count + ", " + tooLong())
