@@ -11,6 +11,7 @@ import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.UpdateConfig;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +26,7 @@ public final class OrchestratorBench {
 
     private static final int NODES = 100;
     private static final int ROUNDS = 15;
+    private static final int UPDATED = 200;
     private static final long TERM = 1;
 
     private OrchestratorBench() {}
@@ -34,6 +36,9 @@ public final class OrchestratorBench {
             print("a service of " + tasks + " tasks is created", rounds(() -> creation(tasks)));
         }
         print("a service of 10000 tasks gets another label", rounds(OrchestratorBench::change));
+        for (int tasks : new int[] {1_000, 100_000}) {
+            print("an update replaces " + UPDATED + " of " + tasks + " tasks, one at a time", rounds(() -> update(tasks)));
+        }
         print("a new leader takes over 1000 services with 100 tasks each", rounds(OrchestratorBench::takeOver));
     }
 
@@ -71,6 +76,29 @@ public final class OrchestratorBench {
         });
         double took = settle(simulation);
         require(simulation, "s0", 10_000);
+        return took;
+    }
+
+    /** The time of the steps after the first, which reads all slots. */
+    private static double update(int tasks) {
+        Simulation simulation = running(1, tasks);
+        orchestrate(simulation);
+        simulation.store().update(TERM, tx -> {
+            Service.Builder service = tx.get(Table.SERVICES, "s0").toBuilder();
+            service.getSpecVersionBuilder().setIndex(2);
+            service.getSpecBuilder().getTaskBuilder().setForceUpdate(1);
+            service.getSpecBuilder().getUpdateBuilder().setParallelism(1).setOrder(UpdateConfig.UpdateOrder.START_FIRST);
+            return tx.update(Table.SERVICES, service.build());
+        });
+        simulation.settle();
+        double took = 0;
+        for (int slot = 1; slot <= UPDATED; slot++) {
+            Task.Builder next = simulation.store().view().find(Table.TASKS, By.slot("s0", slot)).stream()
+                    .filter(task -> task.getNodeId().isEmpty()).findFirst().orElseThrow().toBuilder();
+            next.setNodeId("n0").getStatusBuilder().setState(TaskState.RUNNING);
+            simulation.store().update(TERM, tx -> tx.update(Table.TASKS, next.build()));
+            took += settle(simulation);
+        }
         return took;
     }
 

@@ -1,6 +1,5 @@
 package io.osmia.client.engine;
 
-import com.google.common.base.Suppliers;
 import io.grpc.Status;
 import io.osmia.model.NodeSoftware;
 import io.osmia.wire.ExpectedStatus;
@@ -12,17 +11,17 @@ import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the external volumes of a stack that no node has. An engine would create them empty. */
 public final class MissingVolumes {
 
-    private final Supplier<List<EngineReply>> volumeLists;
+    private final OsmiaClient client;
+    private @Nullable List<EngineReply> volumeLists;
 
-    /** Asks the engines at most once. */
+    /** Asks the engines at most once. For one thread. */
     public MissingVolumes(OsmiaClient client) {
-        volumeLists = Suppliers.memoize(
-                () -> client.nodes().list().stream().anyMatch(NodeSoftware::isStock) ? List.of() : ask(client));
+        this.client = client;
     }
 
     /**
@@ -37,7 +36,10 @@ public final class MissingVolumes {
         if (added.isEmpty()) {
             return List.of();
         }
-        List<EngineReply> replies = volumeLists.get();
+        if (volumeLists == null) {
+            volumeLists = client.nodes().list().stream().anyMatch(NodeSoftware::isStock) ? List.of() : ask(client);
+        }
+        List<EngineReply> replies = volumeLists;
         List<String> present = replies.stream().filter(EngineReply::isOk)
                 .flatMap(reply -> GoJson.list(reply.json(), "Volumes").stream())
                 .map(volume -> GoJson.text(volume, "Name")).toList();

@@ -94,6 +94,17 @@ class WhyTest {
     }
 
     @Test
+    void aTaskOfARemovedServiceSaysWhatItsStopWaitsFor() {
+        cli.control.services.clear();
+        cli.control.tasks.set(1, cli.control.tasks.get(1).toBuilder().setDesiredState(TaskState.REMOVE).build());
+        assertThat(cli.run("task", "why", "t2").out())
+                .contains("Waits for: its workload to exit; its stop_grace_period is 10s\n");
+
+        cli.control.nodes.set(0, Samples.node("node1id", "node-1", NodeStatus.State.DOWN));
+        assertThat(cli.run("task", "why", "t2").out()).contains("Waits for: its node node-1, which is DOWN\n");
+    }
+
+    @Test
     void theConditionFollowsTheNodeAlsoIfTheManagerDoesNotTellIt() {
         cli.control.nodes.set(0, Samples.node("node1id", "node-1", NodeStatus.State.DOWN));
         cli.atTerminal = true;

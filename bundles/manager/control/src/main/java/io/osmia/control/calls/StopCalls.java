@@ -42,7 +42,7 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
         return store.write(tx -> {
             ServiceView service =
                     new ServiceView(tx, StoreAccess.existing(tx, Table.SERVICES, request.getServiceId()), placement);
-            return allow(tx, service.counted().stream().filter(task -> !service.isUpToDate(task)).toList());
+            return allow(tx, service.counted().stream().filter(task -> !service.isUpToDate(task)).toList(), false);
         });
     }
 
@@ -52,16 +52,17 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
             if (node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN) {
                 throw Refusal.precondition("node " + node.getId() + " is not drained; drain it first").exception();
             }
-            return allow(tx, tx.find(Table.TASKS, By.node(node.getId())));
+            return allow(tx, tx.find(Table.TASKS, By.node(node.getId())), true);
         });
     }
 
-    private static AllowStopsResponse allow(Tx tx, List<Task> tasks) {
+    /** @param isDrain without the labels, a drain still waits for successors that fail (rule 3.14.3) */
+    private static AllowStopsResponse allow(Tx tx, List<Task> tasks, boolean isDrain) {
         SortedMap<String, List<String>> byService = new TreeMap<>();
         for (Task task : tasks) {
             if (TaskFacts.isAlive(task) && tx.get(Table.SERVICES, task.getServiceId()) instanceof Service service
                     && (ServiceSettings.MAX_UNAVAILABLE.isSet(service.getSpec())
-                            || MinRunning.of(service.getSpec()).isPresent())) {
+                            || MinRunning.of(service.getSpec()).isPresent() || (isDrain && service.getSpec().hasReplicated()))) {
                 byService.computeIfAbsent(service.getId(), _ -> new ArrayList<>()).add(task.getId());
             }
         }
@@ -76,7 +77,7 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
         ListDrainVetoesResponse.Builder response = ListDrainVetoesResponse.newBuilder();
         for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
             new ServiceStops(view, task.getServiceId()).drainVeto(task)
-                    .ifPresent(veto -> response.putVetoes(task.getId(), veto));
+.ifPresent(veto -> response.putVetoes(task.getId(), veto));
         }
         return response.build();
     }

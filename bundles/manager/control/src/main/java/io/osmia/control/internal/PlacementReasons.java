@@ -4,9 +4,12 @@ import io.grpc.BindableService;
 import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.orchestrator.queries.SlotReasons;
+import io.osmia.roles.Clock;
 import io.osmia.roles.ManagerRole;
 import io.osmia.scheduler.DryRunPlacement;
 import io.osmia.scheduler.Objection;
+import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.ShadowDecisions;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.store.Store;
@@ -31,6 +34,8 @@ public final class PlacementReasons extends UnaryService {
     private final TaskObjections objections;
     private final DryRunPlacement placement;
     private final StoreAccess store;
+    private final PlacementRules rules;
+    private final Clock clock;
 
     /** @param manager restricts the component to managers */
     @Activate
@@ -39,10 +44,14 @@ public final class PlacementReasons extends UnaryService {
             @Reference TaskObjections objections,
             @Reference DryRunPlacement placement,
             @Reference Store store,
+@Reference PlacementRules rules,
+@Reference Clock clock,
             @Reference ShadowDecisions shadows) {
         super(PlacementsGrpc.getServiceDescriptor());
         this.objections = objections;
         this.placement = placement;
+this.rules = rules;
+this.clock = clock;
         this.store = StoreAccess.reading(store);
         serve(PlacementsGrpc.getListShadowDecisionsMethod(), wanted -> own(shadows.list(wanted.getServiceId())));
         serve(PlacementsGrpc.getListObjectionsMethod(), this::objections);
@@ -74,6 +83,7 @@ public final class PlacementReasons extends UnaryService {
             placement.ranks(view, task, node -> byNode.getOrDefault(node, List.of()).isEmpty())
                     .ifPresent(answer::setRanks);
         }
+        new SlotReasons(view, rules, clock.now()).of(task).ifPresent(answer::setSlotReason);
         return answer.build();
     }
 }

@@ -8,6 +8,7 @@ import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.queries.ServiceView;
 import io.osmia.settings.Dependencies;
+import io.osmia.settings.FailureRatio;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.UpdateTimes;
@@ -161,9 +162,8 @@ final class ServiceJudge {
     }
 
     private boolean areTooMany(List<Task> failed) {
-        float slots = failed.stream().map(task -> TaskFacts.name(task, service)).distinct().count();
-        return !failed.isEmpty()
-                && slots / Math.max(1, state().getDesired()) > service.getSpec().getUpdate().getMaxFailureRatio();
+        long slots = failed.stream().map(task -> TaskFacts.name(task, service)).distinct().count();
+        return FailureRatio.isExceeded(service.getSpec().getUpdate().getMaxFailureRatio(), slots, state().getDesired());
     }
 
     private Finding failedTask(Cause cause, Task task, String what) {

@@ -5,8 +5,6 @@ import static io.osmia.orchestrator.internal.Scene.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.orchestrator.internal.service.ReplicatedDiff;
 import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
-import io.osmia.orchestrator.internal.start.RestartHistory;
-import io.osmia.orchestrator.internal.start.RestartRules;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.store.By;
 import io.osmia.store.Subscription;
@@ -327,7 +325,7 @@ class ReplicatedOrchestratorTest {
     void aServiceOfAFormerBuildThatAsksForMoreThanTheLimitGetsNoMore() {
         String web = scene.service("web", 50);
         View view = scene.sim.store().view();
-        TaskDiff plan = ReplicatedDiff.of(view, scene.get(web), new RestartRules(new RestartHistory()), 20);
+        TaskDiff plan = ReplicatedDiff.of(view, scene.get(web),  20);
 
         assertThat(plan.create()).hasSize(20);
     }

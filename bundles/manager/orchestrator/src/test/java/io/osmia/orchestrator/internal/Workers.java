@@ -67,7 +67,7 @@ final class Workers implements Reactor {
         return switch (task.getDesiredState()) {
             case READY -> TaskStates.observed(task) < TaskState.READY_VALUE ? in(task, TaskState.READY) : task;
             case RUNNING, COMPLETE -> started(view, task);
-            default -> Scene.image(task).equals("stubborn") ? task : in(task, TaskState.SHUTDOWN);
+            default -> Scene.image(task).equals("stubborn") && TaskStates.observed(task) == TaskState.RUNNING_VALUE ? task : in(task, TaskState.SHUTDOWN);
         };
     }
 
@@ -96,7 +96,11 @@ final class Workers implements Reactor {
         return free.map(n -> in(task, TaskState.ASSIGNED).toBuilder()
                 .setNodeId(n.getId())
                 .build())
-                .orElse(task);
+                .orElseGet(() -> pending(task));
+    }
+
+    private static Task pending(Task task) {
+        return task.toBuilder().setStatus(task.getStatus().toBuilder().setState(TaskState.PENDING).setErr("no suitable node")).build();
     }
 
     private static int load(View view, Node node) {
@@ -110,7 +114,7 @@ final class Workers implements Reactor {
             return task;
         }
         Task.Builder next = task.toBuilder();
-        next.getStatusBuilder().setState(state);
+        next.getStatusBuilder().setState(state).clearErr();
         return next.build();
     }
 

@@ -127,8 +127,12 @@ final class DrainWait {
         if (next.getStatus().getErr().isEmpty()) {
             return "runs until its replacement does";
         }
-        return "stays to keep the minimum of running tasks; its replacement "
-                + (TaskFacts.isWanted(next) ? "cannot start: " : "failed: ") + next.getStatus().getErr();
+        if (next.getStatus().getStateValue() <= TaskState.RUNNING_VALUE) {
+            return "stays to keep the minimum of running tasks; its replacement cannot start: " + next.getStatus().getErr();
+        }
+        // Without the id, the line stays the same for each attempt.
+        return "stays, because its replacement failed: " + next.getStatus().getErr().replace("task " + next.getId() + ": ", "")
+                + "; --allow-unavailable stops it anyway, and 'osmia node activate' cancels the drain";
     }
 
     private static Instant created(Task task) {

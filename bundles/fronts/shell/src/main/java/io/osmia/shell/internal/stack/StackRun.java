@@ -14,8 +14,6 @@ import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.TaskState;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +24,6 @@ import java.util.function.Supplier;
 
 /** The steps that the commands which change a stack have in common. */
 record StackRun(NodeConnection session, String name) {
-
-    private static final Duration POLL = Duration.ofMillis(100);
 
     StackRollback history() {
         return new StackRollback(session.client(), StackName.checked(name));
@@ -50,16 +46,7 @@ record StackRun(NodeConnection session, String name) {
 
     /** Waits until no task of the services with these names is left on a node. */
     void awaitStop(Predicate<String> services, Instant end) {
-        OsmiaClient client = retrying().linearizable();
-        while (client.retry(() -> new Stacks(client).tasks(name)).stream()
-                .anyMatch(task -> services.test(task.getServiceAnnotations().getName()) && !task.getNodeId().isEmpty()
-                        && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)) {
-            if (session.now().isAfter(end)) {
-                throw Failure.timedOut(
-                        "tasks of stack " + name + " have not stopped yet; see 'osmia stack ps --all " + name + "'");
-            }
-            client.sleep(POLL);
-        }
+        new StackStopWait(session, retrying().linearizable(), name).await(services, end);
     }
 
     void say(String line) {

@@ -8,6 +8,7 @@ import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.shell.internal.command.StopWaits;
 import io.osmia.shell.internal.command.TaskLookup;
 import io.osmia.shell.internal.command.TaskReader;
 import io.osmia.shell.internal.command.TaskTexts;
@@ -63,6 +64,13 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
         Displacement.describe(task)
                 .ifPresent(text -> Words.print(session.out(), "Priority: ", VisibleText.line("it " + text)));
         Words.print(session.out(), "Condition: ", describe(reader.condition(task)));
+        if (reader.condition(task) == TaskCondition.STOPPING) {
+            Words.print(session.out(), "Waits for: ",
+                    VisibleText.line(new StopWaits(session.client().nodes().list()).reason(task)));
+        }
+        if (!found.getSlotReason().isEmpty()) {
+            Words.print(session.out(), "Plan: ", VisibleText.line(found.getSlotReason()));
+        }
         replaced(slot).ifPresent(
                 former -> Words.print(session.out(), "Replaces: ", former.getId() + TaskTexts.stoppedBy(former)));
         if (!isPlaced()) {
@@ -76,9 +84,7 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
     /** The condition, with the reason that the task's own status lacks. */
     private String describe(TaskCondition condition) {
         return condition.word() + switch (condition) {
-            case WAITING -> task.getStatus().getState() == TaskState.READY && task.getDesiredState() == TaskState.READY
-                    ? ", for the restart delay or the end of the slot's former task"
-                    : "";
+            case WAITING -> "";
             case UNCONFIRMED -> ", because its node has not confirmed that it runs";
             case KEPT, KEPT_IDLE, LOST -> ", because its node is DOWN";
             case STARTING, UNREADY, READY, STANDBY, EVICTED, WITHDRAWN, STOPPING, ENDED -> TaskTexts.stoppedBy(task);

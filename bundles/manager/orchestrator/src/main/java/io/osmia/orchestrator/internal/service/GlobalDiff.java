@@ -18,28 +18,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
 
 /** The diff for one task of a global service on each eligible node (rules 3.2.2, 3.2.3). */
 final class GlobalDiff {
 
     private final View view;
     private final Service service;
-    private final RestartRules rules;
     private final PlacementCheck placement;
     private final List<SlotKey> create = new ArrayList<>();
     private final List<String> shutDown = new ArrayList<>();
     private final List<Slot> keep = new ArrayList<>();
 
-    private GlobalDiff(View view, Service service, RestartRules rules, PlacementCheck placement) {
+    private GlobalDiff(View view, Service service, PlacementCheck placement) {
         this.view = view;
         this.service = service;
-        this.rules = rules;
         this.placement = placement;
     }
 
-    static TaskDiff of(View view, Service service, RestartRules rules, PlacementCheck placement) {
-        GlobalDiff diff = new GlobalDiff(view, service, rules, placement);
+    static TaskDiff of(View view, Service service, PlacementCheck placement) {
+        GlobalDiff diff = new GlobalDiff(view, service, placement);
         diff.lookAtAll();
         return diff.diff();
     }
@@ -50,18 +47,10 @@ final class GlobalDiff {
      * @param there the tasks of the service on the node, including ended ones
      */
     static TaskDiff of(
-            View view, Service service, RestartRules rules, PlacementCheck placement, Node node, List<Task> there) {
-        GlobalDiff diff = new GlobalDiff(view, service, rules, placement);
+            View view, Service service, PlacementCheck placement, Node node, List<Task> there) {
+        GlobalDiff diff = new GlobalDiff(view, service, placement);
         diff.lookAt(node, there);
         return diff.diff();
-    }
-
-    /** Whether a task of the service may start on the node. */
-    static boolean mayHave(@Nullable Node node, Service service, PlacementCheck placement) {
-        return node != null
-                && !TaskStates.invalid(node)
-                && !TaskStates.paused(node)
-                && placement.check(service.getSpec().getTask().getPlacement(), node) == Match.YES;
     }
 
     private TaskDiff diff() {
@@ -85,7 +74,7 @@ final class GlobalDiff {
 
     private void lookAt(Node node, List<Task> there) {
         SlotKey key = SlotKey.on(service.getId(), node.getId());
-        Optional<Slot> slot = rules.updatable(key, there, service);
+        Optional<Slot> slot = RestartRules.updatable(key, there, service);
         Match match = placement.check(service.getSpec().getTask().getPlacement(), node);
         if (match == Match.NO) {
             slot.ifPresent(s -> s.tasks().forEach(this::shutDown));

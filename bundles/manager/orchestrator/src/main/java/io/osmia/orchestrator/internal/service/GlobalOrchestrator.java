@@ -4,7 +4,6 @@ import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.model.StopCause;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
-import io.osmia.orchestrator.internal.task.StopCauses;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.roles.Ids;
@@ -38,7 +37,7 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
 
     @Override
     TaskDiff diff(View view, Service service) {
-        return GlobalDiff.of(view, service, restarts.rules(), placement);
+        return GlobalDiff.of(view, service, placement);
     }
 
     @Override
@@ -49,13 +48,7 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
                     .map(t -> TaskEdits.delete(t.getId(), StopCause.NODE_LOST))
                     .toList();
         }
-        if (TaskStates.invalid(node)) {
-            return tasksOn(view, nodeId)
-                    .filter(task -> TaskStates.runnable(task) && !lost.keeps(view, task, now))
-                    .map(task -> shutDown(view, task))
-                    .toList();
-        }
-        return TaskStates.paused(node) ? List.of() : reconcile(view, node, now);
+        return TaskStates.invalid(node) || TaskStates.paused(node) ? List.of() : reconcile(view, node, now);
     }
 
     private Stream<Task> tasksOn(View view, String nodeId) {
@@ -73,7 +66,7 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
                 mark(id);
             } else if (service != null) {
                 TaskDiff diff = GlobalDiff.of(
-                        view, service, restarts.rules(), placement, node, there.getOrDefault(id, List.of()));
+                        view, service, placement, node, there.getOrDefault(id, List.of()));
                 edits.addAll(edits(view, service, diff, now));
                 if (diff.keep().stream().anyMatch(slot -> check.dirty(view, service, slot))) {
                     // the updater replaces the outdated task at its own pace
@@ -82,19 +75,5 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
             }
         }
         return edits;
-    }
-
-    /** Restarts the task on its node, unless the node is no longer eligible (rule 3.2.5). */
-    @Override
-    List<Edit> taskEnded(View view, Service service, Task task, Instant now) {
-        if (!owns(service.getSpec())) {
-            return List.of();
-        }
-        boolean stays = GlobalDiff.mayHave(view.get(Table.NODES, task.getNodeId()), service, placement);
-        return stays ? restarts.restart(view, service, task, now) : List.of(shutDown(view, task));
-    }
-
-    private static Edit shutDown(View view, Task task) {
-        return TaskEdits.shutDown(task.getId(), StopCauses.ofLoss(view, task));
     }
 }

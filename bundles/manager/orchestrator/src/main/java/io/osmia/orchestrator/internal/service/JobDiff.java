@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal.service;
 
 import io.osmia.orchestrator.TaskStates;
+import io.osmia.orchestrator.internal.start.FinishingJobs;
 import io.osmia.orchestrator.internal.start.RestartRules;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
@@ -46,7 +47,6 @@ final class JobDiff {
 
     private final View view;
     private final Service job;
-    private final RestartRules rules;
     /** False for a periodic job between its runs: it gets no task, and those that are left stop. */
     private final boolean running;
     private final List<SlotKey> create = new ArrayList<>();
@@ -56,15 +56,14 @@ final class JobDiff {
     private long givenUp;
     private boolean unfinished;
 
-    private JobDiff(View view, Service job, RestartRules rules) {
+    private JobDiff(View view, Service job) {
         this.view = view;
         this.job = job;
-        this.rules = rules;
         this.running = PeriodicJob.isRunning(view, job);
     }
 
-    static JobDiff of(View view, Service job, RestartRules rules, PlacementCheck placement) {
-        JobDiff diff = new JobDiff(view, job, rules);
+    static JobDiff of(View view, Service job, PlacementCheck placement) {
+        JobDiff diff = new JobDiff(view, job);
         if (job.getSpec().hasGlobalJob()) {
             diff.lookAtNodes(placement);
         } else {
@@ -78,9 +77,9 @@ final class JobDiff {
      *
      * @param there the tasks of the global job on the node, including ended ones
      */
-    static TaskDiff of(View view, Service job, RestartRules rules, PlacementCheck placement, Node node,
+    static TaskDiff of(View view, Service job, PlacementCheck placement, Node node,
             List<Task> there) {
-        JobDiff diff = new JobDiff(view, job, rules);
+        JobDiff diff = new JobDiff(view, job);
         diff.lookAt(node, there, placement);
         return diff.diff();
     }
@@ -202,7 +201,7 @@ final class JobDiff {
         }
         return current.stream()
                 .max(TaskStates.BY_CREATION)
-                .filter(last -> !rules.wants(job, last))
+                .filter(last -> !RestartRules.wants(job, last, tasks))
                 .map(last -> Progress.OVER)
                 .orElse(Progress.OPEN);
     }

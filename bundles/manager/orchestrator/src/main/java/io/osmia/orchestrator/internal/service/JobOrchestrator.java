@@ -4,9 +4,7 @@ import io.osmia.model.Rejections;
 import io.osmia.model.StopCause;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.TaskStates;
-import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
-import io.osmia.orchestrator.internal.task.StopCauses;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.periodic.PeriodicJob;
@@ -26,20 +24,16 @@ import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the tasks of jobs until each has completed once (rule 3.3). */
 public final class JobOrchestrator extends ServiceOrchestrator {
 
     /** Collected by {@link #diff} during one decision. */
     private final List<Edit> endedRuns = new ArrayList<>();
-    private final FinishingJobs finishing = new FinishingJobs();
 
     public JobOrchestrator(Ids ids, PlacementCheck placement) {
         super(ids, placement);
@@ -52,28 +46,12 @@ public final class JobOrchestrator extends ServiceOrchestrator {
 
     @Override
     TaskDiff diff(View view, Service service) {
-        JobDiff diff = JobDiff.of(view, service, restarts.rules(), placement);
+        JobDiff diff = JobDiff.of(view, service, placement);
         if (Schedule.isPeriodic(service.getSpec())) {
             long iteration = service.getJobStatus().getJobIteration().getIndex();
             diff.result().ifPresent(result -> endedRuns.add(endRun(service.getId(), iteration, result)));
         }
         return diff.diff();
-    }
-
-    @Override
-    public Set<Table<?>> tables() {
-        return Set.of(Table.CLUSTERS, Table.NODES, Table.SERVICES, Table.TASKS, Table.RESOURCES);
-    }
-
-    @Override
-    public void start(View view, Instant now) {
-        super.start(view, now);
-        finishing.clear();
-    }
-
-    @Override
-    public @Nullable Instant deadline() {
-        return finishing.deadline(super.deadline());
     }
 
     /** The start of a run and its end at the time limit change no spec. */
@@ -83,8 +61,6 @@ public final class JobOrchestrator extends ServiceOrchestrator {
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Resource resource) {
                 RecordKind.JOB_RUNS.key(resource).ifPresent(this::mark);
-            } else if (change.object() instanceof Node node) {
-                finishing.nodeTouched(node, change.kind() == Change.Kind.REMOVE, now);
             } else if (change.object() instanceof Service job && change.former() instanceof Service former
                     && !job.getJobStatus().equals(former.getJobStatus())) {
                 mark(job.getId());
@@ -95,7 +71,6 @@ public final class JobOrchestrator extends ServiceOrchestrator {
     @Override
     public Result decide(View view, Instant now) {
         endedRuns.clear();
-        finishing.takeExpired(view, now).forEach(this::mark);
         Result result = super.decide(view, now);
         if (endedRuns.isEmpty()) {
             return result;
@@ -105,7 +80,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
 
     /** Reconciles the job again, since the ended task may have held up a new one. */
     @Override
-    void leftoverEnded(String serviceId) {
+    void taskEnded(String serviceId) {
         mark(serviceId);
     }
 
@@ -124,7 +99,6 @@ public final class JobOrchestrator extends ServiceOrchestrator {
             if (node == null && service != null && service.getSpec().hasGlobalJob()) {
                 edits.add(TaskEdits.delete(task.getId(), StopCause.NODE_LOST));
             } else if (!Rejections.isOver(task)) {
-                mark(task);
                 mark(task.getServiceId());
             }
         }
@@ -138,7 +112,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
             if (service != null && service.getSpec().hasGlobalJob()) {
                 List<Task> own =
                         there.stream().filter(task -> task.getServiceId().equals(id)).toList();
-                TaskDiff diff = JobDiff.of(view, service, restarts.rules(), placement, node, own);
+                TaskDiff diff = JobDiff.of(view, service, placement, node, own);
                 edits.addAll(edits(view, service, diff, now));
                 if (Schedule.isPeriodic(service.getSpec()) && PeriodicJob.isRunning(view, service)) {
                     mark(id); // the run may have waited for this node alone
@@ -146,22 +120,6 @@ public final class JobOrchestrator extends ServiceOrchestrator {
             }
         }
         return edits;
-    }
-
-    @Override
-    List<Edit> taskEnded(View view, Service service, Task task, Instant now) {
-        if (!owns(service.getSpec()) || finishing.keeps(view, task, now)) {
-            return List.of();
-        }
-        if (task.getStatus().getState() == TaskState.COMPLETE || !Jobs.current(service, task)) {
-            mark(service.getId());
-            return List.of();
-        }
-        boolean stays = service.getSpec().hasReplicatedJob()
-                || GlobalDiff.mayHave(view.get(Table.NODES, task.getNodeId()), service, placement);
-        return stays && PeriodicJob.isRunning(view, service)
-                ? restarts.restart(view, service, task, now)
-                : List.of(TaskEdits.shutDown(task.getId(), StopCauses.ofLoss(view, task)));
     }
 
     private static Edit endRun(String serviceId, long iteration, JobRun.Result result) {

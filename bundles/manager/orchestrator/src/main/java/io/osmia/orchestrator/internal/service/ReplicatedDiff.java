@@ -26,17 +26,17 @@ public final class ReplicatedDiff {
     private final List<String> remove = new ArrayList<>();
     private final List<String> reap = new ArrayList<>();
 
-    private ReplicatedDiff(View view, Service service, RestartRules rules) {
+    private ReplicatedDiff(View view, Service service) {
         this.view = view;
         this.service = service;
         SlotTasks.of(view, service)
-                .forEach((key, all) -> rules.updatable(key, all, service)
+                .forEach((key, all) -> RestartRules.updatable(key, all, service)
                         .ifPresentOrElse(live::add, () -> dead.put(key, all)));
     }
 
     /** @param most upper limit of slots, since an earlier version may have stored a service with more replicas */
-    public static TaskDiff of(View view, Service service, RestartRules rules, long most) {
-        return new ReplicatedDiff(view, service, rules).diff(most);
+    public static TaskDiff of(View view, Service service, long most) {
+        return new ReplicatedDiff(view, service).diff(most);
     }
 
     private TaskDiff diff(long most) {

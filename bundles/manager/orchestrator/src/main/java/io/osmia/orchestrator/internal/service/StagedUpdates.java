@@ -6,6 +6,7 @@ import io.osmia.model.StopCause;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.TaskStates;
+import io.osmia.orchestrator.internal.slot.UpdateRules;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
@@ -14,7 +15,6 @@ import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskSet;
 import io.osmia.orchestrator.internal.update.UpdateEdits;
 import io.osmia.orchestrator.internal.update.UpdateReport;
-import io.osmia.orchestrator.internal.update.UpdateRules;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
@@ -162,17 +162,7 @@ final class StagedUpdates {
 
     /** The commit of these edits leads to the next step of a large diff. */
     private List<Edit> edits(TaskSet set, TaskDiff diff, Instant now) {
-        List<Edit> edits = orchestrator.edits(set.view(), set.service(), diff.step(0), now);
-        // No rolling update runs that would end the second task of an abandoned move or start-first update.
-        for (Slot slot : diff.keep()) {
-            List<Task> running = slot.tasks().stream().filter(task -> TaskConditions.of(set.view(), task).isWorking())
-                    .sorted(TaskStates.BY_CREATION).toList();
-            if (running.size() > 1 && TaskStates.BY_UP.compare(running.getLast(), running.getFirst()) >= 0) {
-                orchestrator.stops.retire(set.view(), StopCause.UPDATE, List.of(running.getFirst()),
-                        running.getLast(), edits);
-            }
-        }
-        return edits;
+        return orchestrator.edits(set.view(), set.service(), diff.step(0), now);
     }
 
     /** Whether each slot of the set has a ready task. Slots that are stopped, or wait for a lost or paused node, do not count. */
@@ -252,9 +242,8 @@ final class StagedUpdates {
                 .filter(task -> TaskStates.failsUpdate(task) && TaskStates.reported(task).isAfter(Times.of(since)))
                 .filter(task -> !TaskStates.desires(task, TaskState.REMOVE))
                 .toList();
-        float slots = failed.stream().map(SlotKey::of).distinct().count();
-        boolean tooMany = rules.action() != UpdateConfig.FailureAction.CONTINUE
-                && slots / Math.max(1, diff.keep().size() + diff.create().size()) > rules.maxFailureRatio();
+        long slots = failed.stream().map(SlotKey::of).distinct().count();
+        boolean tooMany = rules.failsWith(slots, diff.keep().size() + diff.create().size());
         return failed.stream().filter(_ -> tooMany).max(TaskStates.BY_TIME)
                 .map(task -> UpdateReport.failed(service, rules, task.getId()));
     }

@@ -4,9 +4,9 @@ import io.osmia.availability.TaskConditions;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
-import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
+import io.osmia.orchestrator.internal.task.Origins;
 import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
@@ -22,21 +22,19 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 
 /** Creates the tasks of empty slots, and decides when they start. */
-public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delayed, StartOrder order) {
+public record TaskStarts(TaskFactory tasks, SlotCheck check, StartOrder order) {
 
     /** The version of a service that new tasks get, and why they are held; the reason is empty if they are not. */
     private record Choice(Service version, String reason) {}
 
     /** Creates a task for each slot. The tasks are held while a dependency of the service does not run. */
-    public List<Task> create(View view, Service service, List<SlotKey> keys, Instant now) {
+    public List<Task> create(View view, Service service, List<SlotKey> keys) {
         if (keys.isEmpty()) {
             return List.of();
         }
@@ -44,7 +42,7 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
         Service version = choice.version();
         String reason = choice.reason();
         return keys.stream()
-                .map(key -> reason.isEmpty() ? free(view, version, key, now) : held(view, version, key, reason))
+                .map(key -> reason.isEmpty() ? free(view, version, key) : held(view, version, key, reason))
                 .toList();
     }
 
@@ -67,7 +65,7 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
     }
 
     private Task held(View view, Service service, SlotKey key, String reason) {
-        Task.Builder task = tasks.make(view, service, key, TaskState.NEW).toBuilder();
+        Task.Builder task = Origins.with(tasks.make(view, service, key, TaskState.NEW), Origins.first(SlotTasks.alive(view, key))).toBuilder();
         task.getStatusBuilder().setErr(reason);
         return task.build();
     }
@@ -76,18 +74,16 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
      * The task starts at once, or after the former tasks of its slot have stopped: these may still run after a short
      * loss of their node, or when a service was scaled down and up again.
      */
-    private Task free(View view, Service service, SlotKey key, Instant now) {
+    private Task free(View view, Service service, SlotKey key) {
         List<Task> stopping = SlotTasks.alive(view, key);
         if (stopping.isEmpty()) {
             return tasks.make(view, service, key, Jobs.goal(service));
         }
-        Task task = tasks.make(view, service, key, TaskState.READY);
-        delayed.add(task, stopping, Duration.ZERO, now);
-        return task;
+        return Origins.with(tasks.make(view, service, key, TaskState.READY), Origins.first(stopping));
     }
 
     /** The edits that release the held tasks of a service, or renew their reason. Outdated ones never start. */
-    public List<Edit> review(View view, Service service, Instant now) {
+    public List<Edit> review(View view, Service service) {
         List<Task> held = order.takeHeld(view, service.getId());
         // A staged update keeps tasks of two specs, and discards the others itself.
         StagedUpdate update = STAGED_UPDATE.get(view, service.getId());
@@ -95,13 +91,13 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
         for (TaskSet set : TaskSet.all(view, service)) {
             List<Task> own = held.stream().filter(task -> TaskRole.of(update, task) == set.role()).toList();
             if (!own.isEmpty()) {
-                edits.addAll(review(set.view(), set.service(), own, Staging.hasTwoSets(update), now));
+                edits.addAll(review(set.view(), set.service(), own, Staging.hasTwoSets(update)));
             }
         }
         return edits;
     }
 
-    private List<Edit> review(View view, Service service, List<Task> held, boolean staged, Instant now) {
+    private List<Edit> review(View view, Service service, List<Task> held, boolean staged) {
         Choice choice = choose(view, service);
         Service version = choice.version();
         String reason = choice.reason();
@@ -112,12 +108,6 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
                 edits.add(TaskEdits.delete(task.getId(), StopCause.CANCELLED));
             } else if (!reason.equals(task.getStatus().getErr()) || reason.isEmpty()) {
                 edits.add(TaskEdits.hold(task.getId(), reason));
-                if (reason.isEmpty()) {
-                    List<Task> olds = SlotTasks.tasks(view, SlotKey.of(service, task)).stream()
-                            .filter(old -> TaskStates.stopping(view, old))
-                            .toList();
-                    delayed.add(task, olds, Duration.ZERO, now);
-                }
             }
         }
         return edits;

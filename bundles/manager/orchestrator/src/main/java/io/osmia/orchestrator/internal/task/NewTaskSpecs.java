@@ -36,16 +36,17 @@ public final class NewTaskSpecs {
 
     /**
      * The service with the spec for the replacement of an ended task: that task's own spec until the update reaches its
-     * slot.
+     * slot. An update has no status until the leader begins it.
      */
     public Service inPlaceOf(View view, Service service, Task old) {
         return switch (service.getUpdateStatus().getState()) {
-            case UPDATING, PAUSED, ROLLBACK_PAUSED -> check.dirty(view, service, old) ? as(service, old) : service;
+            case UNKNOWN, UPDATING, PAUSED, ROLLBACK_PAUSED -> !Jobs.is(service) && check.dirty(view, service, old) ? as(service, old) : service;
             default -> service;
         };
     }
 
-    private static Service as(Service service, Task old) {
+    /** The service with the spec of this task. */
+    public static Service as(Service service, Task old) {
         ServiceSpec.Builder spec = service.getSpec().toBuilder()
                 .setAnnotations(old.getServiceAnnotations())
                 .setTask(old.getSpec())

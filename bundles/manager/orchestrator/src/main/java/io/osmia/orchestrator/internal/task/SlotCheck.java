@@ -1,17 +1,12 @@
 package io.osmia.orchestrator.internal.task;
 
 import io.osmia.model.Rebalance;
-import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
-import io.osmia.orchestrator.TaskStates;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
-import java.util.List;
-import java.util.Optional;
 
 /** The dirty check for a whole slot (rule 3.5). */
 public final class SlotCheck {
@@ -32,16 +27,5 @@ public final class SlotCheck {
         boolean bound = Rebalance.moves(service, task) && DataScheduling.returns(view, task);
         Service compared = bound ? service.toBuilder().clearUpdateStatus().build() : service;
         return check.dirtyOn(compared, task, () -> view.get(Table.NODES, task.getNodeId()));
-    }
-
-    /** An up-to-date task of the slot, preferably a ready or running one, else one with the desired state RUNNING. */
-    public Optional<Task> clean(View view, Service service, Slot slot) {
-        List<Task> clean = slot.tasks().stream()
-                .filter(t -> TaskStates.runnable(t) && !dirty(view, service, t))
-                .toList();
-        return clean.stream()
-                .filter(t -> TaskStates.desires(t, TaskState.RUNNING))
-                .max(TaskStates.BY_UP.thenComparing(TaskFacts::isRunning))
-                .or(() -> clean.stream().findFirst());
     }
 }

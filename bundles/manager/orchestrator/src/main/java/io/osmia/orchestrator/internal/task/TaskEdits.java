@@ -7,15 +7,12 @@ import io.osmia.model.StopCause;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.settings.Dependencies;
 import io.osmia.store.Table;
-import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /** The changes that orchestrators make to tasks. Timestamps are those of the transaction that applies the edit. */
 public final class TaskEdits {
@@ -74,28 +71,9 @@ public final class TaskEdits {
         });
     }
 
-    /**
-     * Stops replaced tasks: their desired state becomes SHUTDOWN, and they get the grace period of the successor if
-     * that is longer.
-     */
-    public static Edit retire(List<Task> olds, Task successor, StopCause cause) {
-        return Edit.of("end of the tasks before task", successor.getId(), tx -> retire(tx, olds, successor, cause));
-    }
-
-    /** Returns the veto of the gate. */
-    private static Optional<String> retire(Tx tx, List<Task> olds, Task successor, StopCause cause) {
-        List<Task> stored = olds.stream().flatMap(old -> Stream.ofNullable(tx.get(Table.TASKS, old.getId()))).toList();
-        return StopGate.pass(tx, cause, stored,
-                permit -> stored.forEach(old -> permit.shutDown(StopGracePeriod.extended(old, successor))));
-    }
-
-    /** Replaces tasks by a new one, stop first: they are retired as it is created (rules 3.4.1, 3.6.5). */
-    public static Edit replace(List<Task> olds, Task replacement, StopCause cause) {
-        return Edit.of("replacement by task", replacement.getId(), tx -> {
-            if (retire(tx, olds, replacement, cause).isEmpty()) {
-                create(replacement).apply(tx);
-            }
-        });
+    /** Stops a replaced task, with the grace period of its successor if that is longer. */
+    public static Edit retire(Task old, Task successor, StopCause cause) {
+        return stop(old.getId(), cause, (permit, stored) -> permit.shutDown(StopGracePeriod.extended(stored, successor)));
     }
 
     /** Rejects a task that its node no longer suits, unless it has ended (rules 2.3, 3.9). */

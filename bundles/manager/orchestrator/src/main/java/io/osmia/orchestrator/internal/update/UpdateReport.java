@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal.update;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.model.Rebalance;
+import io.osmia.orchestrator.internal.slot.UpdateRules;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;

@@ -1,16 +1,23 @@
-package io.osmia.orchestrator.internal.update;
+package io.osmia.orchestrator.internal.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.model.StopCause;
+import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.ServiceStops;
+import io.osmia.orchestrator.internal.slot.SlotPlan.Stop;
+import io.osmia.orchestrator.internal.start.LostNodes;
+import io.osmia.orchestrator.internal.task.SlotCheck;
+import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.TaskEdits;
+import io.osmia.orchestrator.internal.task.TaskFactory;
+import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.machine.LocalStore;
 import io.osmia.wire.Unconfirmed;
+import io.osmia.wire.osmia.TaskOrigin.Cause;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
@@ -26,11 +33,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the simulation nothing can happen between a decision and its transaction, so these tests cover that. */
-class PlannedStopsTest {
+class SlotWriterTest {
 
     private final LocalStore store = new LocalStore(() -> Instant.EPOCH);
-    private final List<String> reviewed = new ArrayList<>();
-    private final PlannedStops stops = new PlannedStops(reviewed::add);
+    private final SlotWriter writer = new SlotWriter(new TaskFactory(() -> "new"), new PlannedStops());
     private final List<Edit> edits = new ArrayList<>();
 
     @BeforeEach
@@ -58,21 +64,17 @@ class PlannedStopsTest {
         Reconciliation.write(store, 0, edits);
 
         assertThat(task("db1").getDesiredState()).isEqualTo(TaskState.SHUTDOWN);
-        assertThat(stops.written(store.view())).isEmpty();
     }
 
     @Test
     void aStopIsRefusedInItsTransactionIfAnotherLoopWasFaster() {
         assertThat(decideStop("db1")).isTrue();
-        Task former = task("db2");
         Reconciliation.write(store, 0, List.of(TaskEdits.shutDown("db2", StopCause.UPDATE)));
 
         Reconciliation.write(store, 0, edits);
 
         assertThat(task("db1").getDesiredState()).isEqualTo(TaskState.RUNNING);
-        assertThat(stops.written(store.view())).containsExactly("db");
-        stops.touched(new Change<>(Table.TASKS, Change.Kind.UPDATE, task("db2"), former));
-        assertThat(reviewed).containsExactly("db");
+        assertThat(store.view().get(Table.TASKS, "new")).as("the rest of the plan").isNull();
     }
 
     @ParameterizedTest
@@ -86,8 +88,11 @@ class PlannedStopsTest {
     }
 
     private boolean decideStop(String id) {
-        return stops.attempt(store.view(), StopCause.UPDATE, List.of(task(id)),
-                () -> List.of(TaskEdits.shutDown(id, StopCause.UPDATE)), edits);
+        Service service = store.view().get(Table.SERVICES, "db");
+        SetPolicy.Parts parts = new SetPolicy.Parts(new SlotCheck(new DirtyCheck((_, _) -> true)), (_, _) -> PlacementRules.Match.YES, new LostNodes());
+        SlotFacts facts = SetPolicy.all(store.view(), service, parts, Instant.EPOCH).getFirst().slot(SlotKey.of(task(id)));
+        SlotPlan plan = SlotPlan.of(new Stop(task(id), StopCause.UPDATE), new NewTasks(facts).inPlaceOf(task(id), Cause.RESTART, false));
+        return writer.write(facts, plan, edits).equals(plan);
     }
 
     private Task task(String id) {

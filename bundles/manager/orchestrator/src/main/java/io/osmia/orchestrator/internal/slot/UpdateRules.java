@@ -1,8 +1,9 @@
-package io.osmia.orchestrator.internal.update;
+package io.osmia.orchestrator.internal.slot;
 
 import io.osmia.model.HostPorts;
 import io.osmia.model.Rebalance;
 import io.osmia.model.ServiceDefaults;
+import io.osmia.settings.FailureRatio;
 import io.osmia.settings.MaxUnavailable;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.ServiceSettings;
@@ -53,12 +54,12 @@ public record UpdateRules(
     }
 
     /** Whether the new task runs before the old one is stopped. Both must not write the same local data (rule 4.9.6). */
-    boolean startsFirst(View view, Service service) {
+    public boolean startsFirst(View view, Service service) {
         return startFirst && !DataScheduling.writers(view, service.getSpec()).stopsFirst();
     }
 
     /** The effective parallelism; 0 for all. More prepared tasks than may stop would wait at the gate, and pass it in any order. */
-    long slotsAtOnce(View view, Service service) {
+    public long slotsAtOnce(View view, Service service) {
         ServiceSpec spec = service.getSpec();
         if (ServiceSettings.MAX_UNAVAILABLE.find(spec).orElse(null) instanceof MaxUnavailable limit
                 && !startsFirst(view, service)) {
@@ -66,6 +67,11 @@ public record UpdateRules(
             return parallelism <= 0 ? most : Math.min(most, parallelism);
         }
         return parallelism;
+    }
+
+    /** Whether the failure action applies (rule 3.6.6). */
+    public boolean failsWith(long failedSlots, long slots) {
+        return action != UpdateConfig.FailureAction.CONTINUE && FailureRatio.isExceeded(maxFailureRatio, failedSlots, slots);
     }
 
     /** Whether old and new task need the same host port on the same node, which rules out start-first. */
@@ -86,7 +92,7 @@ public record UpdateRules(
      * The effective monitor period of a new task, and of the update after its last slot (rules 3.6.6, 3.6.7). It is
      * longer than the delay, so that a task that ends during the delay counts as a failure.
      */
-    Duration watch() {
+    public Duration watch() {
         return delay.compareTo(monitor) >= 0 ? delay.plusSeconds(1) : monitor;
     }
 }

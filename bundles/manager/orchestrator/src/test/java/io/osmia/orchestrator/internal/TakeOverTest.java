@@ -1,4 +1,4 @@
-package io.osmia.orchestrator.internal.update;
+package io.osmia.orchestrator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.model.VolumeWait;
@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import org.junit.jupiter.api.Test;
 
-class SuccessorsTest {
+class TakeOverTest {
 
     @Test
     void aPendingSuccessorStopsItsPredecessorOnlyWithTheSchedulersMark() {
