@@ -21,7 +21,9 @@ import io.osmia.orchestrator.internal.service.JobOrchestrator;
 import io.osmia.orchestrator.internal.service.JobTimer;
 import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
 import io.osmia.pluginhost.Attempts;
+import io.osmia.roles.Ids;
 import io.osmia.roles.Membership;
+import io.osmia.roles.Membership.Member;
 import io.osmia.roles.Registration;
 import io.osmia.scheduler.internal.LoadCache;
 import io.osmia.scheduler.internal.Scheduler;
@@ -36,6 +38,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The control loops of one leadership. A loop sees new commits only when the simulation runs it. */
@@ -62,10 +65,8 @@ final class Leader implements AutoCloseable {
         this.mortal = store;
         Placement placement = cluster.placement();
         add("allocator", store, new Allocator());
-        add("replicated", store, new ReplicatedOrchestrator(
-                cluster.ids(), placement::check));
-        add("global", store, new GlobalOrchestrator(
-                cluster.ids(), placement::check));
+        addOrchestrator("replicated", ids -> new ReplicatedOrchestrator(ids, placement::check));
+        addOrchestrator("global", ids -> new GlobalOrchestrator(ids, placement::check));
         add("enforcer", store, new ConstraintEnforcer(placement::check));
         add("reaper", store, new TaskReaper());
         LoadCache loads = new LoadCache(cluster.load()::machines, cluster::now,
@@ -153,8 +154,7 @@ final class Leader implements AutoCloseable {
     }
 
     void runJobs() {
-        add("jobs", mortal, new JobOrchestrator(
-                cluster.ids(), cluster.placement()::check));
+        addOrchestrator("jobs", ids -> new JobOrchestrator(ids, cluster.placement()::check));
     }
 
     void runSchedules() {
@@ -186,6 +186,11 @@ final class Leader implements AutoCloseable {
                 return () -> {};
             }
         };
+    }
+
+    private void addOrchestrator(String name, Function<Ids, Reconciler> orchestrator) {
+        Reconciler running = orchestrator.apply(cluster.ids());
+        add(name, mortal, cluster.rebuildsOrchestrators() ? new RebuiltOrchestrator(running, () -> orchestrator.apply(() -> "rebuilt"), cluster.clock()) : running);
     }
 
     private void add(String name, Store store, Reconciler reconciler) {
@@ -225,7 +230,7 @@ final class Leader implements AutoCloseable {
         try {
             guard(next::step);
         } catch (RuntimeException e) {
-            throw new BrokenRule("a loop never fails: " + next.name(), e);
+            throw new BrokenRule("a loop never fails: " + next.name() + ": " + e.getMessage(), e);
         }
         return true;
     }

@@ -95,6 +95,11 @@ final class Machine {
         return jobs.keySet();
     }
 
+    /** The tasks that the agent tracks, in any state. */
+    List<SimulatedTask> allTasks() {
+        return List.copyOf(jobs.values());
+    }
+
     void start() {
         if (running) {
             return;

@@ -2,76 +2,105 @@ package io.osmia.simulation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
+import java.util.TreeSet;
 
-/** Gives each failed request of the year a cause from the calendar, and checks the alerts. It reads nothing of the store. */
+/**
+ * Gives each failed request of the year a cause from the calendar, and checks the alerts. It reads nothing of the store. Services are named
+ * by their keys in the {@link ShopStack}.
+ */
 final class OutageOracle {
     enum Cause {
         MACHINE, BAD_VERSION, CACHE, BACKUP, DATABASE_UPDATE, COMMAND, LOAD, WEDGED_TASK, SWITCHOVER, REBOOT
     }
 
+    private record Excuse(Cause cause, Set<String> services, Instant until) {}
+
     private static final Duration LASTING = Duration.ofMinutes(5);
 
     private final SimulatedCluster cluster;
-    private final Map<Cause, Instant> allowedUntil = new EnumMap<>(Cause.class);
+    private final List<Excuse> excuses = new ArrayList<>();
     private final Map<Cause, Long> seconds = new EnumMap<>(Cause.class);
+    private final Map<String, Instant> failingSince = new TreeMap<>();
 
     /** By "code name", the text of each alert that has not been resolved. */
     private final SortedMap<String, String> openAlerts = new TreeMap<>();
     private final Map<String, Instant> lastBegun = new TreeMap<>();
-    private Instant lastSuccess;
-    private Instant lastAlert = Instant.EPOCH;
+    private Instant calmSince = Instant.EPOCH;
 
     OutageOracle(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.lastSuccess = cluster.now();
     }
 
-    /** The cause explains failed requests for this time from now. */
-    void allow(Cause cause, Duration time) {
-        allowedUntil.merge(cause, cluster.now().plus(time), BinaryOperator.maxBy(Instant::compareTo));
+    void allow(Cause cause, String service, Duration time) {
+        allow(cause, List.of(service), time);
+    }
+
+    /** For this time from now, the cause explains failed requests of these services, and of those that need them. */
+    void allow(Cause cause, Collection<String> services, Duration time) {
+        Instant until = cluster.now().plus(time);
+        excuses.add(new Excuse(cause, ShopStack.withDependents(services), until));
+        if (cause != Cause.BAD_VERSION) {
+            calmSince = Collections.max(List.of(calmSince, until));
+        }
+    }
+
+    /** Records an event that must cost no request, but may delay a verdict (rule 3.18.10). */
+    void disturb() {
+        calmSince = Collections.max(List.of(calmSince, cluster.now()));
     }
 
     /** The end of the last fault that no version has caused. */
     Instant calmSince() {
-        return allowedUntil.entrySet().stream().filter(cause -> cause.getKey() != Cause.BAD_VERSION)
-                .map(Map.Entry::getValue)
-                .max(Instant::compareTo).orElse(Instant.EPOCH);
+        return calmSince;
     }
 
-    void succeeded() {
-        lastSuccess = cluster.now();
+    /**
+     * @param failures by service, why its requests fail now
+     * @param period the time since the last call
+     */
+    void check(Map<String, String> failures, Duration period) {
+        excuses.removeIf(excuse -> excuse.until().isBefore(cluster.now()));
+        failingSince.keySet().retainAll(failures.keySet());
+        failures.forEach((service, why) -> failed(service, why, period));
     }
 
-    void failed(String why, Duration time) {
-        Cause cause = allowedUntil.entrySet().stream().filter(one -> !one.getValue().isBefore(cluster.now()))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElseThrow(() -> new BrokenRule("a request fails only while a fault explains it: " + why));
-        seconds.merge(cause, time.toSeconds(), Long::sum);
-        Rules.require(cluster.now().isBefore(lastSuccess.plus(LASTING)) || isTold(), "a lasting outage is told", why);
+    private void failed(String service, String why, Duration period) {
+        List<Excuse> open = excuses.stream().filter(excuse -> excuse.services().contains(service)).toList();
+        Rules.require(!open.isEmpty(), "a request fails only while a fault explains it", why);
+        seconds.merge(open.getFirst().cause(), period.toSeconds(), Long::sum);
+        Instant since = failingSince.computeIfAbsent(service, _ -> cluster.now().minus(period));
+        if (!cluster.now().isBefore(since.plus(LASTING))) {
+            Set<String> touched = new TreeSet<>();
+            open.forEach(excuse -> touched.addAll(excuse.services()));
+            Rules.require(touched.stream().anyMatch(one -> wasNamed(one, since)),
+                    "the alert of a lasting outage names one of " + touched, why);
+        }
     }
 
-    private boolean isTold() {
-        return !openAlerts.isEmpty() || lastAlert.isAfter(lastSuccess);
+    private boolean wasNamed(String service, Instant since) {
+        String name = " " + ShopStack.service(service);
+        return lastBegun.keySet().stream().anyMatch(key -> key.endsWith(name) && wasTold(key, since));
     }
 
     /** @param alert such as "CRITICAL tasks-failing web: reason", or "RESOLVED tasks-failing web" */
     void received(String alert) {
         cluster.history().add("alert: %s", alert);
-        lastAlert = cluster.now();
         String[] words = alert.split("[ :]", 4);
         String key = words[1] + " " + words[2];
         if (words[0].equals("RESOLVED")) {
             openAlerts.remove(key);
         } else {
             openAlerts.put(key, alert);
-            lastBegun.put(key, lastAlert);
+            lastBegun.put(key, cluster.now());
         }
     }
 

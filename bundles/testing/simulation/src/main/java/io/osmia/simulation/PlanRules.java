@@ -1,8 +1,6 @@
 package io.osmia.simulation;
 
-import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.model.Rejections;
-import io.osmia.orchestrator.Staging;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Commit;
@@ -15,6 +13,7 @@ import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.osmia.PlanStep;
 import io.osmia.wire.osmia.ServicePlan;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -53,9 +52,6 @@ final class PlanRules {
                 .map(service -> service.getSpec().getAnnotations().getName()).distinct().toList()) {
             Optional<ServicePlan> planned =
                     plan.getServicesList().stream().filter(each -> each.getName().equals(name)).findFirst();
-            if (isUpdating(before, name) && !isStaged(before, name)) {
-                continue; // a plan continues an update as a new leader does, without the progress in this leader's memory
-            }
             if (hasStagedUpdates(name) && live(before, name).size() > running(before, name).size()) {
                 continue; // pending old tasks compete with the new set for nodes, in the order of their ids
             }
@@ -72,9 +68,15 @@ final class PlanRules {
 
     /** With several slots at a time, the speed of tasks decides which old tasks have gone when a new one is placed. */
     private boolean wavesOverlap(String name) {
-        return states.stream().anyMatch(view -> isUpdating(view, name))
+        return drainsSeveral(name) || (states.stream().anyMatch(view -> isUpdating(view, name))
                 && before.find(Table.SERVICES, By.name(name)).stream()
-                        .map(Service::getSpec).anyMatch(PlanRules::hasSeveralParallelWaves);
+                        .map(Service::getSpec).anyMatch(PlanRules::hasSeveralParallelWaves));
+    }
+
+    /** Each of them stops when its own successor is prepared. */
+    private boolean drainsSeveral(String name) {
+        return live(before, name).stream().filter(task -> states.getLast().get(Table.NODES, task.getNodeId()) instanceof Node node
+                && node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN).count() > 1;
     }
 
     /** Parallelism 0 is a single wave, unless a limit for each node makes new tasks wait for old ones. */
@@ -86,11 +88,6 @@ final class PlanRules {
     private boolean hasStagedUpdates(String name) {
         return before.find(Table.SERVICES, By.name(name)).stream()
                 .anyMatch(service -> StagingLabels.isStaged(service.getSpec()));
-    }
-
-    private static boolean isStaged(View view, String name) {
-        return view.find(Table.SERVICES, By.name(name)).stream()
-                .anyMatch(service -> Staging.hasTwoSets(STAGED_UPDATE.get(view, service.getId())));
     }
 
     private static boolean isUpdating(View view, String name) {

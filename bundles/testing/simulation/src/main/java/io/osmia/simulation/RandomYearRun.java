@@ -51,7 +51,6 @@ final class RandomYearRun extends SeededRun {
         tick();
         cluster.run(Duration.ofMinutes(3));
         isOpen = true;
-        outages.succeeded();
         try (releases; reboots) {
             List<RebootNights.Case> nights = new ArrayList<>(List.of(RebootNights.Case.values()));
             for (int episode = 0; episode < EPISODES; episode++) {
@@ -113,7 +112,7 @@ final class RandomYearRun extends SeededRun {
         releases.poll();
         cluster.run(POLL.plus(chance.millis(0, 2_000)));
         files.upload();
-        if (clients.failure().isEmpty()) {
+        if (clients.failures().isEmpty()) {
             clients.writeRow();
         }
     }
@@ -122,7 +121,7 @@ final class RandomYearRun extends SeededRun {
         cluster.after(TICK, this::tick);
         workloads.tick();
         if (workloads.electPrimary()) {
-            outages.allow(OutageOracle.Cause.SWITCHOVER, YearCalendar.SWITCHOVER);
+            outages.allow(OutageOracle.Cause.SWITCHOVER, "pg", YearCalendar.SWITCHOVER);
         }
         tables.tick();
         backups.tick();
@@ -130,16 +129,18 @@ final class RandomYearRun extends SeededRun {
         versions.tick();
         if (isOpen) {
             files.checkCache(TICK);
-            clients.failure().ifPresentOrElse(why -> outages.failed(why, TICK), outages::succeeded);
+            outages.check(clients.failures(), TICK);
         }
     }
 
     /** A single database is stopped for its backup. That of a member only lets a verdict rest, unless it is the primary. */
     private void backupBegins(SlotVolumes slot) {
-        boolean isSingle = slot.getServiceId().equals(ShopStack.service("db"));
-        outages.allow(OutageOracle.Cause.BACKUP, isSingle ? YearCalendar.FAILOVER : Duration.ZERO);
+        outages.disturb();
+        if (slot.getServiceId().equals(ShopStack.service("db"))) {
+            outages.allow(OutageOracle.Cause.BACKUP, "db", YearCalendar.FAILOVER);
+        }
         if (workloads.isPrimary(slot.getServiceId() + "." + slot.getSlot())) {
-            outages.allow(OutageOracle.Cause.SWITCHOVER, YearCalendar.SWITCHOVER);
+            outages.allow(OutageOracle.Cause.SWITCHOVER, "pg", YearCalendar.SWITCHOVER);
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /** The nights of the year in which all machines ask for a reboot, also after they have had it. The real add-on drives the rounds. */
 final class RebootNights implements AutoCloseable {
@@ -104,7 +105,7 @@ final class RebootNights implements AutoCloseable {
 
     private void oneIsOff() {
         Machine off = cluster.machine(cluster.chance().of(ShopStack.MACHINES));
-        outages.allow(OutageOracle.Cause.MACHINE, tonight.window.plusMinutes(5));
+        outages.allow(OutageOracle.Cause.MACHINE, ShopStack.touchedBy(off), tonight.window.plusMinutes(5));
         off.killMachine();
         night();
         requireRebooted(List.of());
@@ -141,7 +142,7 @@ final class RebootNights implements AutoCloseable {
         Rules.require(workloads.answering("pg").containsAll(others), "a shut gate stops no member", rebooted);
         requireAlert("reboot-postponed reboots");
         workloads.putOutOfOrder(_ -> false);
-        outages.allow(OutageOracle.Cause.WEDGED_TASK, Duration.ZERO);
+        outages.disturb();
     }
 
     private void managersNeedAPerson() {
@@ -160,10 +161,11 @@ final class RebootNights implements AutoCloseable {
     private void setAside() {
         String name = cluster.chance().of(ShopStack.MACHINES);
         Availability aside = cluster.chance().of(List.of(Availability.DRAIN, Availability.PAUSE));
-        outages.allow(OutageOracle.Cause.COMMAND, tonight.window.plusMinutes(5));
+        Set<String> touched = ShopStack.touchedBy(cluster.machine(name));
+        outages.allow(OutageOracle.Cause.COMMAND, touched, tonight.window.plusMinutes(5));
         users.change(name, spec -> spec.setAvailability(aside));
         night();
-        outages.allow(OutageOracle.Cause.COMMAND, YearCalendar.FAILOVER);
+        outages.allow(OutageOracle.Cause.COMMAND, touched, YearCalendar.FAILOVER);
         users.change(name, spec -> spec.setAvailability(Availability.ACTIVE));
     }
 
@@ -192,16 +194,20 @@ final class RebootNights implements AutoCloseable {
             cluster.run(PASS);
         }
         cluster.machines().stream().filter(machine -> !machine.running())
-                .forEach(_ -> outages.allow(OutageOracle.Cause.MACHINE, Duration.ofMinutes(3)));
+                .forEach(off -> outages.allow(OutageOracle.Cause.MACHINE, ShopStack.withDataOn(off),
+                        Duration.ofMinutes(3)));
         cluster.run(Duration.ofSeconds(90));
         Rules.require(availabilities().equals(before), "a round restores each availability", availabilities());
     }
 
     private void allowAbsence(Machine machine) {
-        outages.allow(OutageOracle.Cause.REBOOT, machine.disk.has("data") ? YearCalendar.FAILOVER : Duration.ZERO);
+        outages.disturb();
+        if (machine.disk.has("data")) {
+            outages.allow(OutageOracle.Cause.REBOOT, "db", YearCalendar.FAILOVER);
+        }
         if (machine.workloads().stream()
                 .anyMatch(task -> workloads.isPrimary(task.getServiceId() + "." + task.getSlot()))) {
-            outages.allow(OutageOracle.Cause.SWITCHOVER, YearCalendar.SWITCHOVER);
+            outages.allow(OutageOracle.Cause.SWITCHOVER, "pg", YearCalendar.SWITCHOVER);
         }
     }
 

@@ -5,7 +5,7 @@ import io.osmia.model.ContainerTasks;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
-import io.osmia.orchestrator.internal.start.DelayedStarts;
+import io.osmia.orchestrator.internal.slot.StartRules;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.store.By;
@@ -289,7 +289,7 @@ final class Rules {
         if (task.getDesiredState().getNumber() > TaskState.READY_VALUE
                 && successors.remove(task.getId()) instanceof Successor successor
                 && wanted(task)) {
-            boolean late = !cluster.now().isBefore(successor.since().plus(DelayedStarts.OLD_TASK_TIMEOUT));
+            boolean late = !cluster.now().isBefore(successor.since().plus(StartRules.OLD_TASK_TIMEOUT));
             for (Task former : successor.former()) {
                 boolean excused = isOnDownNode(former, view) ? !task.getNodeId().isEmpty() : late;
                 boolean givenUp = data.isGivenUp(former);

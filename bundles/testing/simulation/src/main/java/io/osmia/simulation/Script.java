@@ -73,6 +73,7 @@ public final class Script {
      * machine a loses data             it reboots without that volume or folder of a running writer
      * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns
      * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|stalled|free
+     * image steady-1 deleted|pushed    in between, only the machines that have pulled it can prepare its tasks
      * service web replicas=3 ...       create; 'global' for one on each node
      * service sum completions=9 ...    a job; also: concurrent=2, 'global-job' for one on each node
      * service sum ... every=1m         a periodic job; also: overlap=queue, missed=skip, timeout=5s, suspended=true
@@ -97,8 +98,10 @@ public final class Script {
      * after 30s                        time passes
      * converge                         waits until all services run; fails if they do not, or a data problem remains
      * repeat 3 after 1m; run sum       commands, several times
+     * together run sum; node a drain   commands between which no loop runs
      * alerts                           a receiver of alerts is added; show alerts: the new ones
      * show problems                    after the command alerts: the problems with their failed tasks and effects
+     * show workloads                   the healthy workloads on the machines; show updates: the states of the updates
      * show traffic                     the tasks that the leader lets nodes connect to
      * tables                           the machines follow their networks; show tables: where their ports and names lead
      * show addresses                   those of the workloads on the machines; show roles: the tasks to which roles lead
@@ -135,6 +138,15 @@ public final class Script {
     }
 
     private void run(List<String> words) {
+        execute(words);
+        if (paths != null) {
+ paths.tick();
+ }
+ cluster.run(Duration.ZERO);
+ cluster.rules().data.oracle.requireProblems(cluster);
+    }
+
+    private void execute(List<String> words) {
         String name = words.size() > 1 ? words.get(1) : "";
         List<String> more = words.size() > 2 ? words.subList(2, words.size()) : List.of();
         switch (words.getFirst()) {
@@ -148,6 +160,8 @@ public final class Script {
             case "tables" -> paths = new TrafficPaths(cluster);
             case "repeat" -> Collections.nCopies(Integer.parseInt(name), String.join(" ", more).split("; ")).stream()
                     .flatMap(Stream::of).forEach(command -> run(List.of(command.split(" "))));
+            case "together" -> Stream.of(String.join(" ", words.subList(1, words.size())).split("; "))
+                    .forEach(command -> execute(List.of(command.split(" "))));
             case "cluster" -> configureCluster(name);
             case "nodes" -> words.subList(1, words.size()).forEach(users::join);
             case "networks" -> words.subList(1, words.size())
@@ -155,6 +169,7 @@ public final class Script {
             case "remove-network" -> users.removeNetwork(name);
             case "project" -> users.projectFolder(name, more.getFirst());
             case "node" -> node(name, more);
+            case "image" -> image(name, more.getFirst());
             case "machine" -> machine(cluster.machine(name), more);
             case "agent" -> fate(more, () -> cluster.machine(name).kill(), () -> cluster.machine(name).start());
             case "engine" ->
@@ -194,11 +209,6 @@ public final class Script {
             }
             default -> throw new IllegalArgumentException("nobody knows '" + words.getFirst() + "'");
         }
-        if (paths != null) {
-            paths.tick();
-        }
-        cluster.run(Duration.ZERO);
-        cluster.rules().data.oracle.requireProblems(cluster);
     }
 
     private void configureCluster(String setting) {
@@ -208,6 +218,14 @@ public final class Script {
             case "history" -> users.keepHistory(Long.parseLong(parts[1]));
             case "volume-policy" -> users.labelCluster(ServiceSettings.VOLUMES.key(), parts[1]);
             default -> throw new IllegalArgumentException("a cluster has no setting '" + parts[0] + "'");
+        }
+    }
+
+    private void image(String name, String event) {
+        switch (event) {
+            case "deleted" -> cluster.images().delete(name);
+            case "pushed" -> cluster.images().push(name);
+            default -> throw new IllegalArgumentException("an image is deleted or pushed, not '" + event + "'");
         }
     }
 
@@ -281,6 +299,11 @@ public final class Script {
             case "show data operations" -> operations();
             case "show traffic" -> cluster.view().find(Table.TASKS, By.ALL).stream()
                     .filter(task -> NetworkFacts.serves(cluster.view(), task)).map(this::line).sorted().toList();
+            case "show workloads" -> cluster.machines().stream().flatMap(machine -> machine.workloads().stream())
+                    .map(task -> slot(task) + " on " + task.getNodeId() + ", "
+                            + task.getSpec().getContainer().getImage())
+                    .sorted().toList();
+            case "show updates" -> updates();
             case "show tables" -> Objects.requireNonNull(paths, "no command 'tables'").lines();
             case "show addresses" -> cluster.machines().stream().flatMap(machine -> machine.workloads().stream())
                     .map(task -> Rules.slot(task) + " on " + task.getNodeId() + ", "
@@ -343,7 +366,7 @@ public final class Script {
                 .toList();
     }
 
-    private List<String> tasks(boolean all) {
+    private List<String> updates() {
         List<String> lines = new ArrayList<>();
         for (Service service : cluster.view().find(Table.SERVICES, By.ALL)) {
             if (service.hasUpdateStatus() && service.getUpdateStatus().getState() != UpdateState.UNKNOWN) {
@@ -353,6 +376,11 @@ public final class Script {
                                 : ""));
             }
         }
+        return lines;
+    }
+
+    private List<String> tasks(boolean all) {
+        List<String> lines = updates();
         cluster.view().find(Table.TASKS, By.ALL).stream()
                 .filter(task -> all || Rules.wanted(task))
                 .sorted(Comparator.comparing(this::slot).thenComparing(Task::getId))

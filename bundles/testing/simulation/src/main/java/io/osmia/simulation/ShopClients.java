@@ -3,8 +3,9 @@ package io.osmia.simulation;
 import io.osmia.network.internal.facts.KnownNetwork;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Sends requests through each machine to each of its backends, and stores rows in both databases. */
 final class ShopClients {
@@ -30,34 +31,42 @@ final class ShopClients {
         cluster.load().set(ShopStack.service("web"), percent);
     }
 
-    /** Why a request fails now. */
-    Optional<String> failure() {
-
+    /** By the key of their service, why requests fail now. */
+    SortedMap<String, String> failures() {
+        SortedMap<String, String> failures = new TreeMap<>();
         if (!workloads.hasDatabase()) {
-            return Optional.of("db does not answer");
+            failures.put("db", "db does not answer");
         }
         if (workloads.answering("pg").size() < 2) {
-            return Optional.of("pg has no majority");
+            failures.put("pg", "pg has no majority");
         }
         Rules.require(!tables.byMachine().isEmpty(), "some machine takes requests", "");
-        return tables.byMachine().values().stream().distinct().flatMap(table -> failure(table).stream()).findFirst();
+        tables.byMachine().values().stream().distinct().forEach(table -> addFailures(table, failures));
+        return failures;
     }
 
-    private Optional<String> failure(Map<String, List<String>> table) {
+    private void addFailures(Map<String, List<String>> table, Map<String, String> failures) {
         for (String service : List.of("web", "worker")) {
             List<String> backends = table.get(ShopStack.service(service));
             if (backends == null || !workloads.answering(service).stream().map(ShopWorkloads.Workload::address).toList()
                     .containsAll(backends)) {
-                return Optional.of(service + " has no backend, or one that does not answer");
+                failures.putIfAbsent(service, service + " has no backend, or one that does not answer");
             }
         }
         if (!workloads.primary()
                 .equals(table.get(KnownNetwork.roleKey(ShopStack.service("pg"), ShopWorkloads.PRIMARY)))) {
-            return Optional.of("pg's role does not lead to its primary alone");
+            failures.putIfAbsent("pg", "pg's role does not lead to its primary alone");
         }
-        boolean isOverloaded =
-                load > table.getOrDefault(ShopStack.service("web"), List.of()).size() * CAPACITY_OF_A_SERVER;
-        return isOverloaded ? Optional.of("web is overloaded") : Optional.empty();
+        if (load > table.getOrDefault(ShopStack.service("web"), List.of()).size() * CAPACITY_OF_A_SERVER) {
+            failures.putIfAbsent("web", "web is overloaded");
+        }
+    }
+
+    /** Whether the other slots of the service can take the requests of this one. */
+    boolean canSpare(String service, String slot) {
+        long others = workloads.answering(service).stream().map(ShopWorkloads.Workload::slot)
+                .filter(other -> !other.equals(slot)).distinct().count();
+        return others > 0 && (!service.equals("web") || load <= others * CAPACITY_OF_A_SERVER);
     }
 
     /** Reads the last confirmed row, and writes the next. Call it only while requests succeed. */

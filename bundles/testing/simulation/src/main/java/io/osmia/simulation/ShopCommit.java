@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import io.osmia.client.plugin.FileTree;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -11,9 +12,14 @@ import java.util.TreeMap;
  * One version of the repository of the {@link ShopStack}.
  *
  * @param releases by the key of their service
+ * @param monitor the monitor period of the web servers and the workers
  */
-record ShopCommit(int number, SortedMap<String, Release> releases) implements FileTree {
+record ShopCommit(int number, SortedMap<String, Release> releases, Duration monitor) implements FileTree {
     static final String FILE = "stack.yml";
+
+    /** The default, and two periods in which late flaws show and leaders change. */
+    private static final List<Duration> MONITOR_PERIODS =
+            List.of(Duration.ofSeconds(5), Duration.ofMinutes(2), Duration.ofMinutes(5));
 
     static ShopCommit first() {
         return good(0);
@@ -22,7 +28,7 @@ record ShopCommit(int number, SortedMap<String, Release> releases) implements Fi
     private static ShopCommit good(int number) {
         SortedMap<String, Release> releases = new TreeMap<>();
         List.of("migrate", "web", "worker").forEach(key -> releases.put(key, new Release(Release.Flaw.GOOD, number)));
-        return new ShopCommit(number, releases);
+        return new ShopCommit(number, releases, MONITOR_PERIODS.get(number % MONITOR_PERIODS.size()));
     }
 
     /** About half of the commits have a flaw in one of their programs, and a correction often misses it. */
@@ -51,7 +57,7 @@ record ShopCommit(int number, SortedMap<String, Release> releases) implements Fi
 
     @Override
     public byte[] read(String path) {
-        String text = ShopStack.FILE;
+        String text = ShopStack.FILE.replace("${monitor}", monitor.toSeconds() + "s");
         for (Map.Entry<String, Release> program : releases.entrySet()) {
             String memory = program.getValue().flaw() == Release.Flaw.OVERSIZED ? "64g" : "1g";
             text = text.replace("${" + program.getKey() + "}", program.getValue().toString())

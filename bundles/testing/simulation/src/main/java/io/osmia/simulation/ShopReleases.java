@@ -70,7 +70,7 @@ final class ShopReleases implements AutoCloseable {
     void poll() {
         delivery.poll(head, () -> {
             isHeadFetched = true;
-            oracle.commitFetched(head.releases(), delivery.problem());
+            oracle.commitFetched(head, delivery.problem());
         });
         if (term != cluster.term()) {
             term = cluster.term();

@@ -5,12 +5,19 @@ import io.osmia.stack.internal.compose.TreeFiles;
 import io.osmia.stack.model.StackInput;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** The application of the simulated year, with the settings that the guides for production recommend, and with default times. */
+/**
+ * The application of the simulated year, with the settings that the guides for production recommend, and with default times apart from
+ * the monitor periods.
+ */
 final class ShopStack {
     static final List<String> MACHINES = List.of("a", "b", "c", "d");
 
@@ -48,7 +55,7 @@ final class ShopStack {
                   migrate: {condition: service_completed_successfully}
                 deploy:
                   labels: {osmia.autoscale: "min=2,max=8,cpu=70%"}
-                  update_config: {order: start-first, failure_action: rollback}
+                  update_config: {order: start-first, failure_action: rollback, monitor: "${monitor}"}
                   resources: {reservations: {memory: "${web_memory}"}}
               worker:
                 image: worker:${worker}
@@ -56,7 +63,7 @@ final class ShopStack {
                 labels: *probe
                 deploy:
                   replicas: 2
-                  update_config: {order: start-first}
+                  update_config: {order: start-first, monitor: "${monitor}"}
                   resources: {reservations: {memory: "${worker_memory}"}}
               gallery:
                 image: gallery:good-0
@@ -97,6 +104,35 @@ final class ShopStack {
 
     static String key(Task task) {
         return task.getServiceId().substring(service("").length());
+    }
+
+    /** These services, and those that cannot answer without one of them. */
+    static Set<String> withDependents(Collection<String> keys) {
+        Set<String> all = new TreeSet<>(keys);
+        if (all.contains("db")) {
+            all.add("web");
+        }
+        return all;
+    }
+
+    /** The databases whose volumes are on the machine. */
+    static Set<String> withDataOn(Machine machine) {
+        Set<String> keys = new TreeSet<>();
+        if (machine.disk.has("data")) {
+            keys.add("db");
+        }
+        if (machine.disk.present().stream().anyMatch(volume -> volume.startsWith("pg-"))) {
+            keys.add("pg");
+        }
+        return keys;
+    }
+
+    /** The services that have a workload or their data on the machine. */
+    static Set<String> touchedBy(Machine machine) {
+        Set<String> keys = withDataOn(machine);
+        machine.allTasks().stream().filter(task -> task.status().getStateValue() <= TaskState.RUNNING_VALUE)
+                .forEach(task -> keys.add(key(task.task())));
+        return keys;
     }
 
     static List<ServiceSpec> specs() {

@@ -23,6 +23,10 @@ final class ShopWorkloads {
         String machine() {
             return process.task().getNodeId();
         }
+
+        String slot() {
+            return Rules.slot(process.task());
+        }
     }
 
     static final String PRIMARY = "primary";

@@ -34,12 +34,14 @@ final class SimulatedCluster {
     private final VirtualClock clock = new VirtualClock(START);
     private final Timeline timeline = new Timeline(clock);
     private final Chance chance;
+    private final boolean rebuildsOrchestrators;
     private final ForkedStore store;
     private final Ids ids = new CountingIds();
     private final Placement placement = new Placement();
     private final SortedMap<String, Machine> machines = new TreeMap<>();
     private final History history = new History(timeline::now);
     private final Storage storage = new Storage(this);
+    private final ImagePulls images = new ImagePulls();
     private final Load load = new Load(this);
     private final Deployments deployments = new Deployments(this);
     private final Rules rules;
@@ -47,6 +49,7 @@ final class SimulatedCluster {
     private @Nullable Leader leader;
     private long term;
     private Runnable onNewLeader = () -> {};
+    private WorkloadListener workloadListener = WorkloadListener.NONE;
     private Faults faults = Faults.NONE;
     private boolean jobs;
     private boolean schedules;
@@ -56,6 +59,7 @@ final class SimulatedCluster {
     private boolean localVolumes;
 
     SimulatedCluster(long seed) {
+        this.rebuildsOrchestrators = seed % Long.getLong("osmia.rebuild.every", 8) == 0;
         this.chance = new Chance(seed);
         this.store = new ForkedStore(clock());
         store.update(0, tx -> tx.create(Table.CLUSTERS, cluster()));
@@ -198,6 +202,11 @@ final class SimulatedCluster {
         jobs = true;
     }
 
+    /** See {@link RebuiltOrchestrator}. It is slow, so by default only each eighth seed does it. */
+    boolean rebuildsOrchestrators() {
+        return rebuildsOrchestrators;
+    }
+
     boolean hasJobs() {
         return jobs;
     }
@@ -274,6 +283,18 @@ final class SimulatedCluster {
     }
 
     // nodes
+
+    ImagePulls images() {
+        return images;
+    }
+
+    WorkloadListener workloadListener() {
+        return workloadListener;
+    }
+
+    void setWorkloadListener(WorkloadListener listener) {
+        workloadListener = listener;
+    }
 
     /** The node with this name, created on first use. */
     Machine machine(String id) {

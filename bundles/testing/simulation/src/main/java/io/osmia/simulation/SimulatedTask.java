@@ -91,6 +91,11 @@ final class SimulatedTask {
         return desired().getNumber() >= TaskState.SHUTDOWN_VALUE;
     }
 
+    /** Whether the task has been told that its slot is gone. */
+    boolean isRemoved() {
+        return desired() == TaskState.REMOVE;
+    }
+
     private TaskState desired() {
         return removed ? TaskState.REMOVE : task.getDesiredState();
     }
@@ -146,6 +151,10 @@ final class SimulatedTask {
         if (next == Step.START) {
             Disk.names(task).forEach(disk::volume);
             disk.checks.starting(task, disk);
+            cluster.workloadListener().starts(this);
+        }
+        if (next == Step.SHUTDOWN && runs()) {
+            cluster.workloadListener().stops(this);
         }
         underWay = next;
         int mine = ++step;
@@ -153,9 +162,16 @@ final class SimulatedTask {
         cluster.after(program.time(next, cluster.chance()), () -> {
             if (mine == step) {
                 underWay = Step.REST;
-                done(next, program.outcome(next, cluster.chance(), cluster.now()));
+                done(next, outcome(next, program));
             }
         });
+    }
+
+    private StepOutcome outcome(Step done, Program program) {
+        if (done == Step.PREPARE && !cluster.images().pull(machine.id(), task.getSpec().getContainer().getImage())) {
+            return new StepOutcome.Failed("no such image", false);
+        }
+        return program.outcome(done, cluster.chance(), cluster.now());
     }
 
     private void done(Step done, StepOutcome outcome) {
@@ -186,6 +202,7 @@ final class SimulatedTask {
 
     private void begin() {
         workload = new Recovery.Running();
+        cluster.workloadListener().becameHealthy(this);
         MachineRules.started(cluster, machine, task);
         cluster.rules().data.started(cluster, machine, task);
         if (ProbeLabels.readiness(task.getSpec()).isPresent()) {

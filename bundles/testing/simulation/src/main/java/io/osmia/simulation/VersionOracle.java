@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.model.ServiceDefaults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.TreeSet;
 
 /** Checks that good versions get deployed and stay, and that bad ones go. It sees workloads and alerts, and nothing of the store. */
 final class VersionOracle {
+    /** With the default monitor period. */
     private static final Duration LONGEST_BAD = Duration.ofMinutes(15);
 
     /** An alert is sent when its problem has lasted this long. */
@@ -29,6 +31,8 @@ final class VersionOracle {
     /** The services that a late flaw has left without a task that answers. */
     private final Set<String> disabled = new TreeSet<>();
     private Instant lastPublished = Instant.EPOCH;
+    /** By how much the monitor periods of the open deployments extend their deadlines (rule 3.18.4). */
+    private Duration extension = Duration.ZERO;
     /** The last version that all workers have run. */
     private Release reached = Release.FIRST;
     private Instant blindUntil = Instant.EPOCH;
@@ -41,9 +45,12 @@ final class VersionOracle {
     }
 
     /** @param problem the code of the alert if the commit fails */
-    void commitFetched(Map<String, Release> versions, String problem) {
+    void commitFetched(ShopCommit commit, String problem) {
+        Map<String, Release> versions = commit.releases();
         boolean isGood = versions.values().stream().allMatch(Release::isGood);
         deploymentBegins(isGood, problem + " " + Deployments.STACK);
+        Duration beyondDefault = commit.monitor().minus(ServiceDefaults.MONITOR);
+        extension = Collections.max(List.of(extension, beyondDefault.multipliedBy(2)));
         expected.clear();
         if (isGood && cluster.now().isAfter(blindUntil)) {
             expected.putAll(versions);
@@ -59,6 +66,9 @@ final class VersionOracle {
     }
 
     private void deploymentBegins(boolean isGood, String alert) {
+        if (cluster.now().isAfter(settledAt())) {
+            extension = Duration.ZERO;
+        }
         lastPublished = cluster.now();
         awaitedAlerts.compute(alert, (_, _) -> isGood ? null : lastPublished);
     }
@@ -76,7 +86,7 @@ final class VersionOracle {
         boolean isOverdue = cluster.now().plus(ALERT_WAIT).isAfter(settledAt());
         for (ShopWorkloads.Workload workload : workloads.all()) {
             if (!workload.release().isGood()) {
-                Rules.require(!isOverdue, "a bad version is gone within 15 minutes",
+                Rules.require(!isOverdue, "a bad version is gone in time",
                         workload.service() + " " + workload.release());
                 allowLateFlaw(workload);
             }
@@ -92,7 +102,7 @@ final class VersionOracle {
         for (Map.Entry<String, Instant> alert : new TreeMap<>(awaitedAlerts).entrySet()) {
             if (!imagesWait || !alert.getKey().startsWith("image-")) {
                 Rules.require(outages.wasTold(alert.getKey(), alert.getValue()),
-                        "a bad version is reported within 15 minutes", alert.getKey());
+                        "a bad version is reported in time", alert.getKey());
                 awaitedAlerts.remove(alert.getKey());
             }
         }
@@ -115,7 +125,7 @@ final class VersionOracle {
         database = workloads.of("db");
         if (before.stream().anyMatch(old -> !database.contains(old)
                 && !old.release().equals(expectedImages.getOrDefault("db", Release.FIRST)))) {
-            outages.allow(OutageOracle.Cause.DATABASE_UPDATE, YearCalendar.FAILOVER);
+            outages.allow(OutageOracle.Cause.DATABASE_UPDATE, "db", YearCalendar.FAILOVER);
         }
     }
 
@@ -128,13 +138,14 @@ final class VersionOracle {
             disabled.add(service);
         }
         if (isLate || disabled.contains(service)) {
-            outages.allow(OutageOracle.Cause.BAD_VERSION, Duration.ofMinutes(1));
+            outages.allow(OutageOracle.Cause.BAD_VERSION, service, Duration.ofMinutes(1));
         }
     }
 
     /** When all verdicts have to stand, and to be told. */
     Instant settledAt() {
-        return Collections.max(List.of(lastPublished, outages.calmSince())).plus(LONGEST_BAD).plus(ALERT_WAIT);
+        return Collections.max(List.of(lastPublished, outages.calmSince())).plus(LONGEST_BAD).plus(extension)
+                .plus(ALERT_WAIT);
     }
 
     boolean lacksImage() {

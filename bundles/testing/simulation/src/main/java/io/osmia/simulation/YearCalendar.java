@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The events of the simulated year. Each tells the oracle for how long the manual lets it fail requests. */
+/** The events of the simulated year. Each tells the oracle for how long the manual lets it fail requests, and of which services. */
 final class YearCalendar {
     /** A node is DOWN after about 15 s, or 30 s under a new leader. Then tasks restart after 5 s, and pass their probes, in start order. */
     static final Duration FAILOVER = Duration.ofSeconds(75);
@@ -43,7 +43,7 @@ final class YearCalendar {
     }
 
     void next() {
-        switch (chance.below(24)) {
+        switch (chance.below(25)) {
             case 0 -> wedgeServers();
             case 1 -> cluster.deployments().killLeaderAt(1 + chance.below(16));
             case 2, 3, 4 -> switchOff(chance.millis(10_000, 180_000));
@@ -53,7 +53,7 @@ final class YearCalendar {
             case 9 -> changeLoad();
             case 10 -> loseCache();
             case 11 -> scaleBesideWedgedWorker();
-            case 12 -> restartSlot();
+            case 12, 13 -> restartSlot();
             default -> releases.pushCommit();
         }
     }
@@ -87,28 +87,33 @@ final class YearCalendar {
         }
         Machine machine = cluster.machine(chance.of(ShopStack.MACHINES));
         cluster.history().add("machine %s is off for %s", machine.id(), time);
+        outages.allow(Cause.MACHINE, ShopStack.touchedBy(machine), FAILOVER);
         boolean takesMajority = workloads.answering("pg").size() < 3;
-        outages.allow(Cause.MACHINE, machine.disk.has("data") || takesMajority ? time.plus(FAILOVER) : FAILOVER);
+        for (String database : ShopStack.withDataOn(machine)) {
+            if (database.equals("db") || takesMajority) {
+                outages.allow(Cause.MACHINE, database, time.plus(FAILOVER));
+            }
+        }
         machine.killMachine();
         if (chance.in(3)) {
             cluster.leaderFails();
         }
         cluster.after(time, () -> {
             cluster.history().add("machine %s is back", machine.id());
-            outages.allow(Cause.MACHINE, Duration.ZERO); // updates that have waited for it begin only now
+            outages.disturb(); // updates that have waited for it begin only now
             machine.start();
         });
     }
 
     private void changeLoad() {
-        outages.allow(Cause.LOAD, SCALING);
+        outages.allow(Cause.LOAD, "web", SCALING);
         clients.setLoad(180 + chance.below(160));
     }
 
     private void loseCache() {
         Duration time = chance.millis(30_000, 480_000);
         cluster.history().add("the cache is down for %s", time);
-        outages.allow(Cause.CACHE, time.plus(PROBE));
+        outages.allow(Cause.CACHE, "web", time.plus(PROBE));
         versions.mimicsFlaw(time);
         workloads.loseCache(time);
     }
@@ -121,7 +126,7 @@ final class YearCalendar {
         }
         Duration time = chance.millis(60_000, 480_000);
         cluster.history().add("web servers are stuck for %s", time);
-        outages.allow(Cause.WEDGED_TASK, time.plus(PROBE));
+        outages.allow(Cause.WEDGED_TASK, "web", time.plus(PROBE));
         versions.mimicsFlaw(time);
         servers.stream().skip(1).forEach(server -> workloads.wedge(server, time));
     }
@@ -133,19 +138,23 @@ final class YearCalendar {
             return;
         }
         cluster.history().add("a worker is stuck");
-        outages.allow(Cause.WEDGED_TASK, PROBE);
+        outages.allow(Cause.WEDGED_TASK, "worker", PROBE);
         workloads.wedge(chance.of(workers), Duration.ofMinutes(1));
         cluster.after(PROBE, () -> users.set(ShopStack.service("worker"), "replicas=1"));
         cluster.after(Duration.ofMinutes(1), () -> users.set(ShopStack.service("worker"), "replicas=2"));
     }
 
+    /** Any slot of a service that is no job. The restart must cost no request if the other slots can take them. */
     private void restartSlot() {
-        String slot = chance.of(List.of("db.1", "pg.1", "pg.2"));
-        // The stop of one member of pg must cost no request, but a verdict rests after it (rule 3.18.10).
-        outages.allow(Cause.COMMAND, slot.equals("db.1") ? FAILOVER : Duration.ZERO);
-        if (workloads.isPrimary(ShopStack.service(slot))) {
-            outages.allow(Cause.SWITCHOVER, SWITCHOVER);
+        ShopWorkloads.Workload chosen = chance
+                .of(workloads.all().stream().filter(one -> !one.process().task().hasJobIteration()).toList());
+        outages.disturb();
+        if (!clients.canSpare(chosen.service(), chosen.slot())) {
+            outages.allow(Cause.COMMAND, chosen.service(), FAILOVER);
         }
-        users.attempt(() -> new DataCommands(cluster, users).run("restart " + ShopStack.service(slot)));
+        if (workloads.isPrimary(chosen.slot())) {
+            outages.allow(Cause.SWITCHOVER, "pg", SWITCHOVER);
+        }
+        users.attempt(() -> new DataCommands(cluster, users).run("restart " + chosen.slot()));
     }
 }

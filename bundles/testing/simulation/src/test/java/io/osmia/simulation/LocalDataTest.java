@@ -303,8 +303,8 @@ class LocalDataTest {
     void bothCopiesOfAnUpdateAreRecordedWhenItsDataBeginToCount() {
         users.set("db", "volume-policy=disposable");
         settle();
-        users.set("db", "order=start-first", "image=steady-2", "constraint=node.id==b");
-        cluster.run(Duration.ofMillis(20));
+        users.set("db", "order=start-first", "image=steady-2", "probed", "constraint=node.id==b");
+        cluster.run(Duration.ofSeconds(2));
         users.set("db", "volume-policy=stay");
         settle();
         assertThat(DataRecord.allCopies(cluster.view())).extracting(Copy::state)

@@ -32,9 +32,14 @@ final class Seeds {
         long first = one != null ? one : Long.getLong("osmia.seeds.from", 1);
         int share = Math.ceilDiv(usualCount * Integer.getInteger("osmia.seeds.percent", 100), 100);
         long count = one != null ? 1 : Long.getLong("osmia.seeds", share);
+        check(LongStream.range(0, count).map(index -> first + index).toArray(), runs);
+    }
+
+    /** Plays these seeds, whatever the properties say. */
+    static void check(long[] seeds, LongFunction<SeededRun> runs) {
         Map<Long, String> broken = new ConcurrentSkipListMap<>();
         AtomicReference<BrokenRun> example = new AtomicReference<>();
-        LongStream.range(0, count).map(index -> first + index).parallel().forEach(seed -> {
+        LongStream.of(seeds).parallel().forEach(seed -> {
             try {
                 runs.apply(seed).check();
             } catch (BrokenRun e) {
@@ -45,7 +50,8 @@ final class Seeds {
         });
         if (!broken.isEmpty()) {
             throw new AssertionError(
-                    broken.size() + " of " + count + " runs broke a rule:\n" + String.join("\n", broken.values()),
+                    broken.size() + " of " + seeds.length + " runs broke a rule:\n"
+                            + String.join("\n", broken.values()),
                     example.get());
         }
     }
