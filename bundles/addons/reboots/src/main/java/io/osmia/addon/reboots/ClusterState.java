@@ -5,9 +5,11 @@ import io.osmia.client.TaskWithCondition;
 import io.osmia.client.reboots.Reboots;
 import io.osmia.wire.TaskCondition;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.ListDrainVetoesRequest;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.StopsGrpc;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -101,12 +103,11 @@ final class ClusterState {
                 .map(task -> "the job " + task.getServiceAnnotations().getName() + " runs");
     }
 
-    /** The gate would hold the drain only after it has stopped the node's other tasks, so the round looks first. */
-    Optional<String> shutGate(Node node) {
-        return services(serviceIdsOn(node)).stream()
-                .filter(service -> service.getSpec().getAnnotations().containsLabels("osmia.max-unavailable")
-                        && unready(service) > 0)
-                .findFirst().map(service -> name(service) + " has a replica that is not ready");
+    /** The gate would hold the drain only after it has stopped the node's other tasks, so the round asks it first. */
+    Optional<String> stopVeto(Node node) {
+        return StopsGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                .listDrainVetoes(ListDrainVetoesRequest.newBuilder().setNodeId(node.getId()).build())
+                .getVetoesMap().values().stream().sorted().findFirst();
     }
 
     /** The tasks of services that the node has, and that have not ended. */

@@ -105,7 +105,7 @@ final class RoundSteps {
                 .or(cluster::deployment)
                 .or(() -> cluster.volumeOperation(now))
                 .or(() -> cluster.job(node))
-                .or(() -> round.getAllowUnavailable() ? Optional.empty() : cluster.shutGate(node))
+                .or(() -> round.getAllowUnavailable() ? Optional.empty() : cluster.stopVeto(node))
                 .or(() -> reboots.veto(node, reboots.planDrain(node.getId()),
                         round.getAllowUnavailable()));
     }

@@ -6,7 +6,6 @@ import io.osmia.availability.TaskConditions;
 import io.osmia.control.Refusal;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
-import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.queries.ServiceView;
 import io.osmia.scheduler.PlacementRules;
@@ -62,7 +61,8 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
         for (Task task : tasks) {
             if (TaskFacts.isAlive(task) && tx.get(Table.SERVICES, task.getServiceId()) instanceof Service service
                     && (ServiceSettings.MAX_UNAVAILABLE.isSet(service.getSpec())
-                            || MinRunning.of(service.getSpec()).isPresent() || (isDrain && service.getSpec().hasReplicated()))) {
+                            || MinRunning.of(service.getSpec()).isPresent()
+                            || (isDrain && service.getSpec().hasReplicated()))) {
                 byService.computeIfAbsent(service.getId(), _ -> new ArrayList<>()).add(task.getId());
             }
         }
@@ -76,8 +76,8 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
         Node node = StoreAccess.existing(view, Table.NODES, request.getNodeId());
         ListDrainVetoesResponse.Builder response = ListDrainVetoesResponse.newBuilder();
         for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
-            new ServiceStops(view, task.getServiceId()).drainVeto(task)
-.ifPresent(veto -> response.putVetoes(task.getId(), veto));
+            StopGate.veto(view, StopCause.DRAIN, List.of(task))
+                    .ifPresent(veto -> response.putVetoes(task.getId(), veto));
         }
         return response.build();
     }

@@ -44,14 +44,14 @@ public final class PlacementReasons extends UnaryService {
             @Reference TaskObjections objections,
             @Reference DryRunPlacement placement,
             @Reference Store store,
-@Reference PlacementRules rules,
-@Reference Clock clock,
+            @Reference PlacementRules rules,
+            @Reference Clock clock,
             @Reference ShadowDecisions shadows) {
         super(PlacementsGrpc.getServiceDescriptor());
         this.objections = objections;
         this.placement = placement;
-this.rules = rules;
-this.clock = clock;
+        this.rules = rules;
+        this.clock = clock;
         this.store = StoreAccess.reading(store);
         serve(PlacementsGrpc.getListShadowDecisionsMethod(), wanted -> own(shadows.list(wanted.getServiceId())));
         serve(PlacementsGrpc.getListObjectionsMethod(), this::objections);
