@@ -11,6 +11,7 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.osmia.client.ConvergenceWait.Outcome;
 import io.osmia.model.ServiceDefaults;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;
@@ -84,6 +85,16 @@ class ConvergenceWaitTest {
         assertThat(waitForWeb().onProgress(progress::add).await().outcome()).isEqualTo(Outcome.CONVERGED);
         assertThat(now).isAfter(Instant.EPOCH.plus(ServiceDefaults.MONITOR));
         assertThat(progress).hasSize(1);
+    }
+
+    @Test
+    void doesNotWatchTasksAgainThatTheirUpdateHasMonitored() {
+        answers.add(state(State.CONVERGED).setSince(Times.of(Instant.EPOCH))
+                .setUpdateStatus(UpdateStatus.newBuilder().setState(UpdateStatus.UpdateState.COMPLETED)
+                        .setCompletedAt(Times.of(Instant.EPOCH.plusSeconds(60))))
+                .build());
+        assertThat(waitForWeb().stableFor(Duration.ofSeconds(60)).await().outcome()).isEqualTo(Outcome.CONVERGED);
+        assertThat(waitForWeb().stableFor(Duration.ofSeconds(90)).await().outcome()).isEqualTo(Outcome.TIMED_OUT);
     }
 
     @Test

@@ -169,7 +169,8 @@ public final class ConvergenceRules {
         return switch (state) {
             case UPDATING, AWAITING_PROMOTION -> Optional.of(service.getUpdateStatus().getStartedAt());
             case WAITING -> waiting.stream().map(task -> task.getMeta().getCreatedAt()).min(byTime);
-            case CONVERGED, ENDED -> counted.stream().map(task -> task.getStatus().getTimestamp()).max(byTime);
+            case CONVERGED, ENDED -> counted.stream().map(Task::getStatus)
+                    .map(status -> status.hasAppliedAt() ? status.getAppliedAt() : status.getTimestamp()).max(byTime);
             case PAUSED, UNRECOGNIZED -> Optional.empty();
         };
     }

@@ -1,5 +1,6 @@
 package io.osmia.settings.convergence;
 
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
@@ -21,14 +22,14 @@ public enum UpdateVerdict {
 
     /**
      * @param unchanged how long the service has had this state and these tasks
-     * @param stableFor how long that has to be
+     * @param stableFor how long that has to be; the time for which their update has monitored them counts
      */
     public static UpdateVerdict of(ServiceConvergence state, Duration unchanged, Duration stableFor,
             boolean rollbackExpected) {
         if (!rollbackExpected && isRolledBack(state)) {
             return ROLLED_BACK;
         }
-        boolean stable = unchanged.compareTo(stableFor) >= 0;
+        boolean stable = unchanged.plus(monitored(state)).compareTo(stableFor) >= 0;
         return switch (state.getState()) {
             case PAUSED -> PAUSED;
             case CONVERGED -> stable ? READY : PENDING;
@@ -36,6 +37,13 @@ public enum UpdateVerdict {
             case ENDED -> unchanged.compareTo(ENDED_FOR_GOOD) >= 0 ? ENDED : PENDING;
             case WAITING, UPDATING, UNRECOGNIZED -> PENDING;
         };
+    }
+
+    /** How long the leader has watched the present tasks before it completed their update. */
+    private static Duration monitored(ServiceConvergence state) {
+        Duration watched =
+                Duration.between(Times.of(state.getSince()), Times.of(state.getUpdateStatus().getCompletedAt()));
+        return state.getState() == ServiceConvergence.State.CONVERGED && watched.isPositive() ? watched : Duration.ZERO;
     }
 
     private static boolean isRolledBack(ServiceConvergence state) {

@@ -120,13 +120,9 @@ final class ServiceJudge {
         };
     }
 
-    /** An observation follows an unattended update, so the time that the update has monitored its tasks counts. */
+    /** An observation follows an unattended update, so a long monitor period is not needed. */
     private Duration stableFor() {
-        if (!stored.getDeployment().getUnattended() || state().getJob()) {
-            return times.monitor();
-        }
-        boolean monitored = service.getUpdateStatus().getState() == UpdateStatus.UpdateState.COMPLETED;
-        return monitored ? ServiceDefaults.MONITOR.minus(times.monitor()) : ServiceDefaults.MONITOR;
+        return stored.getDeployment().getUnattended() && !state().getJob() ? ServiceDefaults.MONITOR : times.monitor();
     }
 
     /** Stops counting where no verdict depends on it, so that a deployment that waits for days writes nothing. */
