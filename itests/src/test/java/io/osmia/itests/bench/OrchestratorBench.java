@@ -37,7 +37,8 @@ public final class OrchestratorBench {
         }
         print("a service of 10000 tasks gets another label", rounds(OrchestratorBench::change));
         for (int tasks : new int[] {1_000, 100_000}) {
-            print("an update replaces " + UPDATED + " of " + tasks + " tasks, one at a time", rounds(() -> update(tasks)));
+            print("an update replaces " + UPDATED + " of " + tasks + " tasks, one at a time",
+                    rounds(() -> update(tasks)));
         }
         print("a new leader takes over 1000 services with 100 tasks each", rounds(OrchestratorBench::takeOver));
     }
@@ -87,7 +88,8 @@ public final class OrchestratorBench {
             Service.Builder service = tx.get(Table.SERVICES, "s0").toBuilder();
             service.getSpecVersionBuilder().setIndex(2);
             service.getSpecBuilder().getTaskBuilder().setForceUpdate(1);
-            service.getSpecBuilder().getUpdateBuilder().setParallelism(1).setOrder(UpdateConfig.UpdateOrder.START_FIRST);
+            service.getSpecBuilder().getUpdateBuilder().setParallelism(1)
+                    .setOrder(UpdateConfig.UpdateOrder.START_FIRST);
             return tx.update(Table.SERVICES, service.build());
         });
         simulation.settle();

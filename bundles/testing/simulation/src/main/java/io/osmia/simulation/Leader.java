@@ -190,7 +190,10 @@ final class Leader implements AutoCloseable {
 
     private void addOrchestrator(String name, Function<Ids, Reconciler> orchestrator) {
         Reconciler running = orchestrator.apply(cluster.ids());
-        add(name, mortal, cluster.rebuildsOrchestrators() ? new RebuiltOrchestrator(running, () -> orchestrator.apply(() -> "rebuilt"), cluster.clock()) : running);
+        add(name, mortal,
+                cluster.rebuildsOrchestrators()
+                        ? new RebuiltOrchestrator(running, () -> orchestrator.apply(() -> "rebuilt"), cluster.clock())
+                        : running);
     }
 
     private void add(String name, Store store, Reconciler reconciler) {

@@ -75,8 +75,10 @@ final class PlanRules {
 
     /** Each of them stops when its own successor is prepared. */
     private boolean drainsSeveral(String name) {
-        return live(before, name).stream().filter(task -> states.getLast().get(Table.NODES, task.getNodeId()) instanceof Node node
-                && node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN).count() > 1;
+        return live(before, name).stream()
+                .filter(task -> states.getLast().get(Table.NODES, task.getNodeId()) instanceof Node node
+                        && node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN)
+                .count() > 1;
     }
 
     /** Parallelism 0 is a single wave, unless a limit for each node makes new tasks wait for old ones. */

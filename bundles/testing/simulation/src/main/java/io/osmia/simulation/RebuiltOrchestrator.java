@@ -77,14 +77,16 @@ final class RebuiltOrchestrator implements Reconciler {
         Reconciler other = rebuilt.get();
         other.start(view, now);
         Result result;
- do {
- result = other.decide(view, now);
+        do {
+            result = other.decide(view, now);
             for (Edit edit : result.edits()) {
                 Reconciliation.write(fork, 0, List.of(edit));
-                Rules.require(decisions(fork.view()).equals(decisions(view)), "an orchestrator that is rebuilt from the store decides nothing more", edit.describe());
+                Rules.require(decisions(fork.view()).equals(decisions(view)),
+                        "an orchestrator that is rebuilt from the store decides nothing more", edit.describe());
             }
-            } while (result.more() || !due(other).isAfter(now));
-        Rules.require(!due(other).isBefore(due(running)), "an orchestrator that is rebuilt from the store has no earlier deadline", due(other));
+        } while (result.more() || !due(other).isAfter(now));
+        Rules.require(!due(other).isBefore(due(running)),
+                "an orchestrator that is rebuilt from the store has no earlier deadline", due(other));
     }
 
     /** Leaves out what the other loops clear away too: stopped tasks, and all that a removed service has left. */

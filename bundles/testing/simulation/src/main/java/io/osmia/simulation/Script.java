@@ -140,10 +140,10 @@ public final class Script {
     private void run(List<String> words) {
         execute(words);
         if (paths != null) {
- paths.tick();
- }
- cluster.run(Duration.ZERO);
- cluster.rules().data.oracle.requireProblems(cluster);
+            paths.tick();
+        }
+        cluster.run(Duration.ZERO);
+        cluster.rules().data.oracle.requireProblems(cluster);
     }
 
     private void execute(List<String> words) {

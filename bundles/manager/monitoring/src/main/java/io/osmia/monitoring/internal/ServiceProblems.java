@@ -301,7 +301,8 @@ final class ServiceProblems {
             return Optional.empty();
         }
         if (counts.getRunning() >= desired && loops.latest() instanceof Task task && hasServingPredecessor(task)) {
-            return withNextStep(TASKS_FAILING.of(service, false, "The old task keeps running, because its replacement fails; " + failure(task)), task);
+            return withNextStep(TASKS_FAILING.of(service, false,
+                    "The old task keeps running, because its replacement fails; " + failure(task)), task);
         }
         if (looping == 0 && loops.latest() instanceof Task task && census.abandoned() == null
                 && !Ticker.hasPassed(RESTART, TaskIndex.end(task), facts.now())) {
@@ -318,8 +319,9 @@ final class ServiceProblems {
     }
 
     private boolean hasServingPredecessor(Task failed) {
-        return facts.view().find(Table.TASKS, By.service(service.getId())).stream().anyMatch(task -> slot(task).equals(slot(failed))
-                && TaskFacts.isRunning(task) && TaskStates.BY_CREATION.compare(task, failed) < 0);
+        return facts.view().find(Table.TASKS, By.service(service.getId())).stream()
+                .anyMatch(task -> slot(task).equals(slot(failed))
+                        && TaskFacts.isRunning(task) && TaskStates.BY_CREATION.compare(task, failed) < 0);
     }
 
     private Optional<Concern> slowLoop() {

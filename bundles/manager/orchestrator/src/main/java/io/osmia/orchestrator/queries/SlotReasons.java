@@ -27,7 +27,8 @@ public record SlotReasons(View view, PlacementRules placement, Instant now) {
         if (!TaskStates.runnable(task) || !(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service)) {
             return Optional.empty();
         }
-        SetPolicy.Parts parts = new SetPolicy.Parts(new SlotCheck(DirtyCheck.of(placement)), placement::check, new LostNodes());
+        SetPolicy.Parts parts =
+                new SetPolicy.Parts(new SlotCheck(DirtyCheck.of(placement)), placement::check, new LostNodes());
         return SetPolicy.all(view, service, parts, now).stream().map(policy -> policy.slot(SlotKey.of(service, task)))
                 .filter(facts -> facts.wanted().stream().anyMatch(wanted -> wanted.getId().equals(task.getId())))
                 .findFirst().map(this::reason).filter(reason -> !reason.isEmpty());
@@ -35,7 +36,8 @@ public record SlotReasons(View view, PlacementRules placement, Instant now) {
 
     private String reason(SlotFacts facts) {
         SlotPlan plan = SlotPlanner.decide(facts, false);
-        if (plan.reason().isEmpty() && facts.set().rollout().isPresent() && UpdateNeed.of(facts) instanceof UpdateNeed.Admission) {
+        if (plan.reason().isEmpty() && facts.set().rollout().isPresent()
+                && UpdateNeed.of(facts) instanceof UpdateNeed.Admission) {
             return "it is outdated, and waits for its turn in the update";
         }
         return new PlannedStops().take(view, plan).orElse(plan.reason());

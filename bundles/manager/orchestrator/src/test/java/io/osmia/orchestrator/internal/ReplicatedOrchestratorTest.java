@@ -325,7 +325,7 @@ class ReplicatedOrchestratorTest {
     void aServiceOfAFormerBuildThatAsksForMoreThanTheLimitGetsNoMore() {
         String web = scene.service("web", 50);
         View view = scene.sim.store().view();
-        TaskDiff plan = ReplicatedDiff.of(view, scene.get(web),  20);
+        TaskDiff plan = ReplicatedDiff.of(view, scene.get(web), 20);
 
         assertThat(plan.create()).hasSize(20);
     }

@@ -67,7 +67,9 @@ final class Workers implements Reactor {
         return switch (task.getDesiredState()) {
             case READY -> TaskStates.observed(task) < TaskState.READY_VALUE ? in(task, TaskState.READY) : task;
             case RUNNING, COMPLETE -> started(view, task);
-            default -> Scene.image(task).equals("stubborn") && TaskStates.observed(task) == TaskState.RUNNING_VALUE ? task : in(task, TaskState.SHUTDOWN);
+            default ->
+                Scene.image(task).equals("stubborn") && TaskStates.observed(task) == TaskState.RUNNING_VALUE ? task
+                        : in(task, TaskState.SHUTDOWN);
         };
     }
 
@@ -100,7 +102,8 @@ final class Workers implements Reactor {
     }
 
     private static Task pending(Task task) {
-        return task.toBuilder().setStatus(task.getStatus().toBuilder().setState(TaskState.PENDING).setErr("no suitable node")).build();
+        return task.toBuilder()
+                .setStatus(task.getStatus().toBuilder().setState(TaskState.PENDING).setErr("no suitable node")).build();
     }
 
     private static int load(View view, Node node) {

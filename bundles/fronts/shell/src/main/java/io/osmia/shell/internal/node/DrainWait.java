@@ -128,10 +128,12 @@ final class DrainWait {
             return "runs until its replacement does";
         }
         if (next.getStatus().getStateValue() <= TaskState.RUNNING_VALUE) {
-            return "stays to keep the minimum of running tasks; its replacement cannot start: " + next.getStatus().getErr();
+            return "stays to keep the minimum of running tasks; its replacement cannot start: "
+                    + next.getStatus().getErr();
         }
         // Without the id, the line stays the same for each attempt.
-        return "stays, because its replacement failed: " + next.getStatus().getErr().replace("task " + next.getId() + ": ", "")
+        return "stays, because its replacement failed: "
+                + next.getStatus().getErr().replace("task " + next.getId() + ": ", "")
                 + "; --allow-unavailable stops it anyway, and 'osmia node activate' cancels the drain";
     }
 

@@ -140,12 +140,15 @@ public abstract class ServiceOrchestrator implements Reconciler {
                 case Service service -> serviceTouched(change, service, after);
                 case Node node -> nodeTouched(change, node, after, now);
                 case Resource resource when DataScheduling.dependsOn(resource) -> slots.markEvicted(after);
-                case Resource resource when change.kind() == Change.Kind.REMOVE && RolloutRecords.ROLLOUTS.key(resource).isPresent() ->
+                case Resource resource when change.kind() == Change.Kind.REMOVE
+                        && RolloutRecords.ROLLOUTS.key(resource).isPresent() ->
                     RolloutRecords.ROLLOUTS.key(resource).filter(known::contains).ifPresent(this::mark);
-                case Resource resource -> RecordKind.STAGED_UPDATE.key(resource).map(id -> after.get(Table.SERVICES, id))
+                case Resource resource -> RecordKind.STAGED_UPDATE.key(resource)
+                        .map(id -> after.get(Table.SERVICES, id))
                         .filter(service -> owns(service.getSpec())).ifPresent(service -> slots.markAll(after, service));
                 case Cluster _ -> known.stream().flatMap(id -> Stream.ofNullable(after.get(Table.SERVICES, id)))
-                        .filter(service -> NamedVolumes.anyMounted(service.getSpec().getTask())).forEach(service -> slots.markAll(after, service));
+                        .filter(service -> NamedVolumes.anyMounted(service.getSpec().getTask()))
+                        .forEach(service -> slots.markAll(after, service));
                 default -> {}
             }
             onlyTasks &= change.object() instanceof Task;
@@ -246,7 +249,8 @@ public abstract class ServiceOrchestrator implements Reconciler {
             }
         }
         slots.markEvicted(view);
-        RolloutRecords.ROLLOUTS.keys(view).stream().filter(id -> view.get(Table.SERVICES, id) == null).forEach(services::add);
+        RolloutRecords.ROLLOUTS.keys(view).stream().filter(id -> view.get(Table.SERVICES, id) == null)
+                .forEach(services::add);
         for (Task task : view.find(Table.TASKS, By.ALL)) {
             if (known.contains(task.getServiceId())) {
                 order.adopt(task);
@@ -287,7 +291,8 @@ public abstract class ServiceOrchestrator implements Reconciler {
         if (diffs.has(id)) {
             mark(id);
         }
-        edits.addAll(service == null || Jobs.is(service) ? slots.rollouts.drop(view, id) : slots.rollouts.review(view, service, diff.keep(), now));
+        edits.addAll(service == null || Jobs.is(service) ? slots.rollouts.drop(view, id)
+                : slots.rollouts.review(view, service, diff.keep(), now));
         return edits;
     }
 

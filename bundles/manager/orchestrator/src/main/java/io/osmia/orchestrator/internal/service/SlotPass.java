@@ -46,7 +46,8 @@ final class SlotPass {
     private List<SlotKey> due = List.of();
 
     /** @param review gets the id of a service that has to begin an update */
-    SlotPass(SetPolicy.Parts parts, TaskFactory tasks, StartOrder order, Predicate<ServiceSpec> owns, Consumer<String> review) {
+    SlotPass(SetPolicy.Parts parts, TaskFactory tasks, StartOrder order, Predicate<ServiceSpec> owns,
+            Consumer<String> review) {
         this.parts = parts;
         this.tasks = tasks;
         this.owns = owns;
@@ -65,14 +66,16 @@ final class SlotPass {
 
     private static boolean needsDecision(View view, Task task) {
         return TaskStates.runnable(task) && (TaskStates.dead(task) || TaskStates.desires(task, TaskState.READY)
-                || TaskStates.onInvalidNode(view, task) || StopCause.PREEMPTION.explains(task) || DataScheduling.hasStaleClaim(view, task));
+                || TaskStates.onInvalidNode(view, task) || StopCause.PREEMPTION.explains(task)
+                || DataScheduling.hasStaleClaim(view, task));
     }
 
     /** The node's state and labels decide whether its tasks may stay, and whether they are outdated. */
     void nodeTouched(View view, String nodeId) {
         for (Task task : view.find(Table.TASKS, By.node(nodeId))) {
             if (owner(view, task.getServiceId()).orElse(null) instanceof Service service && TaskStates.runnable(task)
-                    && (rollouts.has(service.getId()) || needsDecision(view, task) || parts.check().dirty(view, service, task)
+                    && (rollouts.has(service.getId()) || needsDecision(view, task)
+                            || parts.check().dirty(view, service, task)
                             || SlotPlanner.hasNoteOfNode(task))) {
                 queue.mark(SlotKey.of(service, task));
             }
@@ -82,7 +85,10 @@ final class SlotPass {
     /** For a new leader, and after a change of the service. */
     void markAll(View view, Service service) {
         SlotTasks.of(view, service).forEach((key, slot) -> {
-            if (slot.stream().filter(TaskStates::runnable).count() > 1 || slot.stream().anyMatch(task -> needsDecision(view, task) || (TaskStates.runnable(task) && SlotPlanner.hasNoteOfNode(task)))
+            if (slot.stream().filter(TaskStates::runnable).count() > 1
+                    || slot.stream()
+                            .anyMatch(task -> needsDecision(view, task)
+                                    || (TaskStates.runnable(task) && SlotPlanner.hasNoteOfNode(task)))
                     || (service.hasUpdateStatus() && RolloutRecords.of(view, service).isPresent())) {
                 queue.mark(key);
             }
@@ -132,7 +138,8 @@ final class SlotPass {
         for (SlotKey key : due) {
             if (!key.service().equals(serviceId)) {
                 serviceId = key.service();
-                sets = owner(view, serviceId).map(service -> SetPolicy.all(view, service, parts, now)).orElse(List.of());
+                sets = owner(view, serviceId).map(service -> SetPolicy.all(view, service, parts, now))
+                        .orElse(List.of());
             }
             sets.forEach(policy -> step.accept(policy, key));
         }

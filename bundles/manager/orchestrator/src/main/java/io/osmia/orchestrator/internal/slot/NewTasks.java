@@ -24,7 +24,8 @@ record NewTasks(SlotFacts facts) {
         Service version = ownSpec && facts.isOutdated(old) ? NewTaskSpecs.as(facts.service(), old) : usualVersion(old);
         TaskOrigin.Builder origin = heir(old, version).setCause(cause).setReplacedTaskId(old.getId());
         boolean isSame = version.getSpec().getTask().equals(old.getSpec());
-        return new Create(version, waiting(origin.setProven(isSame && hasWorked(old)), formerTasks(old, cause), false), old, false);
+        return new Create(version, waiting(origin.setProven(isSame && hasWorked(old)), formerTasks(old, cause), false),
+                old, false);
     }
 
     /** The next attempt of a candidate that has ended or lost its node. */
@@ -32,25 +33,32 @@ record NewTasks(SlotFacts facts) {
         Task old = slot.candidate();
         TaskOrigin former = Origins.of(old);
         Service version = facts.isOutdated(old) ? NewTaskSpecs.as(facts.service(), old) : facts.service();
-        TaskOrigin.Builder origin = heir(old, version).setCause(former.getCause()).setReplacedTaskId(slot.current().getId())
-                .setRetry(former.getRetry() || TaskStates.spendsAttempt(old)).setUpdateDisplaced(former.getUpdateDisplaced()).setMoveDisplaced(former.getMoveDisplaced());
+        TaskOrigin.Builder origin =
+                heir(old, version).setCause(former.getCause()).setReplacedTaskId(slot.current().getId())
+                        .setRetry(former.getRetry() || TaskStates.spendsAttempt(old))
+                        .setUpdateDisplaced(former.getUpdateDisplaced()).setMoveDisplaced(former.getMoveDisplaced());
         List<Task> after = slot.stopsFirst() ? facts.alive() : formerTasks(old, Cause.RESTART);
         return new Create(version, waiting(origin, after, slot.stopsFirst()), old, slot.stopsFirst());
     }
 
     /** @param displaces whether it takes the place of an update's candidate */
     Create forDrain(Task old, boolean displaces, boolean beside) {
-        Service version = displaces && facts.isOutdated(old) ? NewTaskSpecs.as(facts.service(), old) : usualVersion(old);
-        TaskOrigin.Builder origin = heir(old, version).setCause(facts.isRestarted(old) ? Cause.EVICTION : Cause.DRAIN).setReplacedTaskId(old.getId())
-                .setProven(version.getSpec().getTask().equals(old.getSpec())).setUpdateDisplaced(displaces ? facts.set().version() : "");
+        Service version =
+                displaces && facts.isOutdated(old) ? NewTaskSpecs.as(facts.service(), old) : usualVersion(old);
+        TaskOrigin.Builder origin = heir(old, version).setCause(facts.isRestarted(old) ? Cause.EVICTION : Cause.DRAIN)
+                .setReplacedTaskId(old.getId())
+                .setProven(version.getSpec().getTask().equals(old.getSpec()))
+                .setUpdateDisplaced(displaces ? facts.set().version() : "");
         return new Create(version, waiting(origin, beside ? facts.alive() : List.of(), beside), old, beside);
     }
 
     /** @param beside see {@link Create} */
     Create forUpdate(Task old, boolean beside) {
         TaskOrigin.Builder origin = TaskOrigin.newBuilder().setCause(Cause.UPDATE).setReplacedTaskId(old.getId());
-        origin.setMoveDisplaced(facts.demandOn(old) == Demand.DRAIN).getProgressBuilder().setRolloutId(facts.set().rollout().orElseThrow().getId());
-        return new Create(facts.service(), waiting(origin, facts.overlaps(old) ? List.of() : facts.alive(), beside), old, beside);
+        origin.setMoveDisplaced(facts.demandOn(old) == Demand.DRAIN).getProgressBuilder()
+                .setRolloutId(facts.set().rollout().orElseThrow().getId());
+        return new Create(facts.service(), waiting(origin, facts.overlaps(old) ? List.of() : facts.alive(), beside),
+                old, beside);
     }
 
     private Service usualVersion(Task old) {
@@ -66,7 +74,8 @@ record NewTasks(SlotFacts facts) {
         }
         if (TaskStates.dead(old) && !TaskStates.onInvalidNode(facts.view(), old)) {
             origin.setDelayedSince(Times.of(facts.now())).setDelay(Times.of(RestartRules.delay(old)));
-        } else if (TaskStates.desires(old, TaskState.READY) && former.hasDelayedSince() && !facts.set().isEvicted(old)) {
+        } else if (TaskStates.desires(old, TaskState.READY) && former.hasDelayedSince()
+                && !facts.set().isEvicted(old)) {
             origin.setDelayedSince(former.getDelayedSince()).setDelay(former.getDelay());
         }
         return origin;
@@ -77,7 +86,7 @@ record NewTasks(SlotFacts facts) {
         if (!TaskStates.spendsAttempt(old)) {
             return TaskStates.observed(old) >= TaskState.RUNNING_VALUE || Origins.of(old).getProven();
         }
-        return old.getStatus().getState() != TaskState.REJECTED  ;
+        return old.getStatus().getState() != TaskState.REJECTED;
     }
 
     /** A task that has started has waited for the others already, unless their node is DOWN. */
@@ -91,7 +100,8 @@ record NewTasks(SlotFacts facts) {
 
     private TaskOrigin waiting(TaskOrigin.Builder origin, List<Task> after, boolean beside) {
         after.forEach(task -> origin.addAfterTaskIds(task.getId()));
-        if (!beside && !after.isEmpty() && after.stream().noneMatch(task -> TaskStates.unreachable(facts.view(), task))) {
+        if (!beside && !after.isEmpty()
+                && after.stream().noneMatch(task -> TaskStates.unreachable(facts.view(), task))) {
             origin.setWaitingSince(Times.of(facts.now()));
         }
         return origin.build();

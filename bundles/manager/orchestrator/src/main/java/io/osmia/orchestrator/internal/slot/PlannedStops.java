@@ -32,10 +32,12 @@ public final class PlannedStops {
     /** Returns the first veto against a stop of the plan. Without one, its stops count for the next plans. */
     public Optional<String> take(View view, SlotPlan plan) {
         List<Stop> stops = plan.all(Stop.class);
-        Optional<String> veto = stops.stream().flatMap(stop -> veto(view, stop.cause(), stop.task()).stream()).findFirst();
+        Optional<String> veto =
+                stops.stream().flatMap(stop -> veto(view, stop.cause(), stop.task()).stream()).findFirst();
         if (veto.isEmpty()) {
             stops.stream().filter(stop -> isLimited(view, stop.cause(), stop.task()))
-                    .forEach(stop -> decided.computeIfAbsent(stop.task().getServiceId(), _ -> new ArrayList<>()).add(stop.task()));
+                    .forEach(stop -> decided.computeIfAbsent(stop.task().getServiceId(), _ -> new ArrayList<>())
+                            .add(stop.task()));
         }
         return veto;
     }

@@ -46,32 +46,39 @@ final class Replacement {
         if (admitted) {
             return admit();
         }
-        SlotPlan plan = stopSurplus().or(this::link).or(this::replaceCurrent).or(this::cancel).or(this::replaceCandidate).or(this::takeOver).or(this::start);
+        SlotPlan plan = stopSurplus().or(this::link).or(this::replaceCurrent).or(this::cancel)
+                .or(this::replaceCandidate).or(this::takeOver).or(this::start);
         String reason = isReady() ? plan.reason() : progress() + (plan.reason().isEmpty() ? "" : "; " + plan.reason());
         return SlotPlan.waiting(reason).or(() -> plan);
     }
 
     private SlotPlan admit() {
         if (slot.isMove()) {
-            return SlotPlan.of(Stream.concat(Stream.of(new Stop(candidate, StopCause.CANCELLED)), SlotPlanner.update(facts, current).actions().stream()).toList());
+            return SlotPlan.of(Stream.concat(Stream.of(new Stop(candidate, StopCause.CANCELLED)),
+                    SlotPlanner.update(facts, current).actions().stream()).toList());
         }
         SlotProgress progress = SlotProgress.newBuilder().setRolloutId(set.rollout().orElseThrow().getId())
                 .setFailed(set.progress(candidate).filter(SlotProgress::getFailed).isPresent()).build();
         Note note = new Note(candidate, facts.origin(candidate).setProgress(progress).build());
-        return !slot.stopsFirst() && isReady() ? SlotPlan.of(note, new Stop(current, causeOfHandOver(), candidate)) : SlotPlan.of(note);
+        return !slot.stopsFirst() && isReady() ? SlotPlan.of(note, new Stop(current, causeOfHandOver(), candidate))
+                : SlotPlan.of(note);
     }
 
     private SlotPlan stopSurplus() {
         List<Stop> stops = slot.surplus().stream()
-                .filter(task -> facts.hold(task).isEmpty() && (!facts.isWorking(task) || facts.isUp(current) || facts.isUp(candidate)))
-                .map(task -> new Stop(task, facts.isWorking(task) ? set.causeOfUpdate() : StopCause.CANCELLED, candidate)).toList();
+                .filter(task -> facts.hold(task).isEmpty()
+                        && (!facts.isWorking(task) || facts.isUp(current) || facts.isUp(candidate)))
+                .map(task -> new Stop(task, facts.isWorking(task) ? set.causeOfUpdate() : StopCause.CANCELLED,
+                        candidate))
+                .toList();
         return stops.isEmpty() ? SlotPlan.REST : SlotPlan.of(stops);
     }
 
     private SlotPlan link() {
         boolean moves = onCurrent == Demand.DRAIN && facts.isOutdated(current) == facts.isOutdated(candidate);
         return slot.isLinked() ? SlotPlan.REST
-                : SlotPlan.of(new Note(candidate, facts.origin(candidate).setReplacedTaskId(current.getId()).setCause(moves ? Cause.DRAIN : Cause.UPDATE).build()));
+                : SlotPlan.of(new Note(candidate, facts.origin(candidate).setReplacedTaskId(current.getId())
+                        .setCause(moves ? Cause.DRAIN : Cause.UPDATE).build()));
     }
 
     /** The version that ran comes back, since the candidate of an update may never find a node or its image. */
@@ -80,12 +87,14 @@ final class Replacement {
         boolean isSound = !isLost(candidate);
         return switch (onCurrent) {
             case REMOVE -> SlotPlan.of(stop);
-            case EVICT -> isSound && TaskFacts.isRunning(candidate) && (StopCause.PREEMPTION.explains(current) || !candidate.getNodeId().equals(current.getNodeId()))
-                    ? SlotPlan.of(stop)
-                    : SlotPlan.of(stop, cancellation(), next.inPlaceOf(current, Cause.EVICTION, true));
+            case EVICT -> isSound && TaskFacts.isRunning(candidate)
+                    && (StopCause.PREEMPTION.explains(current) || !candidate.getNodeId().equals(current.getNodeId()))
+                            ? SlotPlan.of(stop)
+                            : SlotPlan.of(stop, cancellation(), next.inPlaceOf(current, Cause.EVICTION, true));
             case RESTART -> isSound && (slot.isMove() || facts.isUp(candidate)) ? SlotPlan.of(stop)
                     : SlotPlanner.afterDelay(facts, current, () -> SlotPlan.of(stop,
-                            isSound && !slot.stopsFirst() ? new Relink(candidate) : cancellation(), next.inPlaceOf(current, Cause.RESTART, true)));
+                            isSound && !slot.stopsFirst() ? new Relink(candidate) : cancellation(),
+                            next.inPlaceOf(current, Cause.RESTART, true)));
             case DRAIN, UPDATE, NONE -> SlotPlan.REST;
         };
     }
@@ -101,23 +110,28 @@ final class Replacement {
 
     private Stop cancellation() {
         return new Stop(candidate, TaskStates.onInvalidNode(facts.view(), candidate) && !facts.isWorking(candidate)
-                ? StopCauses.ofLoss(facts.view(), candidate) : StopCause.CANCELLED);
+                ? StopCauses.ofLoss(facts.view(), candidate)
+                : StopCause.CANCELLED);
     }
 
     private SlotPlan cancel() {
         if (facts.isUp(candidate)) {
             boolean prefersCurrent = !slot.isMove() && isNeedless() && onCurrent == Demand.NONE && facts.isUp(current)
-                    && (Revision.isPaused(facts.service()) || (facts.isOutdated(candidate) && !facts.isOutdated(current)));
+                    && (Revision.isPaused(facts.service())
+                            || (facts.isOutdated(candidate) && !facts.isOutdated(current)));
             return prefersCurrent ? SlotPlan.of(new Stop(candidate, set.causeOfUpdate())) : SlotPlan.REST;
         }
         if (isNeedless()) {
             return SlotPlan.of(cancellation());
         }
-        if (slot.isMove() && !slot.stopsFirst() && SlotFacts.hasNoNode(candidate) && !facts.hasMinimum(current) && facts.isRestarted(current)) {
+        if (slot.isMove() && !slot.stopsFirst() && SlotFacts.hasNoNode(candidate) && !facts.hasMinimum(current)
+                && facts.isRestarted(current)) {
             return SlotPlan.of(cancellation(), next.forDrain(current, false, true)); // it may need the room of the old task
         }
-        boolean holdsUpDrain = onCurrent == Demand.DRAIN && !slot.isMove() && (SlotFacts.isTroubled(candidate) || isOlderThanRestart()) && !facts.isDrainGivenUp(current);
-        return holdsUpDrain ? SlotPlan.of(cancellation(), next.forDrain(current, true, !facts.movesFirst(current))) : SlotPlan.REST;
+        boolean holdsUpDrain = onCurrent == Demand.DRAIN && !slot.isMove()
+                && (SlotFacts.isTroubled(candidate) || isOlderThanRestart()) && !facts.isDrainGivenUp(current);
+        return holdsUpDrain ? SlotPlan.of(cancellation(), next.forDrain(current, true, !facts.movesFirst(current)))
+                : SlotPlan.REST;
     }
 
     /** The restart of a slot does not wait for a version that may never get ready, unless its own successors have failed. */
@@ -129,12 +143,15 @@ final class Replacement {
     boolean isNeedless() {
         if (slot.isMove()) {
             boolean isKept = facts.hold(current).isPresent();
-            return (onCurrent == Demand.NONE && !isKept) || (slot.stopsFirst() && (isKept || facts.hasMinimum(current)));
+            return (onCurrent == Demand.NONE && !isKept)
+                    || (slot.stopsFirst() && (isKept || facts.hasMinimum(current)));
         }
-        if (facts.isOutdated(candidate) || Revision.isPaused(facts.service()) || (!facts.isOutdated(current) && onCurrent == Demand.NONE)) {
+        if (facts.isOutdated(candidate) || Revision.isPaused(facts.service())
+                || (!facts.isOutdated(current) && onCurrent == Demand.NONE)) {
             return true;
         }
-        return slot.stopsFirst() ? set.staged || facts.overlaps(current) || facts.hold(current).isPresent() || !facts.takesTasks()
+        return slot.stopsFirst()
+                ? set.staged || facts.overlaps(current) || facts.hold(current).isPresent() || !facts.takesTasks()
                 : !set.staged && !facts.overlaps(current) && !facts.isWorking(candidate);
     }
 
@@ -148,7 +165,9 @@ final class Replacement {
         Demand demand = facts.demandOn(candidate);
         if (demand == Demand.REMOVE && TaskStates.spendsAttempt(candidate)) {
             TaskOrigin.Builder origin = facts.origin(current);
-            return SlotPlan.of(cancellation(), new Note(current, (slot.isMove() ? origin.setDrainGivenUp(set.version()) : origin.setUpdateGivenUp(set.version())).build()));
+            return SlotPlan.of(cancellation(), new Note(current,
+                    (slot.isMove() ? origin.setDrainGivenUp(set.version()) : origin.setUpdateGivenUp(set.version()))
+                            .build()));
         }
         if (demand == Demand.REMOVE || demand == Demand.EVICT) {
             return SlotPlan.of(cancellation());
@@ -177,7 +196,8 @@ final class Replacement {
     }
 
     private boolean keepsFailing(Task task) {
-        return !facts.isWorking(task) && (!facts.isViable(task) || FirstFailure.idIn(task).filter(id -> !id.equals(Origins.of(task).getReplacedTaskId())).isPresent());
+        return !facts.isWorking(task) && (!facts.isViable(task)
+                || FirstFailure.idIn(task).filter(id -> !id.equals(Origins.of(task).getReplacedTaskId())).isPresent());
     }
 
     /** Whether the candidate has come so far that the current task can stop. */
@@ -194,7 +214,8 @@ final class Replacement {
         if (SlotFacts.hasNoNode(candidate)) {
             return handOver(facts.hasMinimum(current) ? StopCause.DRAIN_WITHOUT_ROOM : StopCause.DRAIN);
         }
-        return SlotFacts.isTroubled(candidate) && facts.mayStopAnyway(current) ? handOver(StopCause.DRAIN) : SlotPlan.REST;
+        return SlotFacts.isTroubled(candidate) && facts.mayStopAnyway(current) ? handOver(StopCause.DRAIN)
+                : SlotPlan.REST;
     }
 
     /** Why a candidate that is ready does not take over yet. The gate is asked later. */
@@ -205,8 +226,10 @@ final class Replacement {
         if (!slot.stopsFirst()) {
             return Optional.empty();
         }
-        if (slot.isMove() && !facts.isRestarted(current) && !facts.mayStopAnyway(current) && set.isLastDuringUpdate(current)) {
-            return Optional.of(SlotPlan.waitingForOthers("it is the only ready task until the update has started another one"));
+        if (slot.isMove() && !facts.isRestarted(current) && !facts.mayStopAnyway(current)
+                && set.isLastDuringUpdate(current)) {
+            return Optional.of(
+                    SlotPlan.waitingForOthers("it is the only ready task until the update has started another one"));
         }
         if (!slot.isMove() && (set.gathers() || set.awaitsVerdict())) {
             return Optional.of(SlotPlan.waitingForOthers("the update waits for the new tasks of other slots"));
@@ -228,16 +251,20 @@ final class Replacement {
             return SlotPlan.of(stop);
         }
         TaskOrigin.Builder origin = facts.origin(candidate).clearAfterTaskIds().setWaitingSince(Times.of(facts.now()));
-        facts.alive().stream().map(Task::getId).filter(id -> !id.equals(candidate.getId())).forEach(origin::addAfterTaskIds);
-        return SlotPlan.of(stop, new Note(candidate, (TaskStates.dead(candidate) ? origin : origin.clearDelayedSince().clearDelay()).build()));
+        facts.alive().stream().map(Task::getId).filter(id -> !id.equals(candidate.getId()))
+                .forEach(origin::addAfterTaskIds);
+        return SlotPlan.of(stop, new Note(candidate,
+                (TaskStates.dead(candidate) ? origin : origin.clearDelayedSince().clearDelay()).build()));
     }
 
     private SlotPlan start() {
         SlotPlan ofCurrent = onCurrent == Demand.NONE ? StartRules.decide(facts, current) : SlotPlan.REST;
-        return ofCurrent.or(() -> slot.stopsFirst() || isLost(candidate) ? SlotPlan.REST : StartRules.decide(facts, candidate));
+        return ofCurrent
+                .or(() -> slot.stopsFirst() || isLost(candidate) ? SlotPlan.REST : StartRules.decide(facts, candidate));
     }
 
     private String progress() {
-        return "task " + current.getId() + " stops when task " + candidate.getId() + (slot.stopsFirst() ? " has a node and its image" : " is ready");
+        return "task " + current.getId() + " stops when task " + candidate.getId()
+                + (slot.stopsFirst() ? " has a node and its image" : " is ready");
     }
 }

@@ -11,7 +11,8 @@ import java.util.Optional;
 /** The stored {@link Rollout} of each service, by its id. */
 public final class RolloutRecords {
 
-    public static final RecordKind<Rollout> ROLLOUTS = new RecordKind<>("osmia.rollout", "rolling updates", Rollout.getDefaultInstance(), true);
+    public static final RecordKind<Rollout> ROLLOUTS =
+            new RecordKind<>("osmia.rollout", "rolling updates", Rollout.getDefaultInstance(), true);
 
     private RolloutRecords() {}
 

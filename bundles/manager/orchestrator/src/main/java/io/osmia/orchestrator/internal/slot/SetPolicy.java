@@ -66,7 +66,9 @@ public final class SetPolicy {
                 .map(slot -> slot.stream().filter(TaskStates::runnable).toList()).toList());
         this.gathers = Suppliers.memoize(() -> slotsAtOnce() == 0 && wanted().anyMatch(this::isBeingPrepared));
         this.moving = Suppliers.memoize(() -> wantedBySlot.get().stream()
-                .filter(slot -> slot.size() > 1 && slot.stream().anyMatch(task -> isDrained(task) && TaskConditions.of(view, task).isWorking())).count());
+                .filter(slot -> slot.size() > 1
+                        && slot.stream().anyMatch(task -> isDrained(task) && TaskConditions.of(view, task).isWorking()))
+                .count());
         this.evicted = Suppliers.memoize(() -> DataScheduling.evicted(view));
     }
 
@@ -108,7 +110,8 @@ public final class SetPolicy {
     }
 
     boolean isEvicted(Task task) {
-        return StopCause.PREEMPTION.explains(task) || evicted.get().contains(task.getId()) || DataScheduling.hasStaleClaim(view, task);
+        return StopCause.PREEMPTION.explains(task) || evicted.get().contains(task.getId())
+                || DataScheduling.hasStaleClaim(view, task);
     }
 
     boolean isDrained(Task task) {
@@ -127,8 +130,11 @@ public final class SetPolicy {
 
     /** Whether the update waits for a new task, and no task but this one is up. */
     boolean isLastDuringUpdate(Task task) {
-        return rollout.isPresent() && wanted().noneMatch(other -> !other.getId().equals(task.getId()) && TaskConditions.of(view, other).isUp())
-                && wanted().anyMatch(other -> other.getSlot() != task.getSlot() && isInProgress(other) && other.getStatus().getErr().isEmpty());
+        return rollout.isPresent()
+                && wanted().noneMatch(
+                        other -> !other.getId().equals(task.getId()) && TaskConditions.of(view, other).isUp())
+                && wanted().anyMatch(other -> other.getSlot() != task.getSlot() && isInProgress(other)
+                        && other.getStatus().getErr().isEmpty());
     }
 
     private boolean isInProgress(Task task) {
@@ -137,7 +143,8 @@ public final class SetPolicy {
 
     /** Empty unless the present rollout has admitted the task's slot. */
     public Optional<SlotProgress> progress(Task task) {
-        return rollout.flatMap(present -> Optional.of(Origins.of(task).getProgress()).filter(progress -> progress.getRolloutId() == present.getId()));
+        return rollout.flatMap(present -> Optional.of(Origins.of(task).getProgress())
+                .filter(progress -> progress.getRolloutId() == present.getId()));
     }
 
     /** Whether the parallelism lets a drain start another task beside its old one (rule 3.14.2). */

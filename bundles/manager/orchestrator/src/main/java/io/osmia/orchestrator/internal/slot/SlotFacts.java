@@ -88,7 +88,8 @@ public record SlotFacts(SetPolicy set, SlotKey key, List<Task> tasks) {
 
     /** False for the slot of a global service on a node that is DOWN or drained, or that its constraints do not allow. */
     boolean isOnSuitableNode() {
-        return key.node().isEmpty() || GlobalNodes.suits(view().get(Table.NODES, key.node()), service(), set.parts.placement());
+        return key.node().isEmpty()
+                || GlobalNodes.suits(view().get(Table.NODES, key.node()), service(), set.parts.placement());
     }
 
     /** All demands but that of an update, which depends on the other slots. */
@@ -97,7 +98,8 @@ public record SlotFacts(SetPolicy set, SlotKey key, List<Task> tasks) {
             if (Jobs.is(service())) {
                 return Demand.REMOVE;
             }
-            return isRestarted(task) && isWorking(task) && needsImage(task.getSpec()) && (!set.isDrained(task) || canPrepareElsewhere(task)) ? Demand.DRAIN : Demand.EVICT;
+            return isRestarted(task) && isWorking(task) && needsImage(task.getSpec())
+                    && (!set.isDrained(task) || canPrepareElsewhere(task)) ? Demand.DRAIN : Demand.EVICT;
         }
         if ((!TaskStates.dead(task) && !TaskStates.onInvalidNode(view(), task)) || hold(task).isPresent()) {
             return Demand.NONE;
@@ -105,7 +107,8 @@ public record SlotFacts(SetPolicy set, SlotKey key, List<Task> tasks) {
         if (!takesTasks() || !RestartRules.wants(service(), task, tasks)) {
             return Demand.REMOVE;
         }
-        return service().getSpec().hasReplicated() && isWorking(task) && (hasMinimum(task) || canPrepareElsewhere(task)) ? Demand.DRAIN
+        return service().getSpec().hasReplicated() && isWorking(task) && (hasMinimum(task) || canPrepareElsewhere(task))
+                ? Demand.DRAIN
                 : Demand.RESTART;
     }
 
@@ -168,7 +171,8 @@ public record SlotFacts(SetPolicy set, SlotKey key, List<Task> tasks) {
             return derived;
         }
         List<Task> others = tasks.stream().filter(other -> !other.getId().equals(task.getId())).toList();
-        others.stream().filter(other -> TaskStates.stopping(view(), other) || other.getId().equals(Succession.predecessorId(task)))
+        others.stream().filter(
+                other -> TaskStates.stopping(view(), other) || other.getId().equals(Succession.predecessorId(task)))
                 .forEach(other -> derived.addAfterTaskIds(other.getId()));
         if (others.stream().max(TaskStates.BY_TIME).filter(TaskStates::endedByItself).isPresent()) {
             derived.setDelayedSince(task.getStatus().getTimestamp()).setDelay(Times.of(RestartRules.delay(task)));

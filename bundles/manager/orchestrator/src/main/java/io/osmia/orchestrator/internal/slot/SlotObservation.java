@@ -29,8 +29,9 @@ public record SlotObservation(Task task, SlotProgress progress, boolean isFailur
         if (TaskStates.failsUpdate(task) && isEarly && !progress.getFailed()) {
             return Optional.of(new SlotObservation(task, next.setFailed(true).build(), true));
         }
-        boolean isThrough = progress.hasSince() || ConditionRules.reported(task).isUp() || TaskStates.spendsAttempt(task)
-                || DataScheduling.isStopped(facts.view(), task);
+        boolean isThrough =
+                progress.hasSince() || ConditionRules.reported(task).isUp() || TaskStates.spendsAttempt(task)
+                        || DataScheduling.isStopped(facts.view(), task);
         return !counts && isThrough ? Optional.of(new SlotObservation(task, next.build(), false)) : Optional.empty();
     }
 }

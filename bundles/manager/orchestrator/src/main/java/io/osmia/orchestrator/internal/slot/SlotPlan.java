@@ -89,7 +89,8 @@ public record SlotPlan(List<Action> actions, String reason, Instant due, Concern
             return this;
         }
         SlotPlan other = next.get();
-        return new SlotPlan(other.actions, reason.isEmpty() ? other.reason : reason, Collections.min(List.of(due, other.due)),
+        return new SlotPlan(other.actions, reason.isEmpty() ? other.reason : reason,
+                Collections.min(List.of(due, other.due)),
                 Collections.max(List.of(concern, other.concern)));
     }
 

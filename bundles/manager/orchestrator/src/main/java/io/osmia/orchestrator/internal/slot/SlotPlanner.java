@@ -43,7 +43,8 @@ public final class SlotPlanner {
         if (!notes.isEmpty() && !admitted) {
             return SlotPlan.of(notes);
         }
-        if (facts.wanted().stream().anyMatch(task -> TaskStates.dead(task) && SlotObservation.of(facts, task).isPresent())) {
+        if (facts.wanted().stream()
+                .anyMatch(task -> TaskStates.dead(task) && SlotObservation.of(facts, task).isPresent())) {
             return SlotPlan.waiting("the update has yet to count its end");
         }
         return switch (SlotState.classify(facts)) {
@@ -59,10 +60,12 @@ public final class SlotPlanner {
     /** Stores when a task has begun to wait on a DOWN or drained node, and clears what held only while the node was so. */
     private static Optional<Note> noteOfNode(SlotFacts facts, Task task) {
         if (!TaskStates.onInvalidNode(facts.view(), task)) {
-            return Optional.of(task).filter(_ -> Rejections.isOnNode(task) && hasNoteOfNode(task) && facts.demandOn(task) == Demand.NONE)
+            return Optional.of(task).filter(
+                    _ -> Rejections.isOnNode(task) && hasNoteOfNode(task) && facts.demandOn(task) == Demand.NONE)
                     .map(_ -> new Note(task, facts.origin(task).clearKeptSince().clearDrainGivenUp().build()));
         }
-        return facts.hold(task).flatMap(Hold::since).map(Times::of).filter(since -> Rejections.isOnNode(task) && !since.equals(Origins.of(task).getKeptSince()))
+        return facts.hold(task).flatMap(Hold::since).map(Times::of)
+                .filter(since -> Rejections.isOnNode(task) && !since.equals(Origins.of(task).getKeptSince()))
                 .map(since -> new Note(task, facts.origin(task).setKeptSince(since).build()));
     }
 
@@ -76,8 +79,10 @@ public final class SlotPlanner {
         NewTasks next = new NewTasks(facts);
         return switch (admitted ? Demand.UPDATE : facts.demandOn(task)) {
             case REMOVE -> SlotPlan.of(new Stop(task, causeOfEnd(facts, task)));
-            case EVICT -> SlotPlan.of(new Stop(task, causeOfEnd(facts, task)), next.inPlaceOf(task, Cause.EVICTION, false));
-            case RESTART -> afterDelay(facts, task, () -> SlotPlan.of(new Stop(task, causeOfEnd(facts, task)), next.inPlaceOf(task, Cause.RESTART, false)));
+            case EVICT ->
+                SlotPlan.of(new Stop(task, causeOfEnd(facts, task)), next.inPlaceOf(task, Cause.EVICTION, false));
+            case RESTART -> afterDelay(facts, task, () -> SlotPlan.of(new Stop(task, causeOfEnd(facts, task)),
+                    next.inPlaceOf(task, Cause.RESTART, false)));
             case DRAIN -> drain(facts, task);
             case UPDATE -> update(facts, task);
             case NONE -> StartRules.decide(facts, task);
@@ -101,7 +106,8 @@ public final class SlotPlanner {
     private static SlotPlan drain(SlotFacts facts, Task task) {
         NewTasks next = new NewTasks(facts);
         if (facts.isDrainGivenUp(task)) {
-            return facts.mayStopAnyway(task) ? SlotPlan.of(new Stop(task, StopCause.DRAIN), next.inPlaceOf(task, Cause.DRAIN, false))
+            return facts.mayStopAnyway(task)
+                    ? SlotPlan.of(new Stop(task, StopCause.DRAIN), next.inPlaceOf(task, Cause.DRAIN, false))
                     : SlotPlan.waiting("its replacements have failed, and the restart policy allows no further one");
         }
         if (facts.hasMinimum(task) && !facts.set().mayBeginMove()) {
@@ -113,7 +119,8 @@ public final class SlotPlanner {
     /** The task goes on beside its candidate if it is of any use, and the candidate can be started or prepared meanwhile. */
     static SlotPlan update(SlotFacts facts, Task task) {
         boolean overlaps = facts.overlaps(task);
-        boolean stays = TaskStates.runnable(task) && facts.isViable(task) && (overlaps || SlotFacts.needsImage(facts.service().getSpec().getTask()));
+        boolean stays = TaskStates.runnable(task) && facts.isViable(task)
+                && (overlaps || SlotFacts.needsImage(facts.service().getSpec().getTask()));
         Create candidate = new NewTasks(facts).forUpdate(task, stays && !overlaps);
         return stays ? SlotPlan.of(candidate) : SlotPlan.of(new Stop(task, facts.set().causeOfUpdate()), candidate);
     }

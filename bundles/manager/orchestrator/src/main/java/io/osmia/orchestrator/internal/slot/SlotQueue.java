@@ -73,7 +73,8 @@ public final class SlotQueue {
         }
         // The gate can refuse a stop in its transaction, after another loop has stopped a task of the service.
         Concern concern = plan.all(SlotPlan.Stop.class).isEmpty() ? plan.concern() : Concern.SERVICE;
-        SlotPlan waits = new SlotPlan(List.of(), "", plan.due(), concern).or(() -> open.getOrDefault(key, SlotPlan.REST));
+        SlotPlan waits =
+                new SlotPlan(List.of(), "", plan.due(), concern).or(() -> open.getOrDefault(key, SlotPlan.REST));
         forget(key);
         open.put(key, waits);
         if (waits.concern() == Concern.SERVICE) {

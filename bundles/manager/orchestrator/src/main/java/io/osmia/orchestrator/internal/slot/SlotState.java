@@ -52,7 +52,8 @@ public sealed interface SlotState {
     static SlotState classify(SlotFacts facts) {
         List<Task> wanted = facts.wanted();
         if (wanted.isEmpty()) {
-            return RestartRules.updatable(facts.key(), facts.tasks(), facts.service()).filter(_ -> !Jobs.is(facts.service()))
+            return RestartRules.updatable(facts.key(), facts.tasks(), facts.service())
+                    .filter(_ -> !Jobs.is(facts.service()))
                     .<SlotState>map(slot -> new GivenUp(slot.tasks().getFirst())).orElse(new Empty());
         }
         if (wanted.size() > 1) {

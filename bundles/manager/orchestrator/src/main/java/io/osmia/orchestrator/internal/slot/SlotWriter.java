@@ -37,7 +37,8 @@ public record SlotWriter(TaskFactory tasks, PlannedStops stops) {
             return SlotPlan.waitingForOthers(veto);
         }
         Optional<Task> created = plan.all(Create.class).stream().findFirst().map(create -> make(facts, create));
-        edits.add(Edit.of("plan for the slot of task", facts.tasks().getFirst().getId(), tx -> apply(tx, plan, created)));
+        edits.add(
+                Edit.of("plan for the slot of task", facts.tasks().getFirst().getId(), tx -> apply(tx, plan, created)));
         return plan;
     }
 
@@ -45,15 +46,18 @@ public record SlotWriter(TaskFactory tasks, PlannedStops stops) {
         TaskOrigin origin = create.origin();
         Task former = create.former();
         boolean isPlanned = origin.getCause() == Cause.UPDATE || origin.getCause() == Cause.DRAIN;
-        boolean startsAtOnce = isPlanned && !create.beside() && origin.getAfterTaskIdsCount() == 0 && !origin.hasDelayedSince();
-        Task task = Origins.with(tasks.make(facts.view(), create.version(), facts.key(), startsAtOnce ? TaskState.RUNNING : TaskState.READY), origin);
+        boolean startsAtOnce =
+                isPlanned && !create.beside() && origin.getAfterTaskIdsCount() == 0 && !origin.hasDelayedSince();
+        Task task = Origins.with(tasks.make(facts.view(), create.version(), facts.key(),
+                startsAtOnce ? TaskState.RUNNING : TaskState.READY), origin);
         if (create.beside()) {
             task = Succession.linked(task, origin.getReplacedTaskId());
         }
         boolean isRetry = isPlanned && !former.getId().equals(origin.getReplacedTaskId());
         if (origin.getCause() == Cause.DRAIN && !isRetry && !create.beside()) {
             facts.set().moveBegun();
-        } else if (origin.getCause() != Cause.EVICTION && (isRetry || origin.getCause() != Cause.UPDATE) && task.getSpec().equals(former.getSpec())) {
+        } else if (origin.getCause() != Cause.EVICTION && (isRetry || origin.getCause() != Cause.UPDATE)
+                && task.getSpec().equals(former.getSpec())) {
             task = Restarts.with(task, Restarts.of(former) + (TaskStates.spendsAttempt(former) ? 1 : 0));
         }
         return origin.getCause() == Cause.EVICTION ? task : FirstFailure.linked(task, former, facts.now());
@@ -61,17 +65,20 @@ public record SlotWriter(TaskFactory tasks, PlannedStops stops) {
 
     private static void apply(Tx tx, SlotPlan plan, Optional<Task> created) {
         for (Stop stop : plan.all(Stop.class)) {
-            if (tx.get(Table.TASKS, stop.task().getId()) instanceof Task stored && StopGate.veto(tx, stop.cause(), List.of(stored)).isPresent()) {
+            if (tx.get(Table.TASKS, stop.task().getId()) instanceof Task stored
+                    && StopGate.veto(tx, stop.cause(), List.of(stored)).isPresent()) {
                 return;
             }
         }
         for (Action action : plan.actions()) {
             switch (action) {
-                case Stop stop -> TaskEdits.retire(stop.task(), created.orElse(stop.successor()), stop.cause()).apply(tx);
+                case Stop stop ->
+                    TaskEdits.retire(stop.task(), created.orElse(stop.successor()), stop.cause()).apply(tx);
                 case Create _ -> TaskEdits.create(created.orElseThrow()).apply(tx);
                 case Start(Task task) -> TaskEdits.start(task.getId()).apply(tx);
                 case Note(Task task, TaskOrigin origin) -> Origins.write(tx, task.getId(), origin);
-                case Relink(Task task) -> Origins.write(tx, task.getId(), Origins.of(task).toBuilder().setReplacedTaskId(created.orElseThrow().getId()).build());
+                case Relink(Task task) -> Origins.write(tx, task.getId(),
+                        Origins.of(task).toBuilder().setReplacedTaskId(created.orElseThrow().getId()).build());
                 case Orphan(Task task) -> TaskEdits.orphan(task.getId(), "given up with its volumes").apply(tx);
             }
         }

@@ -50,19 +50,24 @@ public final class StartRules {
             return SlotPlan.of(new Note(task, origin.setDelayedSince(Times.of(facts.now())).build()));
         }
         Instant end = Times.of(origin.getDelayedSince()).plus(Times.of(origin.getDelay()));
-        return facts.now().isBefore(end) ? SlotPlan.waiting("task " + task.getId() + " waits for the restart delay", end) : SlotPlan.REST;
+        return facts.now().isBefore(end)
+                ? SlotPlan.waiting("task " + task.getId() + " waits for the restart delay", end)
+                : SlotPlan.REST;
     }
 
     private static SlotPlan awaitFormer(SlotFacts facts, Task task, TaskOrigin origin) {
         View view = facts.view();
-        List<Task> former = facts.alive().stream().filter(other -> origin.getAfterTaskIdsList().contains(other.getId())).toList();
+        List<Task> former =
+                facts.alive().stream().filter(other -> origin.getAfterTaskIdsList().contains(other.getId())).toList();
         List<Task> stopping = former.stream().filter(other -> !TaskStates.unreachable(view, other)).toList();
         Optional<SlotPlan> unlimited = awaitKept(facts, former);
         if (unlimited.isEmpty() && stopping.size() < former.size() && task.getNodeId().isEmpty()) {
             unlimited = Optional.of(SlotPlan.waiting("task " + task.getId() + " waits for a node"));
         }
         if (unlimited.isPresent()) {
-            return origin.hasWaitingSince() ? SlotPlan.of(new Note(task, origin.toBuilder().clearWaitingSince().build())) : unlimited.get();
+            return origin.hasWaitingSince()
+                    ? SlotPlan.of(new Note(task, origin.toBuilder().clearWaitingSince().build()))
+                    : unlimited.get();
         }
         if (stopping.isEmpty()) {
             return SlotPlan.REST;
@@ -71,13 +76,17 @@ public final class StartRules {
             return SlotPlan.of(new Note(task, origin.toBuilder().setWaitingSince(Times.of(facts.now())).build()));
         }
         Instant end = Times.of(origin.getWaitingSince()).plus(timeLimit(facts, task, stopping));
-        return facts.now().isBefore(end) ? SlotPlan.waiting("task " + task.getId() + " waits until task " + stopping.getFirst().getId() + " has stopped", end) : SlotPlan.REST;
+        return facts.now().isBefore(end) ? SlotPlan.waiting(
+                "task " + task.getId() + " waits until task " + stopping.getFirst().getId() + " has stopped", end)
+                : SlotPlan.REST;
     }
 
     /** Empty unless the service keeps one of the tasks on a lost node. */
     static Optional<SlotPlan> awaitKept(SlotFacts facts, List<Task> former) {
         return former.stream().flatMap(other -> facts.hold(other)
-                .map(hold -> hold.because("the slot waits for task " + other.getId() + ", which may still run on its lost node")).stream())
+                .map(hold -> hold
+                        .because("the slot waits for task " + other.getId() + ", which may still run on its lost node"))
+                .stream())
                 .findFirst().map(SlotPlan::waiting);
     }
 

@@ -66,12 +66,13 @@ public sealed interface UpdateNeed {
             return taken(facts, task, List.of());
         }
         if (!facts.takesTasks()) {
- return new Skipped();
+            return new Skipped();
         }
         if (Origins.of(task).getUpdateGivenUp().equals(facts.set().version())) {
             return new Abandoned();
         }
-        if (TaskStates.runnable(task) && facts.isViable(task) && TaskStates.observed(task) < TaskState.ASSIGNED_VALUE && !SlotFacts.hasNoNode(task)) {
+        if (TaskStates.runnable(task) && facts.isViable(task) && TaskStates.observed(task) < TaskState.ASSIGNED_VALUE
+                && !SlotFacts.hasNoNode(task)) {
             return new Returning();
         }
         boolean isFree = switch (TaskStates.runnable(task) ? facts.demandOn(task) : Demand.NONE) {
@@ -95,7 +96,8 @@ public sealed interface UpdateNeed {
         }
         if (slot.isMove()) { // the new spec may be the one that can run
             boolean isTried = Origins.of(candidate).getUpdateDisplaced().equals(facts.set().version());
-            return SlotFacts.isTroubled(candidate) && facts.isOutdated(candidate) && !isTried ? new Admission() : new Later();
+            return SlotFacts.isTroubled(candidate) && facts.isOutdated(candidate) && !isTried ? new Admission()
+                    : new Later();
         }
         if (replacement.needsAdmission() && (replacement.isReady() || !hasHadItsTurn(candidate))) {
             return new Admission();
@@ -109,6 +111,7 @@ public sealed interface UpdateNeed {
     }
 
     private static UpdateNeed taken(SlotFacts facts, Task task, List<Task> old) {
-        return facts.set().progress(task).<UpdateNeed>map(progress -> new Taken(task, progress, old)).orElse(new None());
+        return facts.set().progress(task).<UpdateNeed>map(progress -> new Taken(task, progress, old))
+                .orElse(new None());
     }
 }

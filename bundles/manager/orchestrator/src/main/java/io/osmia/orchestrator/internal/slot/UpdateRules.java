@@ -71,7 +71,8 @@ public record UpdateRules(
 
     /** Whether the failure action applies (rule 3.6.6). */
     public boolean failsWith(long failedSlots, long slots) {
-        return action != UpdateConfig.FailureAction.CONTINUE && FailureRatio.isExceeded(maxFailureRatio, failedSlots, slots);
+        return action != UpdateConfig.FailureAction.CONTINUE
+                && FailureRatio.isExceeded(maxFailureRatio, failedSlots, slots);
     }
 
     /** Whether old and new task need the same host port on the same node, which rules out start-first. */

@@ -28,8 +28,11 @@ public record Hold(String reason, Instant until, boolean byData, Optional<Instan
      */
     public static Optional<Hold> limited(String reason, Task task, Instant firstSeen, Duration limit, Instant now) {
         TaskOrigin origin = Origins.of(task);
-        Instant since = origin.hasKeptSince() && !Times.of(origin.getKeptSince()).isAfter(now) ? Times.of(origin.getKeptSince()) : firstSeen;
-        return Optional.of(new Hold(reason, since.plus(limit), false, Optional.of(since))).filter(hold -> now.isBefore(hold.until));
+        Instant since =
+                origin.hasKeptSince() && !Times.of(origin.getKeptSince()).isAfter(now) ? Times.of(origin.getKeptSince())
+                        : firstSeen;
+        return Optional.of(new Hold(reason, since.plus(limit), false, Optional.of(since)))
+                .filter(hold -> now.isBefore(hold.until));
     }
 
     public Hold because(String other) {

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Decides how long the tasks on DOWN nodes, and those that ended with their engine, stay in their slots (rule 3.13). */
-public final class LostNodes  {
+public final class LostNodes {
 
     /** By the id of a DOWN node, since when it is DOWN. */
     private final SortedMap<String, Instant> since = new TreeMap<>();
@@ -71,7 +71,8 @@ public final class LostNodes  {
         }
         Instant lost = Rejections.isOnNode(task) ? since(node, now) : TaskStates.reported(task); // the start of a plan lists no nodes
         String reason = "it is not replaced yet, because of the label osmia.on-node-lost";
-        return policy.equals(NodeLossPolicy.KEEP) ? Optional.of(Hold.unlimited(reason, false)) : Hold.limited(reason, task, lost, policy.patience(), now);
+        return policy.equals(NodeLossPolicy.KEEP) ? Optional.of(Hold.unlimited(reason, false))
+                : Hold.limited(reason, task, lost, policy.patience(), now);
     }
 
     /** Rule 3.13.5. */

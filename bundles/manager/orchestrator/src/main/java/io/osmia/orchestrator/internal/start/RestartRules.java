@@ -65,7 +65,8 @@ public final class RestartRules {
     private static List<Timestamp> inWindow(TaskOriginOrBuilder origin, Task ended) {
         Instant end = TaskStates.reported(ended);
         Instant start = end.minus(Times.of(ended.getSpec().getRestart().getWindow()));
-        return origin.getAttemptTimesList().stream().filter(time -> Times.of(time).isAfter(start) && Times.of(time).isBefore(end)).toList();
+        return origin.getAttemptTimesList().stream()
+                .filter(time -> Times.of(time).isAfter(start) && Times.of(time).isBefore(end)).toList();
     }
 
     /** An origin with only the attempts that a replacement inherits. A new spec version begins a new count (rule 3.4.3). */
@@ -95,7 +96,8 @@ public final class RestartRules {
         if (task.getSpec().getRestart().getMaxAttempts() != 0) {
             slot.stream().filter(other -> TaskStates.BY_CREATION.compare(other, task) < 0)
                     .sorted(TaskStates.BY_CREATION.reversed()).takeWhile(other -> version(other).equals(version(task)))
-                    .filter(TaskStates::spendsAttempt).forEach(other -> counted.addAttemptTimes(Times.of(TaskStates.reported(other))));
+                    .filter(TaskStates::spendsAttempt)
+                    .forEach(other -> counted.addAttemptTimes(Times.of(TaskStates.reported(other))));
         }
         return counted.setAttempts(counted.getAttemptTimesCount());
     }

@@ -65,7 +65,9 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, StartOrder order) {
     }
 
     private Task held(View view, Service service, SlotKey key, String reason) {
-        Task.Builder task = Origins.with(tasks.make(view, service, key, TaskState.NEW), Origins.first(SlotTasks.alive(view, key))).toBuilder();
+        Task.Builder task =
+                Origins.with(tasks.make(view, service, key, TaskState.NEW), Origins.first(SlotTasks.alive(view, key)))
+                        .toBuilder();
         task.getStatusBuilder().setErr(reason);
         return task.build();
     }

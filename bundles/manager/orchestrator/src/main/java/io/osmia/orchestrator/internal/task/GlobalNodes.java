@@ -18,6 +18,7 @@ public final class GlobalNodes {
 
     /** Whether the node has a slot of the service. A paused one only keeps its task. */
     public static boolean suits(@Nullable Node node, Service service, PlacementCheck placement) {
-        return node != null && !TaskStates.invalid(node) && placement.check(service.getSpec().getTask().getPlacement(), node) == PlacementRules.Match.YES;
+        return node != null && !TaskStates.invalid(node)
+                && placement.check(service.getSpec().getTask().getPlacement(), node) == PlacementRules.Match.YES;
     }
 }

@@ -40,7 +40,8 @@ public final class NewTaskSpecs {
      */
     public Service inPlaceOf(View view, Service service, Task old) {
         return switch (service.getUpdateStatus().getState()) {
-            case UNKNOWN, UPDATING, PAUSED, ROLLBACK_PAUSED -> !Jobs.is(service) && check.dirty(view, service, old) ? as(service, old) : service;
+            case UNKNOWN, UPDATING, PAUSED, ROLLBACK_PAUSED ->
+                !Jobs.is(service) && check.dirty(view, service, old) ? as(service, old) : service;
             default -> service;
         };
     }

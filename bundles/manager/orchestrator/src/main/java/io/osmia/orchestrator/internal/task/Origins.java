@@ -39,7 +39,8 @@ public final class Origins {
     public static Task with(Task task, TaskOrigin origin) {
         Task.Builder noted = task.toBuilder();
         noted.getAnnotationsBuilder().clearIndices()
-                .addAllIndices(task.getAnnotations().getIndicesList().stream().filter(entry -> !entry.getKey().equals(INDEX)).toList())
+                .addAllIndices(task.getAnnotations().getIndicesList().stream()
+                        .filter(entry -> !entry.getKey().equals(INDEX)).toList())
                 .addIndicesBuilder().setKey(INDEX).setVal(Base64.getEncoder().encodeToString(origin.toByteArray()));
         return noted.build();
     }

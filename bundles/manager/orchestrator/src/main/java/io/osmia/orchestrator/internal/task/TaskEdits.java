@@ -73,7 +73,8 @@ public final class TaskEdits {
 
     /** Stops a replaced task, with the grace period of its successor if that is longer. */
     public static Edit retire(Task old, Task successor, StopCause cause) {
-        return stop(old.getId(), cause, (permit, stored) -> permit.shutDown(StopGracePeriod.extended(stored, successor)));
+        return stop(old.getId(), cause,
+                (permit, stored) -> permit.shutDown(StopGracePeriod.extended(stored, successor)));
     }
 
     /** Rejects a task that its node no longer suits, unless it has ended (rules 2.3, 3.9). */

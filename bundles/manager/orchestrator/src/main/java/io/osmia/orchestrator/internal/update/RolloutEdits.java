@@ -45,7 +45,8 @@ final class RolloutEdits {
 
     private static Edit ofSpec(Service service, Consumer<Tx> change) {
         return Edit.of("rollout of service", service.getId(), tx -> {
-            if (tx.get(Table.SERVICES, service.getId()) instanceof Service stored && stored.getSpec().equals(service.getSpec())
+            if (tx.get(Table.SERVICES, service.getId()) instanceof Service stored
+                    && stored.getSpec().equals(service.getSpec())
                     && stored.getUpdateStatus().getState() == service.getUpdateStatus().getState()) {
                 change.accept(tx);
             }
@@ -53,11 +54,13 @@ final class RolloutEdits {
     }
 
     static Edit remove(String serviceId) {
-        return Edit.of("removal of the rollout of service", serviceId, tx -> RolloutRecords.ROLLOUTS.remove(tx, serviceId));
+        return Edit.of("removal of the rollout of service", serviceId,
+                tx -> RolloutRecords.ROLLOUTS.remove(tx, serviceId));
     }
 
     static Edit change(Service service, Rollout rollout, Consumer<Rollout.Builder> change) {
-        return Edit.of("rollout of service", service.getId(), tx -> change(tx, service.getId(), rollout.getId(), change));
+        return Edit.of("rollout of service", service.getId(),
+                tx -> change(tx, service.getId(), rollout.getId(), change));
     }
 
     /** A failure is counted in the transaction that notes it, so that it counts once. */
@@ -98,9 +101,12 @@ final class RolloutEdits {
             progress.setSince(Times.of(TaskStates.reported(task)));
             isNew = Rollouts.isUnderWay(service) && TaskStates.created(task).isAfter(Times.of(status.getStartedAt()));
         } else { // the restarts of a new version push the outdated task out of the slot's history
-            isNew = facts.tasks().stream().anyMatch(facts::isOutdated) || (status.getState() == UpdateState.UPDATING && Restarts.of(task) > 0);
+            isNew = facts.tasks().stream().anyMatch(facts::isOutdated)
+                    || (status.getState() == UpdateState.UPDATING && Restarts.of(task) > 0);
         }
-        return isNew ? Optional.of(Edit.of("progress of task", task.getId(), tx -> Origins.write(tx, task.getId(), origin.setProgress(progress).build())))
+        return isNew
+                ? Optional.of(Edit.of("progress of task", task.getId(),
+                        tx -> Origins.write(tx, task.getId(), origin.setProgress(progress).build())))
                 : Optional.empty();
     }
 }

@@ -54,22 +54,24 @@ final class RolloutSlots {
         SlotKey key = facts.key();
         UpdateNeed need = UpdateNeed.of(facts);
         all.put(key, need);
-        List.of(waiting, idle, returning, unplaced, skipped, unfinished, busy.keySet()).forEach(slots -> slots.remove(key));
+        List.of(waiting, idle, returning, unplaced, skipped, unfinished, busy.keySet())
+                .forEach(slots -> slots.remove(key));
         switch (need) {
             case None _ -> all.remove(key);
             case Skipped _ -> {
- all.remove(key);
- skipped.add(key);
-}
- case Abandoned _ -> {}
+                all.remove(key);
+                skipped.add(key);
+            }
+            case Abandoned _ -> {}
             case Later _ -> unfinished.add(key);
- case Returning _ -> unplaced.add(key);
+            case Returning _ -> unplaced.add(key);
             case Admission _ -> {
                 waiting.add(key);
                 if (!hasReadyTask(facts.wanted())) {
                     idle.add(key);
                 }
-                if (facts.wanted().stream().allMatch(task -> facts.isViable(task) && !facts.isWorking(task)) && !facts.wanted().isEmpty()) {
+                if (facts.wanted().stream().allMatch(task -> facts.isViable(task) && !facts.isWorking(task))
+                        && !facts.wanted().isEmpty()) {
                     returning.add(key);
                 }
             }
@@ -79,8 +81,10 @@ final class RolloutSlots {
 
     /** Frees the places of the slots whose delay has passed. Returns when the next one does. */
     Optional<Instant> release(Duration delay, Instant now) {
-        busy.values().removeIf(taken -> taken.old().isEmpty() && taken.progress().hasSince() && !now.isBefore(Times.of(taken.progress().getSince()).plus(delay)));
-        return busy.values().stream().filter(taken -> taken.old().isEmpty()).map(Taken::progress).filter(SlotProgress::hasSince)
+        busy.values().removeIf(taken -> taken.old().isEmpty() && taken.progress().hasSince()
+                && !now.isBefore(Times.of(taken.progress().getSince()).plus(delay)));
+        return busy.values().stream().filter(taken -> taken.old().isEmpty()).map(Taken::progress)
+                .filter(SlotProgress::hasSince)
                 .map(progress -> Times.of(progress.getSince()).plus(delay)).min(Instant::compareTo);
     }
 
@@ -93,7 +97,7 @@ final class RolloutSlots {
     }
 
     boolean hasWaiting() {
- return !waiting.isEmpty() && unplaced.isEmpty();
+        return !waiting.isEmpty() && unplaced.isEmpty();
     }
 
     boolean hasIdle() {
@@ -107,7 +111,8 @@ final class RolloutSlots {
 
     /** An update that has had to skip all its slots has not shown that its version works. */
     boolean isDone() {
-        return (skipped.isEmpty() || !all.isEmpty()) && waiting.isEmpty() && unplaced.isEmpty() && unfinished.isEmpty() && busy.isEmpty();
+        return (skipped.isEmpty() || !all.isEmpty()) && waiting.isEmpty() && unplaced.isEmpty() && unfinished.isEmpty()
+                && busy.isEmpty();
     }
 
     /** Takes a slot out of the order until it is read again. */
@@ -127,7 +132,8 @@ final class RolloutSlots {
         if (hasIdle()) {
             return idle.stream().filter(key -> !returning.contains(key)).findFirst().orElse(idle.first());
         }
-        return limited || roles(SlotTasks.wanted(view, waiting.first())).findAny().isPresent() ? leastImportant(view) : waiting.first();
+        return limited || roles(SlotTasks.wanted(view, waiting.first())).findAny().isPresent() ? leastImportant(view)
+                : waiting.first();
     }
 
     /**
@@ -141,7 +147,8 @@ final class RolloutSlots {
                 .forEach(role -> holders.merge(role, 1, Integer::sum));
         List<String> rarestLast = holders.entrySet().stream().sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey).toList().reversed();
-        return Collections.min(waiting, Comparator.comparingInt(key -> roles(SlotTasks.wanted(view, key)).mapToInt(rarestLast::indexOf).max().orElse(-1)));
+        return Collections.min(waiting, Comparator.comparingInt(
+                key -> roles(SlotTasks.wanted(view, key)).mapToInt(rarestLast::indexOf).max().orElse(-1)));
     }
 
     private static Stream<String> roles(List<Task> tasks) {

@@ -57,7 +57,8 @@ final class RolloutStep {
         if (rollout.getFailures() > rollout.getAcceptedFailures()) {
             edits.add(rules.failsWith(rollout.getFailures(), slots.size())
                     ? RolloutEdits.end(service, UpdateReport.failed(service, rules, rollout.getLastFailedTaskId()))
-                    : RolloutEdits.change(service, rollout, stored -> stored.setAcceptedFailures(rollout.getFailures())));
+                    : RolloutEdits.change(service, rollout,
+                            stored -> stored.setAcceptedFailures(rollout.getFailures())));
             return Optional.empty();
         }
         Optional<Instant> free = slots.release(rules.delay(), now);
@@ -87,7 +88,8 @@ final class RolloutStep {
                 veto = take(slots.next(view, limited));
             } while (veto.isEmpty() && mayAdmit(vetoes.size()));
         }
-        String reason = veto.filter(_ -> !awaitsTask && admitted.isEmpty()).map("waiting for replicas: "::concat).orElse("");
+        String reason =
+                veto.filter(_ -> !awaitsTask && admitted.isEmpty()).map("waiting for replicas: "::concat).orElse("");
         UpdateReport.waiting(view, service, UpdateCode.AWAITING_REPLICAS, reason).ifPresent(edits::add);
     }
 
@@ -104,13 +106,15 @@ final class RolloutStep {
     /** Whether the new tasks may be unready only because the other members are. They then hold up no unready slot (rule 3.19.4). */
     private boolean mayLackQuorum() {
         return ServiceSettings.UNREADY.of(service.getSpec()).equals("replace") && admitted.isEmpty()
-                && slots.busy().entrySet().stream().allMatch(slot -> ConditionRules.reported(slot.getValue().task()) == TaskCondition.UNREADY
- && !RolloutSlots.hasReadyTask(SlotTasks.wanted(view, slot.getKey())));
+                && slots.busy().entrySet().stream()
+                        .allMatch(slot -> ConditionRules.reported(slot.getValue().task()) == TaskCondition.UNREADY
+                                && !RolloutSlots.hasReadyTask(SlotTasks.wanted(view, slot.getKey())));
     }
 
     /** Rule 3.12.3. */
     private Optional<String> dependency(StartOrder order) {
-        return service.getUpdateStatus().getState() != UpdateState.UPDATING || rollout.getRebalance() ? Optional.empty() : order.reason(view, service);
+        return service.getUpdateStatus().getState() != UpdateState.UPDATING || rollout.getRebalance() ? Optional.empty()
+                : order.reason(view, service);
     }
 
     /** Returns the veto of the gate. A candidate is only prepared if its old task could stop now. */
@@ -121,7 +125,8 @@ final class RolloutStep {
             return Optional.empty();
         }
         if (!policy.startsFirst() && facts.wanted().size() == 1
-                && writer.stops().veto(view, policy.causeOfUpdate(), facts.wanted().getFirst()).orElse(null) instanceof String veto) {
+                && writer.stops().veto(view, policy.causeOfUpdate(), facts.wanted().getFirst())
+                        .orElse(null) instanceof String veto) {
             return Optional.of(veto);
         }
         SlotPlan plan = writer.write(facts, SlotPlanner.decide(facts, true), edits);

@@ -57,7 +57,8 @@ public final class Rollouts {
 
     /** Whether the change of a service begins, ends or changes its update. A new message does not. */
     public static boolean isAffected(Service former, Service service) {
-        return former.hasUpdateStatus() != service.hasUpdateStatus() || former.getUpdateStatus().getState() != service.getUpdateStatus().getState()
+        return former.hasUpdateStatus() != service.hasUpdateStatus()
+                || former.getUpdateStatus().getState() != service.getUpdateStatus().getState()
                 || !RolloutRecords.begun(former, 0).equals(RolloutRecords.begun(service, 0));
     }
 
@@ -77,7 +78,8 @@ public final class Rollouts {
         SetPolicy policy = SetPolicy.all(view, service, parts, now).getFirst();
         long id = policy.rollout().map(Rollout::getId).orElse(view.version());
         if (policy.rollout().isEmpty() && !isUnderWay(service) && slots.stream()
-                .noneMatch(slot -> parts.check().dirty(view, service, slot) && UpdateNeed.of(policy.slot(slot.key())).isOpen())) {
+                .noneMatch(slot -> parts.check().dirty(view, service, slot)
+                        && UpdateNeed.of(policy.slot(slot.key())).isOpen())) {
             return drop(view, service.getId());
         }
         SortedSet<SlotKey> keys = new TreeSet<>(slots.stream().map(Slot::key).toList());
@@ -86,19 +88,22 @@ public final class Rollouts {
         if (policy.rollout().isPresent()) {
             return List.of();
         }
-        return Stream.concat(keys.stream().flatMap(key -> RolloutEdits.adopt(policy.slot(key), id).stream()), Stream.of(RolloutEdits.begin(service, id))).toList();
+        return Stream.concat(keys.stream().flatMap(key -> RolloutEdits.adopt(policy.slot(key), id).stream()),
+                Stream.of(RolloutEdits.begin(service, id))).toList();
     }
 
     /** Abandons the rollout of a service; the tasks that it has created stay. */
     public List<Edit> drop(View view, String serviceId) {
         running.remove(serviceId);
         deadlines.remove(serviceId);
-        return RolloutRecords.ROLLOUTS.get(view, serviceId).getId() == 0 ? List.of() : List.of(RolloutEdits.remove(serviceId));
+        return RolloutRecords.ROLLOUTS.get(view, serviceId).getId() == 0 ? List.of()
+                : List.of(RolloutEdits.remove(serviceId));
     }
 
     /** The edits that store the progress of the slot's new task. */
     public static List<Edit> observe(SlotFacts facts) {
-        return facts.wanted().stream().flatMap(task -> SlotObservation.of(facts, task).stream()).map(RolloutEdits::observe).toList();
+        return facts.wanted().stream().flatMap(task -> SlotObservation.of(facts, task).stream())
+                .map(RolloutEdits::observe).toList();
     }
 
     public void slotChanged(SlotKey key, Instant now) {

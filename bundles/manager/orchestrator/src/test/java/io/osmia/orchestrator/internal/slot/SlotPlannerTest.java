@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.model.Succession;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.internal.slot.SlotPlan.Action;
@@ -11,12 +10,6 @@ import io.osmia.orchestrator.internal.slot.SlotPlan.Orphan;
 import io.osmia.orchestrator.internal.slot.SlotPlan.Relink;
 import io.osmia.orchestrator.internal.slot.SlotPlan.Start;
 import io.osmia.orchestrator.internal.slot.SlotPlan.Stop;
-import io.osmia.orchestrator.internal.slot.SlotState.Empty;
-import io.osmia.orchestrator.internal.slot.SlotState.GivenUp;
-import io.osmia.orchestrator.internal.slot.SlotState.Held;
-import io.osmia.orchestrator.internal.slot.SlotState.Replacing;
-import io.osmia.orchestrator.internal.slot.SlotState.Settled;
-import io.osmia.orchestrator.internal.slot.SlotState.Waiting;
 import io.osmia.orchestrator.internal.start.LostNodes;
 import io.osmia.orchestrator.internal.task.Origins;
 import io.osmia.orchestrator.internal.task.SlotCheck;
@@ -105,7 +98,8 @@ class SlotPlannerTest {
         cause(demand);
 
         SlotPlan plan = SlotPlanner.decide(facts(store), demand == Demand.UPDATE);
-        assertThat(plan.actions().stream().map(SlotPlannerTest::text).collect(Collectors.joining(", "))).isEqualTo(Objects.toString(actions, ""));
+        assertThat(plan.actions().stream().map(SlotPlannerTest::text).collect(Collectors.joining(", ")))
+                .isEqualTo(Objects.toString(actions, ""));
     }
 
     private void arrange(String state) {
@@ -154,13 +148,15 @@ class SlotPlannerTest {
             RolloutRecords.ROLLOUTS.put(tx, "web", RolloutRecords.begun(service.build(), 1));
             return tx.create(Table.SERVICES, service.build());
         });
-        SetPolicy.Parts parts = new SetPolicy.Parts(new SlotCheck(new DirtyCheck((_, _) -> true)), (_, _) -> PlacementRules.Match.YES, new LostNodes());
+        SetPolicy.Parts parts = new SetPolicy.Parts(new SlotCheck(new DirtyCheck((_, _) -> true)),
+                (_, _) -> PlacementRules.Match.YES, new LostNodes());
         return SetPolicy.all(into.view(), service.build(), parts, NOW).getFirst().slot(SlotKey.replica("web", 1));
     }
 
     private static String text(Action action) {
         return switch (action) {
-            case Create create -> "new " + create.version().getSpec().getTask().getContainer().getImage() + (create.beside() ? " beside" : "");
+            case Create create -> "new " + create.version().getSpec().getTask().getContainer().getImage()
+                    + (create.beside() ? " beside" : "");
             case Start start -> "start " + start.task().getId();
             case Stop stop -> "stop " + stop.task().getId();
             case Note note -> "note " + note.task().getId();
@@ -174,7 +170,8 @@ class SlotPlannerTest {
     }
 
     private static Task.Builder task(String id, String nodeId, String image) {
-        Task.Builder task = Task.newBuilder().setId(id).setServiceId("web").setSlot(1).setNodeId(nodeId).setDesiredState(TaskState.RUNNING);
+        Task.Builder task = Task.newBuilder().setId(id).setServiceId("web").setSlot(1).setNodeId(nodeId)
+                .setDesiredState(TaskState.RUNNING);
         task.getSpecBuilder().getContainerBuilder().setImage(image);
         task.getStatusBuilder().setState(TaskState.RUNNING);
         return task;

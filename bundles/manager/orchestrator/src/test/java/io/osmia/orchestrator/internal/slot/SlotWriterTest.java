@@ -89,9 +89,12 @@ class SlotWriterTest {
 
     private boolean decideStop(String id) {
         Service service = store.view().get(Table.SERVICES, "db");
-        SetPolicy.Parts parts = new SetPolicy.Parts(new SlotCheck(new DirtyCheck((_, _) -> true)), (_, _) -> PlacementRules.Match.YES, new LostNodes());
-        SlotFacts facts = SetPolicy.all(store.view(), service, parts, Instant.EPOCH).getFirst().slot(SlotKey.of(task(id)));
-        SlotPlan plan = SlotPlan.of(new Stop(task(id), StopCause.UPDATE), new NewTasks(facts).inPlaceOf(task(id), Cause.RESTART, false));
+        SetPolicy.Parts parts = new SetPolicy.Parts(new SlotCheck(new DirtyCheck((_, _) -> true)),
+                (_, _) -> PlacementRules.Match.YES, new LostNodes());
+        SlotFacts facts =
+                SetPolicy.all(store.view(), service, parts, Instant.EPOCH).getFirst().slot(SlotKey.of(task(id)));
+        SlotPlan plan = SlotPlan.of(new Stop(task(id), StopCause.UPDATE),
+                new NewTasks(facts).inPlaceOf(task(id), Cause.RESTART, false));
         return writer.write(facts, plan, edits).equals(plan);
     }
 
