@@ -56,15 +56,24 @@ final class LogMonitor {
         reached.note(onDisk());
         RatisServer now = instances.current();
         if (now != null && now.alive()) {
-            now.probe();
+            checkMembers(now);
         }
         if (ended.look(now != null && !now.alive())) {
             return Finding.ENDED;
         }
-        if (now != null && now.alive()) {
-            stalled.check(now);
-        }
         return idle.look(leadership.idle()) ? Finding.IDLE : Finding.WELL;
+    }
+
+    /** Ratis closes its log on a thread of its own when it learns that this manager was removed. That is no failure of the log. */
+    private void checkMembers(RatisServer server) throws IOException {
+        try {
+            server.probe();
+            stalled.check(server);
+        } catch (IllegalStateException closed) {
+            if (server.alive()) {
+                throw closed;
+            }
+        }
     }
 
     /** Index of the newest entry that was applied and is on this member's disk; {@link ReachedFile#NOTHING} when that is not known. */
