@@ -321,7 +321,7 @@ final class ServiceProblems {
     private boolean hasServingPredecessor(Task failed) {
         return facts.view().find(Table.TASKS, By.service(service.getId())).stream()
                 .anyMatch(task -> slot(task).equals(slot(failed))
-                        && TaskFacts.isRunning(task) && TaskStates.BY_CREATION.compare(task, failed) < 0);
+                        && TaskFacts.isRunning(task) && TaskStates.created(task).isBefore(TaskStates.created(failed)));
     }
 
     private Optional<Concern> slowLoop() {
