@@ -17,6 +17,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateConfig.UpdateOrder;
+import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -249,7 +250,7 @@ class ConvergencePropertyTest {
                 assertThat(live.size()).isEqualTo((int) service.getSpec().getReplicated().getReplicas());
             }
             assertThat(live).as("on nodes that must not")
-                    .noneMatch(t -> TaskStates.desires(t, TaskState.RUNNING) && TaskStates.onInvalidNode(view, t));
+                    .noneMatch(t -> TaskStates.desires(t, TaskState.RUNNING) && TaskStates.onInvalidNode(view, t) && !servesAloneOnDrainedNode(view, service, live, t));
             if (service.getSpec().hasGlobal()) {
                 List<String> active =
                         candidates(view, service).filter(n -> !TaskStates.paused(n)).map(Node::getId).toList();
@@ -257,6 +258,16 @@ class ConvergencePropertyTest {
                         .containsExactlyInAnyOrderElementsOf(active);
             }
         }
+    }
+
+    /** A drain waits until the update has started another task (rule 3.14). */
+    private static boolean servesAloneOnDrainedNode(View view, Service service, List<Task> live, Task task) {
+        return view.get(Table.NODES, task.getNodeId()) instanceof Node node && TaskStates.drained(node)
+                && !TaskStates.down(node)
+                && List.of(UpdateStatus.UpdateState.UPDATING, UpdateStatus.UpdateState.ROLLBACK_STARTED)
+                        .contains(service.getUpdateStatus().getState())
+                && live.stream().filter(one -> one.getStatus().getState() == TaskState.RUNNING).toList()
+                        .equals(List.of(task));
     }
 
     private static boolean onPaused(View view, Task task) {

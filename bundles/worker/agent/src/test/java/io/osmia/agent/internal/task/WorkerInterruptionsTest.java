@@ -35,6 +35,8 @@ class WorkerInterruptionsTest extends WithWorker {
     Path proc;
 
     private volatile boolean available = true;
+    /** Nothing answers at that socket, and a start would ask it for volumes. */
+    private volatile boolean hasSocket;
 
     private final class EngineExecutor extends FakeExecutor implements EngineSocket {
 
@@ -55,7 +57,7 @@ class WorkerInterruptionsTest extends WithWorker {
 
         @Override
         public Optional<Path> engineSocket() {
-            return Optional.of(proc);
+            return Optional.of(proc).filter(_ -> hasSocket);
         }
     }
 
@@ -85,6 +87,7 @@ class WorkerInterruptionsTest extends WithWorker {
     void onlyATaskWhoseProcessesAreKnownToBeGoneEndsWithoutItsEngine() throws Exception {
         executors.add(new EngineExecutor());
         run("a", "b", "c", "d");
+        hasSocket = true;
         Path ends = process(machine.pid("a"), "a");
         Path restarts = process(machine.pid("b"), "b");
         process(machine.pid("c"), "c");
