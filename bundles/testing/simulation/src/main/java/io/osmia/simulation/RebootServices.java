@@ -5,6 +5,7 @@ import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import io.osmia.control.UnaryService;
+import io.osmia.control.calls.StopCalls;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.control.calls.TaskCalls;
 import io.osmia.volumerecords.DataSlots;
@@ -18,6 +19,7 @@ import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.ProblemsGrpc;
 import io.osmia.wire.osmia.RebalanceResponse;
 import io.osmia.wire.osmia.RebalancingGrpc;
+import io.osmia.wire.osmia.StopsGrpc;
 import io.osmia.wire.osmia.TasksGrpc;
 import java.util.List;
 import java.util.function.Function;
@@ -51,6 +53,8 @@ final class RebootServices {
                         return plans.plan(request, false);
                     }
                 }),
+                new Calls(StopsGrpc.getServiceDescriptor()).with(StopsGrpc.getListDrainVetoesMethod(),
+                        new StopCalls(access, cluster.placement())::drainVetoes),
                 new Calls(RebalancingGrpc.getServiceDescriptor()).with(RebalancingGrpc.getRebalanceMethod(),
                         request -> {
                             new Users(cluster).rebalance(request.getServiceIdsList(), 0);

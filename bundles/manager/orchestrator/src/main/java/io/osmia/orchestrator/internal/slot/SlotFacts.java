@@ -75,6 +75,12 @@ public record SlotFacts(SetPolicy set, SlotKey key, List<Task> tasks) {
                 && !DataScheduling.isStopped(view(), task) && !TaskStates.onInvalidNode(view(), task));
     }
 
+    /** Whether the task brings back a version that worked. One that was restarted during the update may have yet to pass its probe. */
+    public boolean isReturning(Task task) {
+        return isViable(task) && (!isWorking(task) || (Origins.of(task).getProven()
+                && TaskStates.created(task).isAfter(Times.of(service().getUpdateStatus().getStartedAt()))));
+    }
+
     Optional<Hold> hold(Task task) {
         return set.parts.lost().hold(view(), task, now());
     }

@@ -70,8 +70,7 @@ final class RolloutSlots {
                 if (!hasReadyTask(facts.wanted())) {
                     idle.add(key);
                 }
-                if (facts.wanted().stream().allMatch(task -> facts.isViable(task) && !facts.isWorking(task))
-                        && !facts.wanted().isEmpty()) {
+                if (idle.contains(key) && !facts.wanted().isEmpty() && facts.wanted().stream().allMatch(facts::isReturning)) {
                     returning.add(key);
                 }
             }
