@@ -42,7 +42,7 @@ class TaskRulesTest {
                 // They decide whether a slot waits for a lost node, whatever the condition of its task.
                 "LostNodes", "PendingWrites",
                 // They carry evictions out, and place data around them, also for tasks that have not started.
-                "SetPolicy", "DataScheduling", "PinnedTasks", "SharingServices", "SlotSync");
+                "SetPolicy", "SlotPass", "DataScheduling", "PinnedTasks", "SharingServices", "SlotSync");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.hosting;
 import com.google.gson.JsonElement;
 import io.osmia.agent.EngineMounts;
 import io.osmia.agent.MachineDisk;
+import io.osmia.os.AtomicFiles;
 import io.osmia.settings.ImageVolume;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.engine.EngineLabels;
@@ -11,7 +12,6 @@ import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +73,7 @@ final class AnonymousVolumes {
                     .flatMap(volume -> disk.path(volume.name())).filter(MachineDisk::isEmpty);
             if (target.isPresent() && sources.get(GoJson.text(mount, "Destination")) instanceof Path source
                     && Files.exists(source)) {
-                Files.move(source, target.orElseThrow(), StandardCopyOption.ATOMIC_MOVE); // replaces the empty folder
+                AtomicFiles.rename(source, target.orElseThrow()); // replaces the empty folder
                 Files.createDirectory(source);
             }
         }
