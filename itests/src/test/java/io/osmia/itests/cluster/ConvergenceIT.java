@@ -68,7 +68,7 @@ class ConvergenceIT {
 
             assertThat(
                     succeeds(first, "service", "update", "agent", "--force", "--update-monitor", "1s", "--wait").err())
-                    .endsWith("1 of 1 tasks run; watching them for 1 s\n");
+                    .endsWith("1 of 1 tasks run\n");
         }
     }
 
