@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * One message to a receiver. Names and causes come from users and tasks: escape them for the format of the message.
  *
- * @param cluster the id of the cluster
+ * @param cluster the name of the cluster, or its id if it has none
  * @param begun the problems that are new to the receiver or have become critical, the most severe first
  * @param ended the problems that it was told of, and that are over
  * @param lasting the other problems that it was told of

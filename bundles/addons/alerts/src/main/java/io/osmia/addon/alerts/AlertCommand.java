@@ -45,6 +45,7 @@ public final class AlertCommand implements Command {
             .option("--from", "ADDRESS", "The sender of the mail. Default: the first recipient.")
             .option("--after", "DURATION", "How long a problem lasts before it is sent. Default: 1m.")
             .flag("--critical", "Leave out warnings.")
+            .option("--stack", "STACK", "Leave out the problems and events of other stacks. Repeatable.")
             .flag("--events", "Also send changes of objects, and failures of tasks.")
             .option("--ping", "DURATION",
                     "Send a sign of life after this time without a message. Default: 1m for the presets ping and alertmanager, else never.")
@@ -80,6 +81,7 @@ public final class AlertCommand implements Command {
                 .setWait(duration(call, "--after", "1m"))
                 .setPing(duration(call, "--ping", forMonitor ? "1m" : "0s"))
                 .setCriticalOnly(call.isSet("--critical"))
+                .addAllStacks(call.values("--stack"))
                 .setEvents(call.isSet("--events"));
         call.println(alerts(call).addAlert(AddAlertRequest.newBuilder().setSpec(alert).build()).getAlert().getName());
     }
@@ -123,7 +125,8 @@ public final class AlertCommand implements Command {
     private static List<String> row(AlertStatus status) {
         Alert alert = status.getAlert();
         return List.of(alert.getName(), alert.getNotifier(), status.getHost(),
-                (alert.getCriticalOnly() ? "critical" : "all") + (alert.getEvents() ? ", events" : ""),
+                (alert.getCriticalOnly() ? "critical" : "all") + (alert.getEvents() ? ", events" : "")
+                        + (alert.getStacksCount() > 0 ? " of " + String.join(", ", alert.getStacksList()) : ""),
                 text(alert.getWait()),
                 alert.getPing().equals(Duration.getDefaultInstance()) ? "" : text(alert.getPing()), status.getError());
     }

@@ -1,6 +1,7 @@
 package io.osmia.monitoring.internal;
 
 import io.osmia.api.notification.Notification;
+import io.osmia.model.Ownership;
 import io.osmia.store.Store;
 import io.osmia.store.Subscription;
 import io.osmia.wire.Times;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The latest events that a notifier has not got yet. Not thread-safe, except for {@link #close}. */
 public final class EventQueue implements AutoCloseable {
@@ -20,7 +22,11 @@ public final class EventQueue implements AutoCloseable {
     private final Subscription commits;
     private final Deque<Notification.Event> events = new ArrayDeque<>();
 
-    public EventQueue(Store store) {
+    private final Predicate<String> stacks;
+
+    /** @param stacks selects the events by the stack of their object, which may be empty */
+    public EventQueue(Store store, Predicate<String> stacks) {
+        this.stacks = stacks;
         commits = store.subscribe("notifier", QUEUED_COMMITS);
     }
 
@@ -29,7 +35,9 @@ public final class EventQueue implements AutoCloseable {
         try {
             for (int i = 0; i < QUEUED_COMMITS
                     && commits.poll(Duration.ZERO) instanceof Subscription.Committed(var commit); i++) {
-                commit.changes().stream().filter(change -> EventLog.isSelected("", change))
+                commit.changes().stream()
+                        .filter(change -> EventLog.isSelected("", change)
+                                && stacks.test(Ownership.stack(Ownership.annotations(change.object()))))
                         .flatMap(change -> Events.of(new EventLog.Item(commit.version(), change, now), commit.after())
                                 .stream())
                         .forEach(this::add);

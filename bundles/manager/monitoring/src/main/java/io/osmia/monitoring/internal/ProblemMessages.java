@@ -1,6 +1,8 @@
 package io.osmia.monitoring.internal;
 
+import com.google.protobuf.Message;
 import io.osmia.api.notification.Problem;
+import io.osmia.model.Ownership;
 import io.osmia.model.ProblemGroup;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
@@ -15,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +100,16 @@ public final class ProblemMessages {
         return problems.stream().filter(problem -> !scope.limited() || Table.ALL.stream().anyMatch(
                 table -> table.kind().equals(problem.getKind()) && scope.owns(view, table, problem.getId())))
                 .toList();
+    }
+
+    /** The stack to which the problem's object belongs; may be empty. */
+    public static String stack(View view, Concern problem) {
+        if (problem.getKind().equals("stack")) {
+            return problem.getName();
+        }
+        return Table.ALL.stream().filter(table -> table.kind().equals(problem.getKind()))
+                .<Message>flatMap(table -> Stream.ofNullable(view.get(table, problem.getId())))
+                .map(object -> Ownership.stack(Ownership.annotations(object))).findFirst().orElse("");
     }
 
     /** The number of causes that need attention. */

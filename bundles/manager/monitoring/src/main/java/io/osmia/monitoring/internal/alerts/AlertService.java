@@ -6,12 +6,14 @@ import io.osmia.api.notification.DeliveryException;
 import io.osmia.api.notification.Problem;
 import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
+import io.osmia.model.Ownership;
 import io.osmia.monitoring.internal.LiveOverview;
 import io.osmia.monitoring.internal.ProblemMessages;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.store.BackupOrigin;
+import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.StoredAlerts;
@@ -36,7 +38,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -114,6 +118,13 @@ public final class AlertService extends UnaryService {
                 "the name of an alert has up to 57 lower-case letters, digits and hyphens, and begins with a letter"));
         Refusal.raise(Refusal.when(alert.getSerializedSize() > MOST_BYTES,
                 "address and options of an alert have at most 64 KiB"));
+        Set<String> stacks = store.view().find(Table.SERVICES, By.ALL).stream()
+                .map(service -> Ownership.stack(service.getSpec().getAnnotations())).collect(Collectors.toSet());
+        // A mistyped name would silence the stack.
+        alert.getStacksList().stream().filter(stack -> stack.isEmpty() || !stacks.contains(stack)).findFirst()
+                .ifPresent(stack -> {
+                    throw notFound("stack", stack);
+                });
         checked("the waiting time", alert.getWait());
         checked("the time between pings", alert.getPing());
         try {

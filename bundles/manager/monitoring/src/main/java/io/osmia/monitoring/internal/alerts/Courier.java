@@ -4,6 +4,7 @@ import io.osmia.api.notification.DeliveryException;
 import io.osmia.api.notification.Notification;
 import io.osmia.api.notification.Problem;
 import io.osmia.monitoring.internal.EventQueue;
+import io.osmia.monitoring.internal.ProblemMessages;
 import io.osmia.monitoring.internal.ProblemRules;
 import io.osmia.roles.Clock;
 import io.osmia.roles.loops.Ticker;
@@ -74,7 +75,7 @@ final class Courier implements AutoCloseable {
         this.store = store;
         this.clock = clock;
         this.sender = sender;
-        events = alert.getEvents() ? new EventQueue(store) : null;
+        events = alert.getEvents() ? new EventQueue(store, this::wants) : null;
         local = new Outbox(waitAtLeast(ELECTION), false, Map.of());
     }
 
@@ -108,7 +109,7 @@ final class Courier implements AutoCloseable {
         Term current = term;
         // A receiver that is back need not hear that it was away, and the local outbox tells of a stall.
         Outbox.News news = current.outbox().news(
-                leading.problems().stream().filter(problem -> !problem.getId().equals(id))
+                leading.problems().stream().filter(problem -> !problem.getId().equals(id) && wants(problem))
                         .filter(problem -> !problem.getCode().equals(ProblemRules.LEADER_STALLED)).toList(),
                 clock.now());
         boolean pings = isPingDue() && !leading.stalled();
@@ -122,6 +123,15 @@ final class Courier implements AutoCloseable {
         if (!leading.stalled()) {
             current.records().save(current.outbox().state());
         }
+    }
+
+    private boolean wants(Concern problem) {
+        return alert.getStacksCount() == 0 || wants(ProblemMessages.stack(store.view(), problem));
+    }
+
+    /** @param stack empty for what belongs to no stack */
+    private boolean wants(String stack) {
+        return alert.getStacksCount() == 0 || stack.isEmpty() || alert.getStacksList().contains(stack);
     }
 
     private boolean isPingDue() {

@@ -5,6 +5,7 @@ import io.osmia.api.notification.Notification;
 import io.osmia.api.notification.Notifier;
 import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.Receiver;
+import io.osmia.model.ClusterName;
 import io.osmia.monitoring.internal.ProblemMessages;
 import io.osmia.pluginhost.InstalledPlugin;
 import io.osmia.pluginhost.PluginFault;
@@ -17,7 +18,6 @@ import io.osmia.text.ErrorText;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.Alert;
 import io.osmia.wire.osmia.Concern;
-import io.osmia.wire.swarmkit.Cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,8 @@ final class Notifiers implements Courier.Sender, AutoCloseable {
 
     @Override
     public void send(Alert alert, Outbox.News news, List<Notification.Event> events) throws DeliveryException {
-        String cluster = store.view().find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getId).findFirst().orElse("");
+        String cluster = store.view().find(Table.CLUSTERS, By.ALL).stream()
+                .map(one -> ClusterName.of(one).isEmpty() ? one.getId() : ClusterName.of(one)).findFirst().orElse("");
         Notification notification = new Notification(cluster, problems(news.begun()), problems(news.ended()),
                 problems(news.lasting()), events, problems(news.superseded()));
         call(alert, notifier -> {

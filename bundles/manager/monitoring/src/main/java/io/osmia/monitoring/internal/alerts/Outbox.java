@@ -60,7 +60,8 @@ public final class Outbox {
         lastWarning.keySet().retainAll(keys);
         easedSince.keySet().retainAll(keys);
         present.forEach(problem -> followSeverity(problem, now));
-        admit(present, now);
+        // An effect is news only when it outlasts its cause.
+        admit(present.stream().filter(problem -> !current.containsKey(problem.getCausedBy())).toList(), now);
         keys.removeIf(key -> known.get(key) instanceof AlertedProblem told && told.getEased());
         absentSince.keySet().removeIf(keys::contains);
         known.keySet().stream().filter(key -> !keys.contains(key)).forEach(key -> absentSince.putIfAbsent(key, now));

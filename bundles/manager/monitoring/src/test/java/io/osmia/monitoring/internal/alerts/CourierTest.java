@@ -2,6 +2,7 @@ package io.osmia.monitoring.internal.alerts;
 
 import io.osmia.api.notification.DeliveryException;
 import io.osmia.api.notification.Problem;
+import io.osmia.model.Ownership;
 import io.osmia.monitoring.internal.ProblemMessages;
 import io.osmia.store.Table;
 import io.osmia.store.machine.LocalStore;
@@ -10,6 +11,7 @@ import io.osmia.wire.osmia.Acknowledgement;
 import io.osmia.wire.osmia.Alert;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,6 +64,35 @@ class CourierTest {
             now = now.plusSeconds(1);
             courier.tick(new Courier.Leading(term, problems, false), List.of());
         }
+    }
+
+    @Test
+    void anEffectIsSentOnlyWhenItOutlastsItsCause() {
+        begin("cause");
+        begin("effect");
+        problems.set(1, problems.get(1).toBuilder().setCausedBy(problems.getFirst().getKey()).build());
+        pass(100);
+        assertThat(messages).containsExactly("+1 -0");
+        problems.removeFirst();
+        pass(100);
+        assertThat(messages).containsExactly("+1 -0", "+1 -0", "+0 -1");
+    }
+
+    @Test
+    void aReceiverOfOneStackAlsoGetsTheProblemsOfNodes() {
+        courier = newLeader(ALERT.toBuilder().addStacks("shop").build());
+        for (String stack : List.of("shop", "staging")) {
+            Service.Builder service = Service.newBuilder().setId(stack + "_web");
+            service.getSpecBuilder().getAnnotationsBuilder().setName(service.getId()).putLabels(Ownership.STACK_LABEL,
+                    stack);
+            store.update(term, tx -> tx.create(Table.SERVICES, service.build()));
+            begin(service.getId());
+            problems.add(ProblemMessages.of(Problem.warning("odd", "stack", stack, stack, "")));
+        }
+        problems.add(ProblemMessages.of(Problem.warning("odd", "node", "a", "a", "")));
+        problems.replaceAll(problem -> problem.toBuilder().setSince(Times.of(now)).build());
+        pass(100);
+        assertThat(messages).containsExactly("+3 -0");
     }
 
     @Test
