@@ -135,8 +135,16 @@ public final class DeploymentCatalog {
 
     /** {@return why the deployment waits, has failed or was superseded; may be empty} */
     public static String reasonText(Deployment deployment) {
-        return Stream.of(deployment.getFailure().getReason(), deployment.getReason()).filter(text -> !text.isEmpty())
+        return Stream.of(deployment.getFailure().getReason(), deployment.getReason(), notDowngradedText(deployment))
+                .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
+    }
+
+    /** {@return which services keep their new image after the failure, and why; may be empty} */
+    public static String notDowngradedText(Deployment deployment) {
+        return deployment.getNotDowngradedCount() == 0 ? ""
+                : "not rolled back, because the new image may have converted its data: "
+                        + String.join(", ", deployment.getNotDowngradedList());
     }
 
     private Deployment get(DeploymentRequest request) {

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.ConditionRules;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.StagingLabels;
 import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.ListStagedUpdatesRequest;
 import io.osmia.wire.osmia.PromotionsGrpc;
@@ -46,7 +46,7 @@ final class EstimatedConditions {
     /** By service id. Only the leader answers, so it is asked only if a task can belong to a blue-green update. */
     private static Map<String, StagedUpdate> stagedUpdates(OsmiaClient client, List<Task> tasks) {
         if (tasks.stream()
-                .noneMatch(task -> task.getServiceAnnotations().containsLabels(ServiceSettings.ORDER.key()))) {
+                .noneMatch(task -> StagingLabels.isBlueGreen(task.getServiceAnnotations()))) {
             return Map.of();
         }
         PromotionsGrpc.PromotionsBlockingStub leader =

@@ -69,7 +69,7 @@ function DeployForm({ running, exported = draft }) {
       stack,
       files,
       prune: form?.has('prune'),
-      atomic: form?.has('atomic'),
+      noAtomic: form?.has('no-atomic'),
       compose: form?.has('compose'),
       allowOtherData: form?.has('other-data'),
       keepDigests: Boolean(running),
@@ -118,7 +118,7 @@ function DeployForm({ running, exported = draft }) {
         ${!running && html`<label><input type="checkbox" name="compose" />${COMPOSE}</label>`}
         <label><input type="checkbox" name="prune" defaultChecked=${Boolean(running)} />${PRUNE}</label>
         <label><input type="checkbox" name="other-data" />${OTHER_DATA}</label>
-        <label><input type="checkbox" name="atomic" />Take all back if a service fails</label>
+        <label><input type="checkbox" name="no-atomic" />Do not roll back if a service fails</label>
         <button class="primary" aria-haspopup="dialog">Show the plan</button>
       </div>
     </form>

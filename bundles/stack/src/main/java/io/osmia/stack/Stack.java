@@ -31,6 +31,7 @@ import io.osmia.stack.model.StackChange;
 import io.osmia.stack.model.StackException;
 import io.osmia.stack.model.StackInput;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.UpdateConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The networks, secrets, configs and services that Compose files describe. Reading them needs no cluster. */
 public final class Stack {
@@ -172,6 +174,15 @@ public final class Stack {
     /** See {@link io.osmia.client.plugin.ControllerContext#checksum}. */
     public String checksum() {
         return StackChecksum.of(translated, specs, input.source());
+    }
+
+    /** Whether a deployment of these changes is atomic by default. It is not if a changed service states another failure action. */
+    public boolean isAtomic(List<StackChange> changes) {
+        Set<String> changed = changes.stream().filter(change -> change.kind().equals("service")).map(StackChange::name)
+                .collect(Collectors.toSet());
+        return specs.services().stream().filter(service -> changed.contains(service.name()))
+                .noneMatch(service -> service.source().get("deploy").get("update_config").has("failure_action")
+                        && service.spec().getUpdate().getFailureAction() != UpdateConfig.FailureAction.ROLLBACK);
     }
 
     /** The services, sorted by name, but each after its dependencies. They refer to networks, secrets and configs by name. */

@@ -69,8 +69,19 @@ public record StackChanges(List<StackChange> changes, List<String> mounts, Runna
      */
     public Optional<Deployment> deploy(OsmiaClient client, SubmitDeploymentRequest settings,
             Consumer<StackChange> done) {
+        Submission submission = submission(client, settings, done);
+        return settings.getAtomic() ? submission.runOnLeader(changes) : submission.run(changes);
+    }
+
+    /** As {@link #deploy}, but this client also makes the writes of an atomic deployment that the leader cannot take. */
+    public Optional<Deployment> deployAnyway(OsmiaClient client, SubmitDeploymentRequest settings,
+            Consumer<StackChange> done) {
+        return submission(client, settings, done).run(changes);
+    }
+
+    private Submission submission(OsmiaClient client, SubmitDeploymentRequest settings, Consumer<StackChange> done) {
         supplyImages();
-        return new Submission(client, settings.toBuilder().addAllMounts(mounts).build(), done).run(changes);
+        return new Submission(client, settings.toBuilder().addAllMounts(mounts).build(), done);
     }
 
     /**

@@ -35,6 +35,8 @@ public final class StackOperation {
     /** The services of the files. The unchanged ones have to be ready too. */
     private Set<String> declared = Set.of();
 
+    private boolean atomic;
+
     /** @param client has the user's rights */
     public StackOperation(OsmiaClient client, String name) {
         this.client = client;
@@ -48,13 +50,19 @@ public final class StackOperation {
     }
 
     /** The changes that lead to the files. A stack in Compose mode keeps that mode. */
-    public StackChanges toFiles(StackInput input, boolean prune, DeployOptions.Resolve resolve, boolean unattended) {
+    public StackChanges toFiles(StackInput input, boolean prune, DeployOptions.Resolve resolve) {
         Stack stack = Stack.read(name, input.withCompose(input.compose() || stacks.isCompose(name)), warnings::add);
         declared = stack.positions().keySet();
         StackChanges changes = stack.changes(client,
-                new DeployOptions(prune, resolve, _ -> Optional.empty()).withUnattended(unattended), warnings::add);
+                new DeployOptions(prune, resolve, _ -> Optional.empty()), warnings::add);
         warnings.addAll(new DataChanges(changes.changes()).dropped());
+        atomic = stack.isAtomic(changes.changes());
         return changes;
+    }
+
+    /** Whether the changes of {@link #toFiles} are atomic by default. False for other changes. */
+    public boolean isAtomic() {
+        return atomic;
     }
 
     /** See {@link StackChanges#keepingData}. */

@@ -72,7 +72,8 @@ class AdmissionIT {
     }
 
     private static String deploy(String stack, String file) throws IOException {
-        return "stack deploy --resolve-image never -c " + Files.writeString(dir.resolve("stack.yml"), file) + " "
+        return "stack deploy --detach --resolve-image never -c " + Files.writeString(dir.resolve("stack.yml"), file)
+                + " "
                 + stack;
     }
 

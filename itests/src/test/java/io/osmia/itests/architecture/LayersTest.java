@@ -67,7 +67,8 @@ class LayersTest {
             // It asks orchestrator which tasks are up to date, and ca for the root after a changed configuration.
             // Requests to engines meet their node as those of exec do in dispatcher.
             uses("control", "ca", "dispatcher", "secrets", "orchestrator", "scheduler"),
-            uses("deployments", "control", "localvolumes", "orchestrator", "scheduler"),
+            // A failed deployment keeps the output of its task, which dispatcher reads.
+            uses("deployments", "control", "dispatcher", "localvolumes", "orchestrator", "scheduler"),
             uses("plans", "allocator", "control", "secrets", "orchestrator", "scheduler"),
             uses("monitoring", "control", "orchestrator", "scheduler"),
             uses("containers", "control", "scheduler"),

@@ -87,7 +87,7 @@ class RoundTripsIT {
     void theObjectsOfAStackShareTheirRoundTrips(String stack, int created, int updated, int unchanged)
             throws IOException {
         Path file = Files.writeString(dir.resolve("stack.yml"), STACK.formatted(1));
-        String deploy = "stack deploy -c " + file + " " + stack;
+        String deploy = "stack deploy --detach -c " + file + " " + stack;
         local(deploy + "-local");
 
         assertThat(within(created, deploy)).contains("_token created", "_web created");
@@ -106,7 +106,8 @@ class RoundTripsIT {
             secrets.append(
                     "  s" + i + ": {file: " + Files.writeString(dir.resolve("s" + i), "x".repeat(1 + 200 * i)) + "}\n");
         }
-        String deploy = "stack deploy many -c " + Files.writeString(dir.resolve("many.yml"), stack.append(secrets));
+        String deploy =
+                "stack deploy --detach many -c " + Files.writeString(dir.resolve("many.yml"), stack.append(secrets));
         local(deploy);
         String former = Files.readString(dir.resolve("s68"));
 

@@ -246,9 +246,10 @@ class StackApiIT {
 
     @Test
     void historyShowsFailuresThatHaveLeftNoRevision() {
-        DeployStackRequest.Builder request = request("gone", IDLE).putVariables("OBSERVE", "1h").setAtomic(true);
+        DeployStackRequest.Builder request = request("gone", IDLE).putVariables("OBSERVE", "1h");
         Deployment first = admin.stacks().deploy(request.build()).getDeployment();
         admin.deployments().await(admin.deployments().cancel(first, "too early"));
+        osmia("service rm gone_web");
         assertThat(cluster.node("m2").cli("stack", "history", "gone").err()).contains("too early", "not found");
 
         admin.stacks().deploy(request.build());

@@ -125,8 +125,8 @@ class StackRollbackIT {
         assertThat(osmia(1, "stack rollback s").err()).contains("no earlier revision");
         assertThat(osmia(1, "stack rollback s --to 0").err()).contains("had no services");
 
-        deploy(0, "--detach=true", FILE.formatted("v2", "false"));
-        deploy(0, "--detach=true", FILE.formatted("v3", "false"));
+        deploy(0, "--detach=true --no-atomic", FILE.formatted("v2", "false"));
+        deploy(0, "--detach=true --no-atomic", FILE.formatted("v3", "false"));
 
         assertThat(osmia(0, "stack history s").out())
                 .containsPattern("2 \\(failed\\).*-only-v1, migrate, \\+only-v2, report, web");

@@ -84,7 +84,7 @@ class DashboardBadDayIT {
         open.add(git);
         osmia.runs("secret create token " + git.file("token"));
         git.commit("blog", "stack.yml", BLOG.formatted("light"));
-        osmia.runs("git add blog " + git.source("blog") + " --file stack.yml --atomic");
+        osmia.runs("git add blog " + git.source("blog") + " --file stack.yml");
         osmia.awaits("git ls", "deployed");
         commit = git.commit("blog", "stack.yml", BLOG.formatted("drak"));
         osmia.runs("git sync blog");
@@ -95,9 +95,10 @@ class DashboardBadDayIT {
         osmia.runs("secret create db_password " + file("right", "sesame"));
         osmia.runs("secret create staging_password " + file("wrong", "barley"));
         Path api = file("api.sh", API);
-        osmia.runs("stack deploy shop -c " + file("shop.yml", SHOP.formatted(api, "db_password")));
+        osmia.runs("stack deploy --detach --no-atomic shop -c " + file("shop.yml", SHOP.formatted(api, "db_password")));
         osmia.awaits("service logs shop_api", "connecting");
-        osmia.runs("stack deploy shop -c " + file("shop.yml", SHOP.formatted(api, "staging_password")));
+        osmia.runs("stack deploy --detach --no-atomic shop -c "
+                + file("shop.yml", SHOP.formatted(api, "staging_password")));
     }
 
     @BeforeEach

@@ -104,7 +104,7 @@ class DashboardManagementIT {
                     command: [sh, -c, "until test -e %s; do sleep 0.1; done; exit 7"]
                     environment: {MODE: "${UNSET}"}
                     deploy: {labels: {osmia.update.observe: 1h}}
-                """.formatted(crash)).click("Take all back if a service fails").click("Show the plan")
+                """.formatted(crash)).click("Show the plan")
                 .confirm("Deploy");
         browser.await("Last deployment", "observing", "dashboard").click("1 warning").await("UNSET")
                 .picture("stack-deployment").click("History").await("brief_web created");
@@ -280,7 +280,7 @@ class DashboardManagementIT {
     }
 
     private void deploy(String stack, String file) throws IOException {
-        osmia("stack deploy -c " + write("stack.yml", file) + " " + stack);
+        osmia("stack deploy --detach -c " + write("stack.yml", file) + " " + stack);
     }
 
     private String write(String name, String content) throws IOException {

@@ -66,7 +66,7 @@ final class BadReleases {
         List<String> daemons = cluster.onAll(DAEMONS);
         List<String> tasks = cluster.onAll(OTHER_TASKS);
 
-        machine.sh("TAKES=%s REPLICAS=%d %s release".formatted(resource, replicas, DEPLOY));
+        machine.sh("TAKES=%s REPLICAS=%d %s --detach --no-atomic release".formatted(resource, replicas, DEPLOY));
         Site.await("the tasks of the release", () -> assertThat(cluster.onAll(badTasks)).hasSize(replicas));
         Site.await("the lack of " + resource, exhausted);
         Site.progress("the release runs");

@@ -235,7 +235,7 @@ enum DatabaseEvent {
 
     /** Changes the tasks of all services. */
     private static final String CHANGE =
-            "cd database; sed -i \"s/init: true/&\\n  extra_hosts: [v$(date +%s):127.0.0.1]/; /^  extra_hosts/d\" compose.yaml; osmia stack up";
+            "cd database; sed -i \"s/init: true/&\\n  extra_hosts: [v$(date +%s):127.0.0.1]/; /^  extra_hosts/d\" compose.yaml; osmia stack up --detach";
 
     /** The pattern sees each name with the prefix {@code HA_}, which tells it from an {@link Event}. */
     static List<DatabaseEvent> matching(Pattern selected) {

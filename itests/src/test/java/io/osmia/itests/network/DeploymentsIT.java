@@ -203,7 +203,7 @@ class DeploymentsIT {
 
     /** Writes the stack file, and returns the command that deploys it. */
     private static String deploy(String image, String version, String migration) throws Exception {
-        return "stack deploy shop -c "
+        return "stack deploy --detach --no-atomic shop -c "
                 + Files.writeString(dir.resolve("stack.yml"), STACK.formatted(image, version, migration));
     }
 

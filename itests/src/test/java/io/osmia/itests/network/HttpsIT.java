@@ -124,7 +124,7 @@ class HttpsIT {
                 .replaceAll("image: nginx.*", "image: localhost/nginx")
                 .replace("shop.example.org", "own.shop.test").replace("443:443", "8443:443")
                 .replace("80:80", "8080:80");
-        https.osmia("stack deploy -c " + Files.writeString(dir.resolve("nginx.yml"), example) + " own");
+        https.osmia("stack deploy --detach -c " + Files.writeString(dir.resolve("nginx.yml"), example) + " own");
 
         awaitAnswer(1, "https://old.shop.test", "old");
         awaitAnswer(1, "https://own.shop.test:8443", "hello");

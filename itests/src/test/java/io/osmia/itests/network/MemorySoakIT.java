@@ -81,7 +81,7 @@ class MemorySoakIT {
             String stack = HttpsCluster.exampleOfTheReadme()
                     .replace("  web:\n", "  web:\n    environment: [VERSION=" + round + "]\n")
                     .replace("labels: {", "labels: {deployment: '" + i + "', ");
-            https.osmia("stack deploy " + (i == 1 ? "--wait " : "") + "-c "
+            https.osmia("stack deploy " + (i == 1 ? "--wait " : "--detach ") + "-c "
                     + Files.writeString(dir.resolve("shop.yml"), stack) + " shop");
         }
     }

@@ -60,7 +60,8 @@ abstract class ProxyExampleCase {
     private void deploy(String backend) throws Exception {
         Distribution.Result result = Distribution.run(
                 Map.of("SWARM_SOCKET", cluster.manager().socket().toString(), "BACKEND", backend, "STEP", "0s"),
-                List.of(Distribution.launcher(), "stack", "deploy", "-c", STACK.toString(), "--resolve-image", "never",
+                List.of(Distribution.launcher(), "stack", "deploy", "--detach", "-c", STACK.toString(),
+                        "--resolve-image", "never",
                         "shift"));
         assertThat(result.code()).as(result.err()).isZero();
     }

@@ -138,7 +138,8 @@ class TeamMistakesIT {
     }
 
     private static String deployment(String team, String labels) throws IOException {
-        return "stack deploy --resolve-image never " + team + " -c " + Files.writeString(dir.resolve("stack.yml"),
+        return "stack deploy --detach --resolve-image never " + team + " -c " + Files.writeString(
+                dir.resolve("stack.yml"),
                 STACK.formatted(team.equals("shop") ? "shared" : "default").replace("TEAM", team) + labels.indent(8));
     }
 
@@ -257,7 +258,8 @@ class TeamMistakesIT {
                         .collect(Collectors.joining(","))
                 + "'}}}\n").collect(Collectors.joining());
         Files.writeString(dir.resolve("many.yml"), "services:\n" + routes);
-        assertThat(as("shop", "stack deploy --resolve-image never -c many.yml shop")).contains("routes", "its share");
+        assertThat(as("shop", "stack deploy --detach --resolve-image never -c many.yml shop")).contains("routes",
+                "its share");
         https.osmia("plugin set routes certificates=secret:tsig");
         awaitStatus("setting certificates is invalid", "secret/typo: permission denied");
         eventually(() -> assertThat(dir.resolve("upload")).content().startsWith("bank"));

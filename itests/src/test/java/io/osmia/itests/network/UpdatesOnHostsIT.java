@@ -112,7 +112,7 @@ class UpdatesOnHostsIT {
 
     private void startOrder() throws Exception {
         if (isStack()) {
-            succeed(deploy("v1", Map.of()));
+            succeed(deploy("v1", Map.of(), "--detach"));
         } else {
             osmia("network create flags_default");
             succeed(cluster.manager().cli("service", "create", "--name", web, "--replicas", "3", "--env", "VERSION=v1",

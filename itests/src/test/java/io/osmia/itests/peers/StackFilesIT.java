@@ -123,7 +123,7 @@ class StackFilesIT {
     }
 
     private static String deploy(String files) {
-        return "stack deploy --resolve-image never " + files + " s";
+        return "stack deploy --detach --resolve-image never " + files + " s";
     }
 
     private static void changesNothing(String files) {

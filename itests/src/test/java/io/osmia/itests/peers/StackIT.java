@@ -61,7 +61,8 @@ class StackIT {
     private static Result deploy(String flags, String file) throws IOException {
         return manager
                 .osmia("stack deploy -c " + Files.writeString(dir.resolve("stack.yml"), PROCESS + file)
-                        + flags + (flags.contains("--wait") && !flags.contains("--timeout") ? " --timeout 1m" : "")
+                        + flags + (flags.matches(".*--(wait|plan).*") ? "" : " --detach")
+                        + (flags.contains("--wait") && !flags.contains("--timeout") ? " --timeout 1m" : "")
                         + " s");
     }
 
@@ -194,19 +195,19 @@ class StackIT {
                     deploy: {update_config: {monitor: %s, failure_action: rollback}, rollback_config: *quick}
                 """;
         String good = file.formatted("sleep 100000", "1s");
-        Result late = deploy(" --wait --timeout 1s",
+        Result late = deploy(" --no-atomic --wait --timeout 1s",
                 good + "  lost: {<<: *process, deploy: {placement: {constraints: [node.labels.a==b]}}}");
         assertThat(late.code()).as(late.err()).isEqualTo(4);
         assertThat(late.err()).contains("service s_lost has not converged");
         await().atMost(Node.SOON).untilAsserted(
                 () -> assertThat(manager.succeed("stack ps s").out()).containsPattern("s_lost.1 +RUNNING +PENDING"));
 
-        Result ended = deploy(" --wait --prune", good
+        Result ended = deploy(" --no-atomic --wait --prune", good
                 + "  job: {<<: *process, command: 'false', deploy: {mode: global-job, restart_policy: {condition: none}}}");
         assertThat(ended.code()).as(ended.err()).isEqualTo(1);
         assertThat(ended.err()).contains("1 of 2 services did not converge: s_job");
 
-        Result broken = deploy(" --wait --prune", file.formatted("'false'", "1m"));
+        Result broken = deploy(" --no-atomic --wait --prune", file.formatted("'false'", "1m"));
         assertThat(broken.code()).as(broken.err()).isEqualTo(5);
 
         Result mended = deploy(" --wait", good);
@@ -214,11 +215,52 @@ class StackIT {
     }
 
     @Test
+    void aBadReleaseGoesAwayWithoutAFlagAndLeavesItsOutput() throws Exception {
+        String file = """
+                services:
+                  web: {<<: *process, command: "%s", deploy: {update_config: *quick, rollback_config: *quick}}
+                  setup: {<<: *process, command: "echo %s", deploy: {restart_policy: {condition: none}, update_config: *quick}}
+                """;
+        Result first = withoutFlags(file.formatted("sleep 100000", "one"));
+        assertThat(first.code()).as(first.err()).isZero();
+        assertThat(running()).hasSize(1);
+
+        Result broken = withoutFlags(file.formatted("sh -c 'echo no such table; exit 3'", "two"));
+
+        assertThat(broken.code()).as(broken.err()).isEqualTo(5);
+        assertThat(broken.err()).containsOnlyOnce("  | no such table").contains("was taken back");
+        assertThat(running()).hasSize(1);
+        assertThat(manager.succeed("stack history s --revision 2").out()).contains("- no such table");
+        Result fixed = withoutFlags(file.formatted("sleep 100001", "three"));
+        assertThat(fixed.code()).as(fixed.err()).isZero();
+    }
+
+    @Test
+    void aFailedFirstDeploymentStaysAndAStatedPauseWins() throws Exception {
+        String job =
+                "services: {job: {<<: *process, command: 'false', deploy: {mode: global-job, restart_policy: {condition: none}}}}";
+        assertThat(withoutFlags(job).code()).isEqualTo(1);
+        assertThat(manager.services()).containsKey("s_job");
+
+        String file =
+                "services: {web: {<<: *process, command: '%s', deploy: {update_config: {monitor: 2s, failure_action: pause}}}}";
+        Result good = withoutFlags(file.formatted("sleep 100000"));
+        assertThat(good.code()).as(good.err()).isZero();
+        Result paused = withoutFlags(file.formatted("false"));
+        assertThat(paused.code()).as(paused.err()).isEqualTo(5);
+        assertThat(paused.err()).contains("update of service s_web paused").doesNotContain("taken back");
+    }
+
+    private static Result withoutFlags(String file) throws IOException {
+        return manager.osmia("stack deploy -c " + Files.writeString(dir.resolve("stack.yml"), PROCESS + file) + " s");
+    }
+
+    @Test
     void theLauncherHasTheBundleAndSoHasTheShellOfTheNode() throws Exception {
         Path file = Files.writeString(dir.resolve("stack.yml"),
                 PROCESS + "services: {idle: {<<: *process, deploy: {replicas: 0}}}");
 
-        assertThat(manager.node.cli("stack", "deploy", "-c", file.toString(), "s").out())
+        assertThat(manager.node.cli("stack", "deploy", "--detach", "-c", file.toString(), "s").out())
                 .contains("service s_idle created");
         assertThat(manager.node.cli("shell", "stack export s").out()).contains("image: osmia/host");
     }

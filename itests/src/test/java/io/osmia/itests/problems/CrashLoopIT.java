@@ -38,11 +38,11 @@ class CrashLoopIT {
     void aWrongPasswordIsOneProblemWithItsCause() throws Exception {
         try (Cluster cluster = Cluster.inJvm(dir)) {
             Operator operator = new Operator(cluster.found("m1"));
-            operator.runs("stack deploy shop -c " + file(STACK.formatted("right")));
+            operator.runs("stack deploy --detach shop -c " + file(STACK.formatted("right")));
             operator.awaits("task exec shop_web printenv PASSWORD", "right");
 
             Deployment deployment = StacksGrpc.newBlockingStub(operator.manager().channel())
-                    .deployStack(DeployStackRequest.newBuilder().setStack("shop").setUnattended(true)
+                    .deployStack(DeployStackRequest.newBuilder().setStack("shop").setUnattended(true).setNoAtomic(true)
                             .addStackFiles("stack.yml")
                             .putFiles("stack.yml", ByteString.copyFromUtf8(STACK.formatted("wrong"))).build())
                     .getDeployment();

@@ -83,7 +83,7 @@ class SecretProvidersIT {
                 secrets:
                   pw: {file: pw.txt}
                 """.formatted(dir.resolve("stack.seen")));
-        run(node, "stack deploy -c " + file + " shop");
+        run(node, "stack deploy --detach -c " + file + " shop");
         eventually(() -> assertThat(dir.resolve("stack.seen")).hasContent("hunter3 db://me:hunter3@db"));
     }
 

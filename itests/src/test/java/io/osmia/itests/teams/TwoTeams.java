@@ -69,7 +69,8 @@ final class TwoTeams implements AutoCloseable {
         rival.put("volume", admin("volume create rival_disk --driver none" + label));
         rival.put("service", admin(service("rival", "web", "--update-canary 1 --update-parallelism 1")));
         admin(service("rival", "idle",
-                "--replicas 0 --config rival_conf --publish mode=host,published=8000,target=80 --volume rival_" + rival.get("network") + ":/data"));
+                "--replicas 0 --config rival_conf --publish mode=host,published=8000,target=80 --volume rival_"
+                        + rival.get("network") + ":/data"));
         rival.put("deployment", OsmiaClient.over(follower().channel()).deployments()
                 .submit(SubmitDeploymentRequest.newBuilder().setStack("rival").addWatched("rival_idle").build())
                 .getId());

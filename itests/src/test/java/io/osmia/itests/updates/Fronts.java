@@ -64,7 +64,7 @@ final class Fronts {
 
     void create(String digest) throws Exception {
         git.commit("shop", "stack.yml", file("git", digest));
-        osmia.runs("git add git " + git.source("shop") + " --file stack.yml --atomic");
+        osmia.runs("git add git " + git.source("shop") + " --file stack.yml");
         for (String stack : List.of("command", "dashboard", "images", "grpc")) {
             deployByHand(stack, digest);
         }
@@ -76,7 +76,8 @@ final class Fronts {
     }
 
     void deployByHand(String stack, String digest) throws IOException {
-        osmia.runs("stack deploy -c " + Files.writeString(dir.resolve("hand.yml"), file(stack, digest)) + " " + stack);
+        osmia.runs("stack deploy --detach -c " + Files.writeString(dir.resolve("hand.yml"), file(stack, digest)) + " "
+                + stack);
     }
 
     /** Submits the image to which the tag has just moved. Returns the command, which is the only client that waits. */
@@ -84,12 +85,12 @@ final class Fronts {
         git.commit("shop", "stack.yml", file("git", digest));
         Process command = new ProcessBuilder(Distribution.launcher(), "--socket", osmia.manager().socket().toString(),
                 "stack", "deploy",
-                "--atomic", "-c", Files.writeString(dir.resolve("stack.yml"), file("command", digest)).toString(),
+                "--wait", "-c", Files.writeString(dir.resolve("stack.yml"), file("command", digest)).toString(),
                 "command")
                 .redirectErrorStream(true).redirectOutput(dir.resolve("command.log").toFile()).start();
         submitByPage(digest);
         StacksGrpc.newBlockingStub(osmia.manager().channel())
-                .deployStack(DeployStackRequest.newBuilder().setStack("grpc").setAtomic(true)
+                .deployStack(DeployStackRequest.newBuilder().setStack("grpc")
                         .addStackFiles("stack.yml").putFiles("stack.yml", ByteString.copyFromUtf8(file("grpc", digest)))
                         .build());
         return command;
@@ -97,7 +98,7 @@ final class Fronts {
 
     private void submitByPage(String digest) throws IOException, InterruptedException {
         String request =
-                "{'stack':'dashboard','action':'DEPLOY','atomic':true,'files':{'stack.yml':'%s'},'fingerprint':%s}"
+                "{'stack':'dashboard','action':'DEPLOY','files':{'stack.yml':'%s'},'fingerprint':%s}"
                         .replace('\'', '"');
         String content = Base64.getEncoder().encodeToString(file("dashboard", digest).getBytes(UTF_8));
         try (HttpClient http = HttpClient.newHttpClient();

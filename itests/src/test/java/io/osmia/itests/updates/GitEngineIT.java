@@ -54,7 +54,8 @@ class GitEngineIT {
             }
             Distribution.Result up = Distribution.run(Map.of("DOCKER_HOST", engine.host().toString()),
                     List.of(Distribution.launcher(),
-                            "--socket", node.socket().toString(), "stack", "up", "-c", file.toString(), "--compose",
+                            "--socket", node.socket().toString(), "stack", "up", "--detach", "-c", file.toString(),
+                            "--compose",
                             "shop"));
             assertThat(up.code()).as("%s", up).isZero();
             osmia.runs(add);

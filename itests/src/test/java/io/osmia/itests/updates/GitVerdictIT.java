@@ -50,7 +50,7 @@ class GitVerdictIT {
 
     @Test
     void anAtomicCommitIsTakenBackAfterALateCrashAndStaysAway() throws Exception {
-        osmia.runs("git add shop " + git.source("shop") + " --file stack.yml --atomic");
+        osmia.runs("git add shop " + git.source("shop") + " --file stack.yml");
         assertThat(osmia.tries("git sync --wait --timeout 2s shop").code()).isEqualTo(4);
         assertThat(osmia.runs("git sync --wait shop")).contains("is deployed");
         String bad = commit("web2", "api2");
@@ -72,7 +72,7 @@ class GitVerdictIT {
 
     @Test
     void theObservationGoesOnAfterACommitForAnotherService() throws Exception {
-        osmia.runs("git add shop " + git.source("shop") + " --file stack.yml");
+        osmia.runs("git add shop " + git.source("shop") + " --file stack.yml --no-atomic");
         String later = commit("web1", "api2");
         osmia.runs("git sync --wait shop");
 

@@ -41,7 +41,7 @@ class MovedTagIT {
             Operator osmia = new Operator(cluster.found("m1", "--executor", "docker"));
             logIn(osmia, registry.address());
             byte[] busybox = Files.readAllBytes(BusyboxRoot.archive(dir.resolve("root")));
-            String up = "stack up --compose -p shop -f " + Files.writeString(dir.resolve("compose.yaml"), """
+            String up = "stack up --detach --compose -p shop -f " + Files.writeString(dir.resolve("compose.yaml"), """
                     services:
                       web: {image: "%s/app:latest", command: sleep 9999, stop_signal: KILL, network_mode: host}
                     """.formatted(registry.address()));

@@ -174,7 +174,7 @@ class ComposeBehaviourIT {
                 "services: {db: {image: BUSYBOX, scale: 0, volumes: ['rows:/a']}}\nvolumes: {rows: {external: true}}";
         Checkout production = project("production/app", file);
         assertThat(production.sh("! osmia stack up")).contains("no node has the external volume rows");
-        production.sh("docker volume create rows; osmia stack up");
+        production.sh("docker volume create rows; osmia stack up -d");
         assertThat(project("staging/app", file).sh("echo STAGE=staging >.env; ! osmia stack up"))
                 .contains("production/app on n2", "nothing was changed");
     }

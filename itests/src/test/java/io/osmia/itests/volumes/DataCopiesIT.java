@@ -188,7 +188,7 @@ class DataCopiesIT {
                   web: &web {image: "%s", command: sleep 9999, stop_signal: KILL, restart: always, volumes: ["%s/data:/data"]}
                   %s: {<<: *web, volumes: ["%2$s/data:/data", "%2$s/app.db:/app.db"]}
                 """.formatted(PrivateDocker.IMAGE, hosts.ownFolder(), database));
-        return hosts.osmia("stack deploy --compose --resolve-image never -c " + file + " shop");
+        return hosts.osmia("stack deploy --detach --compose --resolve-image never -c " + file + " shop");
     }
 
     private static String onMachine(int host, String script) throws Exception {

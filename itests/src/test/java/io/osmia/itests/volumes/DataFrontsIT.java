@@ -157,8 +157,8 @@ class DataFrontsIT {
         String text = FILE.formatted(hosts.ownFolder().resolve(stack), PrivateDocker.IMAGE, volume);
         Path file = Files.writeString(Files.createDirectories(dir.resolve(stack)).resolve("compose.yaml"), text);
         return switch (front) {
-            case "deploy" -> cluster.manager().cli("stack", "deploy", "-c", file.toString(), stack).err();
-            case "up" -> cluster.manager().cli("stack", "up", "-f", file.toString(), "-p", stack).err();
+            case "deploy" -> cluster.manager().cli("stack", "deploy", "-d", "-c", file.toString(), stack).err();
+            case "up" -> cluster.manager().cli("stack", "up", "-d", "-f", file.toString(), "-p", stack).err();
             case "docker" -> hosts.docker("stack deploy --resolve-image never -c " + file + " " + stack);
             case "grpc" -> byApi(stack, text);
             case "dashboard" -> byPage(stack, text);

@@ -188,7 +188,7 @@ class DataUpgradeIT {
                 services:
                   db: {image: "%s", command: sleep 9999, stop_signal: KILL, restart: always, volumes: ["%s/data:/data"]}
                 """.formatted(PrivateDocker.IMAGE, hosts.ownFolder()));
-        return hosts.osmia("stack deploy --compose --resolve-image never -c " + file + " shop");
+        return hosts.osmia("stack deploy --detach --compose --resolve-image never -c " + file + " shop");
     }
 
     private static List<String> taskIds(HostCluster cluster) {

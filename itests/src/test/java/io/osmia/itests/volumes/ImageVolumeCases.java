@@ -110,7 +110,7 @@ abstract class ImageVolumeCases {
                 volumes: {%%s}
                 """.formatted(image("hidden", 1), WRITER);
         Path path = Files.writeString(dir.resolve("hidden.yml"), file.formatted("", ""));
-        String deploy = "stack deploy --resolve-image never -c " + path + " hidden";
+        String deploy = "stack deploy --detach --resolve-image never -c " + path + " hidden";
         hosts.osmia(deploy);
         hosts.awaitOutput("volume local", "hidden_db.1.image.data n1 kept");
 

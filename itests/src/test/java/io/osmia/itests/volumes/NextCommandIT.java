@@ -151,7 +151,7 @@ class NextCommandIT {
             write(project + "/compose.yaml", SHARING.formatted(project));
         }
         run("player", "osmia network create media; " + UP, 0, "player_player");
-        shell("loader").sh("osmia stack up");
+        shell("loader").sh("osmia stack up --detach");
         HostCluster.await("the loader has a task", () -> tasks().containsKey("loader_loader"));
     }
 
@@ -198,7 +198,7 @@ class NextCommandIT {
         backupAndRestore(day);
         stackFile(day);
         run("player", UP, 0);
-        run("loader", "osmia stack up", 0);
+        run("loader", "osmia stack up --detach", 0);
         if (bothWritersRun) {
             sharingProjects(day);
         }

@@ -78,8 +78,9 @@ class RecipesIT {
     void postgresIsNeitherHealthyNorKilledDuringItsInitScript() throws Exception {
         String example = Stream.of(Files.readString(Path.of("../distribution/docs/deployments.md")).split("```(yaml)?"))
                 .filter(block -> block.contains("image: postgres")).findFirst().orElseThrow();
-        hosts.osmia("stack deploy --resolve-image never -c " + Files.writeString(dir.resolve("page.yml"), example)
-                + " -c " + Files.writeString(dir.resolve("slow.yml"), SLOW_START) + " slow");
+        hosts.osmia(
+                "stack deploy --detach --resolve-image never -c " + Files.writeString(dir.resolve("page.yml"), example)
+                        + " -c " + Files.writeString(dir.resolve("slow.yml"), SLOW_START) + " slow");
         awaitSuccess("slow_db", "test -p /tmp/import");
         exec("slow_db", "pg_isready");
 

@@ -94,7 +94,7 @@ abstract class SharingCases {
         Distribution.Result result = CommandInJvm.run(
                 Map.of("PATH", System.getenv("PATH"), "DOCKER_HOST", "unix://" + hosts.engine(1).socket(),
                         "SWARM_SOCKET", hosts.cluster().manager().stateDir() + "/osmia.sock"),
-                "stack", "deploy", "--compose", "--resolve-image", "never", "-c", file.toString(), stack);
+                "stack", "deploy", "--detach", "--compose", "--resolve-image", "never", "-c", file.toString(), stack);
         assertThat(result.code()).as(result.err()).isZero();
         return result.err();
     }

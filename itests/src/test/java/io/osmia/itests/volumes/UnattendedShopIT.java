@@ -130,11 +130,11 @@ class UnattendedShopIT {
 
     @Test
     void badVersionsGoAndNoRowIsLost() throws Exception {
-        osmia.runs("git add shop " + git.source("shop") + " --atomic --variables env");
+        osmia.runs("git add shop " + git.source("shop") + " --variables env");
         assertThat(ends(State.SUCCEEDED).getMountsList()).anyMatch(line -> line.contains("uploads"));
         assertThat(environment()).contains("PW=x");
 
-        aDatabaseThatNeverGetsHealthyIsTakenBack();
+        aDatabaseThatNeverGetsHealthyIsNotDowngraded();
         aLateCrashIsTakenBack();
         theMigrationMovesWithItsServers();
         aCommitToTheReadmeUndoesNothing();
@@ -144,10 +144,16 @@ class UnattendedShopIT {
         aCommitKeepsAnAutomaticPatch();
     }
 
-    private void aDatabaseThatNeverGetsHealthyIsTakenBack() throws Exception {
+    private void aDatabaseThatNeverGetsHealthyIsNotDowngraded() throws Exception {
         images.push("db", layer, "unhealthy");
-        assertThat(ends(State.ROLLED_BACK).getFailure().getCause()).isEqualTo(DeploymentFailure.Cause.NOT_READY);
-        osmia.awaits("status", "not ready within 20s");
+        Deployment failed = client.deployments().await(next());
+        lastDeployment = failed.getId();
+        assertThat(failed.getFailure().getCause()).isEqualTo(DeploymentFailure.Cause.NOT_READY);
+        assertThat(failed.getNotDowngradedList()).containsExactly("shop_db");
+        assertThat(failed.getFailure().getOutputList()).anyMatch(line -> line.contains("ready to accept connections"));
+        osmia.awaits("status", "(?s)rollback-unsafe.*osmia volume backups shop_db");
+        osmia.runs("service rollback shop_db --wait");
+        assertWhole();
 
         assertThat(osmia
                 .tries("service update shop_db --update-failure-action rollback --env-add VERSION=unhealthy --wait")

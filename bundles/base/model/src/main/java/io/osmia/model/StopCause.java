@@ -9,15 +9,16 @@ import java.util.stream.Stream;
 
 /** Why a task is stopped or has ended (rule 3.19.1). The names are stored, so none is ever changed. */
 public enum StopCause {
-    UPDATE("an update or a restart of its service", Limit.MAXIMUM, Waiver.ALLOWED_TASKS),
+    UPDATE("an update or a restart of its service", Limit.BOTH, Waiver.ALLOWED_TASKS),
+    /** Only tasks that were stopped before release 2.0 have it. */
     UNATTENDED_UPDATE("an unattended update or rollback", Limit.BOTH, Waiver.ALLOWED_TASKS),
-    ROLLBACK("a rollback", Limit.MAXIMUM, Waiver.ALLOWED_TASKS),
-    REBALANCE("a rebalance", Limit.MAXIMUM, Waiver.ALLOWED_TASKS),
-    DRAIN("the drain of its node", Limit.MAXIMUM, Waiver.ALLOWED_TASKS),
+    ROLLBACK("a rollback", Limit.BOTH, Waiver.ALLOWED_TASKS),
+    REBALANCE("a rebalance", Limit.BOTH, Waiver.ALLOWED_TASKS),
+    DRAIN("the drain of its node", Limit.BOTH, Waiver.ALLOWED_TASKS),
     DRAIN_WITHOUT_ROOM("the drain of its node, before its replacement had a node", Limit.STRICT, Waiver.ALLOWED_TASKS),
-    SLOT_COMMAND("a restart or stop of its slot", Limit.MAXIMUM, Waiver.FLAG),
-    VOLUME_MOVE("a move of its volumes", Limit.MAXIMUM, Waiver.FLAG),
-    BACKUP("a backup", Limit.MAXIMUM, Waiver.FLAG),
+    SLOT_COMMAND("a restart or stop of its slot", Limit.BOTH, Waiver.FLAG),
+    VOLUME_MOVE("a move of its volumes", Limit.BOTH, Waiver.FLAG),
+    BACKUP("a backup", Limit.BOTH_FOR_ONE_SLOT, Waiver.FLAG),
     UNATTENDED_BACKUP("a scheduled or automatic backup", Limit.BOTH_FOR_ONE_SLOT, Waiver.NONE),
     PREEMPTION("a task with a higher priority", Limit.BOTH, Waiver.NONE),
     REMOVAL("scaling down, or a removal"),
@@ -34,9 +35,7 @@ public enum StopCause {
     public enum Limit {
         /** The gate is not asked: the user has given the replica up, or it is lost anyway. */
         NONE,
-        /** {@code osmia.max-unavailable}. */
-        MAXIMUM,
-        /** Also {@code osmia.min-running}. One replica may always go, or a service with 100% would never be saved or updated. */
+        /** {@code osmia.max-unavailable} and {@code osmia.min-running}. One replica of a complete service may always stop. */
         BOTH,
         /** As {@link #BOTH}, but without the minimum for several slots: replicas on one volume can only stop together. */
         BOTH_FOR_ONE_SLOT,

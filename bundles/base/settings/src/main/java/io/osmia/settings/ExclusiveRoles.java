@@ -4,7 +4,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** The checks of the label {@code osmia.exclusive-roles}, and the advice to use it (rule 5.17). */
+/** The roles whose connections only one task gets (rule 5.17). */
 public final class ExclusiveRoles {
 
     private static final List<String> USUAL_NAMES = List.of("primary", "master", "leader");
@@ -24,17 +24,9 @@ public final class ExclusiveRoles {
         return Optional.empty();
     }
 
-    /**
-     * The warning for a change that gives new tasks a role which sounds exclusive. A service with the label has made its choice.
-     *
-     * @param before the default instance for a new service
-     */
-    public static Optional<String> advice(ServiceSpec before, ServiceSpec after) {
-        if (ServiceSettings.EXCLUSIVE_ROLES.isSet(after) || before.getTask().equals(after.getTask())) {
-            return Optional.empty();
-        }
-        return USUAL_NAMES.stream().filter(ProbeLabels.roles(after.getTask())::containsKey).findFirst()
-                .map(role -> "all tasks of " + after.getAnnotations().getName() + " that claim the role " + role
-                        + " get its connections; if only one may, set the label osmia.exclusive-roles=" + role);
+    /** Those of the label, which may be empty; without it, the service's roles with the usual names. */
+    public static List<String> of(ServiceSpec spec) {
+        return ServiceSettings.EXCLUSIVE_ROLES.find(spec).orElseGet(() -> USUAL_NAMES.stream()
+                .filter(role -> spec.getTask().getContainer().containsLabels(ProbeLabels.ROLE_PREFIX + role)).toList());
     }
 }

@@ -54,12 +54,14 @@ public final class ServiceSettings {
             .describe("N new tasks start beside the old ones, and the update waits for 'service promote'.", "1"));
 
     public static final Setting<String> ORDER =
-            add(label(UPDATES, "osmia.update.order", oneOf(StagingLabels.BLUE_GREEN))
+            add(label(UPDATES, "osmia.update.order", oneOf(StagingLabels.BLUE_GREEN, AutomaticOrder.AUTO))
                     .flag("--update-order", Kind.SHARED).modes(Modes.NO_JOBS)
-                    .refusedIf(spec -> spec.getEndpoint().getPortsList().stream()
+                    .refusedIf(spec -> StagingLabels.isBlueGreen(spec) && spec.getEndpoint().getPortsList().stream()
                             .anyMatch(port -> port.getPublishMode() == PortConfig.PublishMode.HOST),
                             "the traffic of a port in mode host cannot be moved; publish it in mode ingress")
-                    .describe("All new tasks start without traffic, and 'service promote' moves it.", "blue-green"));
+                    .describe("blue-green: all new tasks start without traffic, and 'service promote' moves it."
+                            + " auto: a service without data starts first if there is room; the default with a route.",
+                            "blue-green"));
 
     public static final Setting<Duration> PROMOTE_AFTER = add(label(UPDATES, "osmia.update.promote-after", TIME)
             .flag("--update-promote-after").modes(Modes.NO_JOBS)
@@ -69,18 +71,21 @@ public final class ServiceSettings {
 
     public static final Setting<Duration> KEEP_OLD = add(label(UPDATES, "osmia.update.keep-old", TIME)
             .flag("--update-keep-old").byDefault("10m").needs(ORDER)
+            .refusedIf(spec -> !StagingLabels.isBlueGreen(spec), "only a blue-green update keeps old tasks; remove it")
             .describe("How long the old tasks of a blue-green update run on after the promotion.", "1h"));
 
     /** Rule 3.19.4. */
     public static final Setting<String> UNREADY = add(label(UPDATES, "osmia.update.unready", oneOf("replace", "wait"))
-            .flag("--update-unready").byDefault("replace").modes(Modes.NO_JOBS)
-            .describe("Whether an update replaces unready tasks while its new tasks are unready too.", "wait"));
+            .flag("--update-unready").modes(Modes.NO_JOBS)
+            .describe("Whether an update replaces unready tasks while its new tasks are unready too."
+                    + " Default: wait; replace for a service with max-unavailable, whose members may need each other.",
+                    "wait"));
 
     /** Rule 3.18.4; {@link UpdateTimes} has the defaults of this label and the next. */
     public static final Setting<Duration> DEADLINE = add(label(UPDATES, "osmia.update.deadline", TIME)
             .flag("--update-deadline")
             .describe("An update fails if no further task gets ready in this time. 0: no limit."
-                    + " Default for git and automatic updates: 10m.", "30m"));
+                    + " Default in an atomic or unattended deployment: 10m.", "30m"));
     public static final Setting<Duration> OBSERVE = add(label(UPDATES, "osmia.update.observe", TIME)
             .flag("--update-observe").modes(Modes.NO_JOBS)
             .describe("A deployment fails if a task crashes in this time after all services were ready."
@@ -153,12 +158,14 @@ public final class ServiceSettings {
             .refusedIf(MinRunning::hasClusterVolume,
                     "a task with a cluster volume stops before its replacement starts; remove the label")
             .rule(MinRunning::problem)
-            .describe("A drain starts replacements first, and keeps this many tasks running.", "50%"));
+            .describe("Updates, drains and backups keep this many tasks running. A drain starts replacements first.",
+                    "50%"));
     /** Rule 3.19. */
     public static final Setting<MaxUnavailable> MAX_UNAVAILABLE =
             add(label(AVAILABILITY, "osmia.max-unavailable", MaxUnavailable.TYPE)
                     .flag("--max-unavailable").modes(Modes.REPLICATED)
-                    .describe("Updates, drains and backups wait if they would leave more replicas than this unready.",
+                    .describe("Updates, drains and backups wait if they would leave more replicas than this unready."
+                            + " Default for three or more slots with their own volumes: the parallelism of updates.",
                             "1"));
 
     public static final Setting<NodeLossPolicy> ON_NODE_LOST = add(label(AVAILABILITY, "osmia.on-node-lost",
@@ -193,7 +200,8 @@ public final class ServiceSettings {
             add(label(PROBES, "osmia.exclusive-roles", ValueType.of("ROLE", HostAccessLabels::entries))
                     .flag("--exclusive-role", Kind.REPEATED).byDefault("").modes(Modes.NO_JOBS)
                     .rule(ExclusiveRoles::problem)
-                    .describe("Only one task gets the connections of this role, even if several pass its probe.",
+                    .describe("Only one task gets the connections of this role, even if several pass its probe."
+                            + " Default: the roles primary, master and leader.",
                             "primary"));
     public static final Setting<Duration> PROBE_PERIOD =
             add(label(PROBES, "osmia.probe-period", TIME.map(ProbeLabels::checkedPeriod))

@@ -2,6 +2,7 @@ package io.osmia.settings;
 
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.UpdateCode;
+import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 
@@ -24,7 +25,12 @@ public final class StagingLabels {
     }
 
     public static boolean isBlueGreen(ServiceSpec spec) {
-        return ServiceSettings.ORDER.find(spec).isPresent();
+        return ServiceSettings.ORDER.find(spec).filter(BLUE_GREEN::equals).isPresent();
+    }
+
+    /** For the annotations of a service, which its tasks have too. */
+    public static boolean isBlueGreen(Annotations service) {
+        return BLUE_GREEN.equals(service.getLabelsMap().get(ServiceSettings.ORDER.key()));
     }
 
     /** 0 without the label. */

@@ -81,18 +81,18 @@ class ProbeLabelsTest {
     }
 
     @Test
-    void aPrimaryIsAdvisedToBeExclusiveWhichNeedsAReadinessProbe() {
-        ServiceSpec none = ServiceSpec.getDefaultInstance();
+    void aPrimaryIsExclusiveUnlessTheLabelNamesOtherRoles() {
         assertThat(problemWith("osmia.role.replica", "tcp://:80")).isEmpty();
-        assertThat(ExclusiveRoles.advice(none, spec.build())).isEmpty();
+        assertThat(ExclusiveRoles.of(spec.build())).isEmpty();
         assertThat(problemWith("osmia.role.master", "tcp://:80")).isEmpty();
-        assertThat(ExclusiveRoles.advice(none, spec.build()).orElseThrow()).endsWith("osmia.exclusive-roles=master");
-        assertThat(ExclusiveRoles.advice(spec.build(), spec.build())).isEmpty();
+        assertThat(ExclusiveRoles.of(spec.build())).containsExactly("master");
+        spec.getAnnotationsBuilder().putLabels(ServiceSettings.EXCLUSIVE_ROLES.key(), "");
+        assertThat(ExclusiveRoles.of(spec.build())).isEmpty();
 
         ServiceSettings.EXCLUSIVE_ROLES.set(spec, "master,leader");
         assertThat(problemWith("osmia.role.master", "tcp://:80")).contains("add the label osmia.role.leader");
         assertThat(problemWith("osmia.role.leader", "tcp://:80")).contains("add the label osmia.ready");
         assertThat(problemWith("osmia.ready", "tcp://:80")).isEmpty();
-        assertThat(ExclusiveRoles.advice(none, spec.build())).isEmpty();
+        assertThat(ExclusiveRoles.of(spec.build())).containsExactly("master", "leader");
     }
 }

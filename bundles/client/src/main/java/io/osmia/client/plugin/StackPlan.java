@@ -41,6 +41,11 @@ public interface StackPlan extends AutoCloseable {
     /** {@return the services that the deployment creates or updates, including those written before it was continued} */
     Set<String> changedServices();
 
+    /** {@return whether the deployment is atomic by default: no changed service states the failure action pause or continue} */
+    default boolean isAtomic() {
+        return true;
+    }
+
     /** Makes the changes, and does not wait for the tasks: see {@link UpdateOutcome}. A refused plan has no changes. */
     void apply();
 

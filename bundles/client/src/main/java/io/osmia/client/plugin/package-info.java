@@ -1,7 +1,7 @@
 /** The plugins that work through the Java client: controllers and commands. */
 @Export
 @NullMarked
-@Version("1.3.0")
+@Version("1.4.0")
 package io.osmia.client.plugin;
 
 import org.jspecify.annotations.NullMarked;

@@ -82,7 +82,7 @@ final class StackAction {
         StackChanges changes = operation.toFiles(
                 UploadedFiles.input(request.getFilesMap(), memory).withCompose(request.getCompose()),
                 request.getPrune(),
-                request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.DEFAULT, false);
+                request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.DEFAULT);
         return request.getAllowOtherData() ? changes : operation.keepingData(changes, "add --allow-other-data");
     }
 
@@ -134,7 +134,8 @@ final class StackAction {
 
     private void deploy(StackChanges changes) {
         operation.deploy(changes,
-                SubmitDeploymentRequest.newBuilder().setSource("dashboard").setAtomic(request.getAtomic())
+                SubmitDeploymentRequest.newBuilder().setSource("dashboard")
+                        .setAtomic(!request.getNoAtomic() && operation.isAtomic())
                         .setAllowOtherData(request.getAllowOtherData()
                                 || request.getAction() == PageStackRequest.Action.ROLL_BACK));
     }

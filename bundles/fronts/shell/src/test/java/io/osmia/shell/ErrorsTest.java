@@ -63,7 +63,7 @@ class ErrorsTest {
         assertThat(fails(1, "stack", "deploy", "--atomic", "-c", file, "shop")).contains("it runs SwarmKit");
         assertThat(cli.control.changes).isEmpty();
 
-        Cli.Result plain = cli.run("stack", "deploy", "-c", file, "shop");
+        Cli.Result plain = cli.run("stack", "deploy", "--detach", "-c", file, "shop");
         assertThat(plain.code()).as(plain.err()).isZero();
         assertThat(plain.out()).contains("service shop_web created");
     }

@@ -1,12 +1,10 @@
 package io.osmia.orchestrator;
 
-import io.osmia.availability.StopAllowances;
 import io.osmia.availability.StopGate;
 import io.osmia.availability.TaskConditions;
 import io.osmia.model.Rebalance;
 import io.osmia.model.StopCause;
 import io.osmia.settings.ConditionRules;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
@@ -32,17 +30,13 @@ public record ServiceStops(View view, String serviceId) {
         if (Rebalance.isUnderWay(service)) {
             return StopCause.REBALANCE;
         }
-        if (ServiceSettings.MIN_RUNNING.isSet(service.getSpec())
-                && StopAllowances.TERMS.get(view, serviceId).getUnattended()) {
-            return StopCause.UNATTENDED_UPDATE;
-        }
         return service.getUpdateStatus().getState() == UpdateStatus.UpdateState.ROLLBACK_STARTED ? StopCause.ROLLBACK
                 : StopCause.UPDATE;
     }
 
-    public boolean isLimited(StopCause cause) {
+    public boolean isLimited() {
         return view.get(Table.SERVICES, serviceId) instanceof Service service
-                && StopGate.limits(service.getSpec(), cause.limit());
+                && StopGate.limits(service.getSpec());
     }
 
     /** Why the task stays on its node, if that is drained. */
@@ -55,7 +49,7 @@ public record ServiceStops(View view, String serviceId) {
 
     /** Why the update stops no further task. Empty while it waits for a new task: that wait counts toward its deadline. */
     public Optional<String> updateVeto(Predicate<Task> isUpToDate) {
-        if (!isLimited(causeOfUpdate()) || !isRolling()) {
+        if (!isLimited() || !isRolling()) {
             return Optional.empty();
         }
         List<Task> present = view.find(Table.TASKS, By.service(serviceId)).stream()

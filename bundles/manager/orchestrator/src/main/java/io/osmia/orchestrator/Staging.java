@@ -7,7 +7,6 @@ import io.osmia.settings.ConditionRules;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.EndpointSpecs;
 import io.osmia.settings.MaxUnavailable;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -100,7 +99,7 @@ public final class Staging {
                         && TaskRole.of(update, task) == TaskRole.STANDBY)
                 .toList();
         if (view.get(Table.SERVICES, update.getServiceId()) instanceof Service service
-                && ServiceSettings.MAX_UNAVAILABLE.find(service.getSpec())
+                && MaxUnavailable.find(service.getSpec())
                         .orElse(null) instanceof MaxUnavailable most) {
             long replicas = service.getSpec().getReplicated().getReplicas();
             return ready.stream().filter(task -> TaskConditions.of(view, task).isWorking()).count() >= Math.max(1,

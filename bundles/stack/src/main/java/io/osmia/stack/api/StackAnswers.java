@@ -45,8 +45,11 @@ public final class StackAnswers {
         return answer(request.getStack(), client, memory, operation -> {
             StackInput input = input(request, memory);
             String checksum = checksum(request);
-            return warnedOfOther(checksum, once(client, request.getStack(), request.getId(), () -> submit(operation,
-                    changes(operation, input, request), settings(request).setChecksum(checksum))));
+            return warnedOfOther(checksum, once(client, request.getStack(), request.getId(), () -> {
+                StackChanges changes = changes(operation, input, request);
+                return submit(operation, changes, settings(request).setChecksum(checksum)
+                        .setAtomic(request.getAtomic() || (!request.getNoAtomic() && operation.isAtomic())));
+            }));
         });
     }
 
@@ -72,7 +75,7 @@ public final class StackAnswers {
     }
 
     private static StackChanges changes(StackOperation operation, StackInput input, DeployStackRequest request) {
-        StackChanges changes = operation.toFiles(input, request.getPrune(), resolve(request), request.getUnattended());
+        StackChanges changes = operation.toFiles(input, request.getPrune(), resolve(request));
         return request.getAllowOtherData() ? changes : operation.keepingData(changes, "set allow_other_data");
     }
 
@@ -81,6 +84,9 @@ public final class StackAnswers {
         requireId(request.getId());
         if (!Durations.isValid(request.getTimeout()) || Durations.isNegative(request.getTimeout())) {
             throw new StackException("the timeout is negative or out of range");
+        }
+        if (request.getAtomic() && request.getNoAtomic()) {
+            throw new StackException("set either atomic or no_atomic");
         }
         return new RequestFiles(request, memory).input();
     }
@@ -101,7 +107,7 @@ public final class StackAnswers {
     private static SubmitDeploymentRequest.Builder settings(DeployStackRequest request) {
         SubmitDeploymentRequest.Builder settings = SubmitDeploymentRequest.newBuilder().setId(request.getId())
                 .setSource(request.getSource().isEmpty() ? "api" : request.getSource())
-                .setAtomic(request.getAtomic()).setUnattended(request.getUnattended())
+                .setUnattended(request.getUnattended())
                 .setAllowOtherData(request.getAllowOtherData());
         return request.hasTimeout() ? settings.setTimeout(request.getTimeout()) : settings;
     }

@@ -15,15 +15,14 @@ import java.util.function.Function;
  * @param built the image for each of {@code Stack.builds} that was made
  * @param running the services that run under Compose, by their keys in the files
  * @param takeOver whether this folder may replace the project of another folder that has the same name
- * @param unattended whether no person waits for the deployment
  */
 public record DeployOptions(boolean prune, Resolve resolve, Function<ImageReference, Optional<String>> registryAuth,
         Consumer<String> missing, Map<ImageBuild, BuiltImage> built, Map<String, RunningService> running,
-        boolean takeOver, boolean unattended) {
+        boolean takeOver) {
 
     public DeployOptions(boolean prune, Resolve resolve, Function<ImageReference, Optional<String>> registryAuth,
             Consumer<String> missing, Map<ImageBuild, BuiltImage> built) {
-        this(prune, resolve, registryAuth, missing, built, Map.of(), false, false);
+        this(prune, resolve, registryAuth, missing, built, Map.of(), false);
     }
 
     public DeployOptions(boolean prune, Resolve resolve, Function<ImageReference, Optional<String>> registryAuth) {
@@ -31,15 +30,11 @@ public record DeployOptions(boolean prune, Resolve resolve, Function<ImageRefere
     }
 
     public DeployOptions withRunning(Map<String, RunningService> services) {
-        return new DeployOptions(prune, resolve, registryAuth, missing, built, services, takeOver, unattended);
+        return new DeployOptions(prune, resolve, registryAuth, missing, built, services, takeOver);
     }
 
     public DeployOptions withTakeOver(boolean allowed) {
-        return new DeployOptions(prune, resolve, registryAuth, missing, built, running, allowed, unattended);
-    }
-
-    public DeployOptions withUnattended(boolean isUnattended) {
-        return new DeployOptions(prune, resolve, registryAuth, missing, built, running, takeOver, isUnattended);
+        return new DeployOptions(prune, resolve, registryAuth, missing, built, running, allowed);
     }
 
     /** When the registry is asked for the digest of an image. */

@@ -57,6 +57,8 @@ final class ControllerPlan implements StackPlan {
     private final Map<String, String> services = new TreeMap<>();
     private final Set<String> changedServices = new TreeSet<>();
 
+    private boolean atomic = true;
+
     ControllerPlan(ManagedChannel channel, OsmiaClient operator, StackRequest request) {
         this.channel = channel;
         this.client = OsmiaClient.over(ClientInterceptors.intercept(channel, outages)).linearizable();
@@ -85,11 +87,11 @@ final class ControllerPlan implements StackPlan {
             return;
         }
         DeployOptions options =
-                new DeployOptions(request.prune(), DeployOptions.Resolve.CHANGED, _ -> Optional.empty())
-                        .withUnattended(request.unattended());
+                new DeployOptions(request.prune(), DeployOptions.Resolve.CHANGED, _ -> Optional.empty());
         StackChanges all = stack.changes(client, options, warnings::add);
         mounts.addAll(all.mounts());
         select(all.changes());
+        atomic = stack.isAtomic(changes);
         if (request.unattended()) {
             changes.replaceAll(new SharedDigests(client, stack.services(), stored.services())::applyTo);
             changes.forEach(this::requireImage);
@@ -211,6 +213,11 @@ final class ControllerPlan implements StackPlan {
     @Override
     public Set<String> changedServices() {
         return Collections.unmodifiableSet(changedServices);
+    }
+
+    @Override
+    public boolean isAtomic() {
+        return atomic;
     }
 
     @Override

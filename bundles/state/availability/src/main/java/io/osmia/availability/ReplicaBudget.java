@@ -3,7 +3,7 @@ package io.osmia.availability;
 import io.osmia.model.StopCause.Limit;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
-import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.MaxUnavailable;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
@@ -102,14 +102,10 @@ final class ReplicaBudget {
 
     private long required() {
         long replicas = replicas();
-        long byMaximum = ServiceSettings.MAX_UNAVAILABLE.find(service.getSpec())
-                .map(most -> replicas - most.of(replicas)).orElse(0L);
-        long byMinimum =
-                ServiceSettings.MIN_RUNNING.find(service.getSpec()).map(least -> least.tasks(replicas)).orElse(0L);
-        long byBoth = Math.max(byMaximum, Math.min(byMinimum, replicas - 1));
+        long byMaximum = MaxUnavailable.find(service.getSpec()).map(most -> replicas - most.of(replicas)).orElse(0L);
+        long byBoth = replicas - MaxUnavailable.withMinimum(service.getSpec(), replicas).orElse(replicas);
         return switch (limit) {
             case NONE -> 0;
-            case MAXIMUM -> byMaximum;
             case BOTH -> byBoth;
             case BOTH_FOR_ONE_SLOT -> stopping.stream().map(Task::getSlot).distinct().count() == 1 ? byBoth : byMaximum;
             case STRICT -> Math.max(set == TaskRole.LIVE ? byBoth : 0,

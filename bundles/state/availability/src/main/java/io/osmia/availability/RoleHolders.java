@@ -2,7 +2,8 @@ package io.osmia.availability;
 
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskRole;
-import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.ExclusiveRoles;
+import io.osmia.settings.ProbeLabels;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
@@ -85,16 +86,20 @@ public final class RoleHolders {
 
     /**
      * Gives a task the exclusive roles to which its new status promotes it. The first report of a session may tell of an old promotion,
-     * so it does not displace a holder that is known to be ready.
+     * so it does not displace a holder that is known to be ready. Without a readiness probe, a start looks like a promotion, so that
+     * only displaces a holder whose probe is late.
      */
     public static void promote(Tx tx, Task before, Task after) {
         for (String role : exclusive(tx, after)) {
             if (!isPromoted(after, role) || isPromoted(before, role)) {
                 continue;
             }
-            boolean hasReadyHolder = holder(tx, after.getServiceId(), role)
-                    .filter(holder -> TaskConditions.of(tx, holder) == TaskCondition.READY).isPresent();
-            boolean mustWait = Unconfirmed.is(before.getStatus()) && hasReadyHolder;
+            Optional<Task> readyHolder = holder(tx, after.getServiceId(), role)
+                    .filter(holder -> TaskConditions.of(tx, holder) == TaskCondition.READY);
+            boolean mayBeStart = ProbeLabels.readiness(after.getSpec()).isEmpty();
+            boolean mustWait = readyHolder
+                    .filter(holder -> Unconfirmed.is(before.getStatus()) || (mayBeStart && !isLate(holder, role)))
+                    .isPresent();
             if (!mustWait && claimants(tx, after.getServiceId(), role).stream().anyMatch(one -> isSame(one, after))) {
                 give(tx, after, role);
             }
@@ -116,7 +121,7 @@ public final class RoleHolders {
     /** The exclusive roles of the task's service. */
     private static List<String> exclusive(View view, Task task) {
         return view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
-                ? ServiceSettings.EXCLUSIVE_ROLES.find(service.getSpec()).orElse(List.of())
+                ? ExclusiveRoles.of(service.getSpec())
                 : List.of();
     }
 

@@ -1,33 +1,23 @@
 package io.osmia.availability;
 
 import io.osmia.settings.ConditionRules;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.StopTerms;
-import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The stored terms of a service's planned stops: the user's overrides (rule 3.19.5), and whether its update is unattended. */
+/** The user's overrides of the gate for planned stops (rule 3.19.5). */
 public final class StopAllowances {
     public static final RecordKind<StopTerms> TERMS =
             new RecordKind<>("osmia.stop-terms", "overrides of the gate for planned stops",
                     StopTerms.getDefaultInstance(), true);
 
     private StopAllowances() {}
-
-    /** Call it in the transaction in which the cluster begins an update by itself. */
-    public static void markUnattended(Tx tx, Service updated) {
-        if (ServiceSettings.MIN_RUNNING.isSet(updated.getSpec())) {
-            TERMS.putIfRoom(tx, updated.getId(),
-                    TERMS.get(tx, updated.getId()).toBuilder().setUnattended(true).build());
-        }
-    }
 
     /** Lets these tasks of the service pass the gate. */
     public static void allow(Tx tx, String serviceId, Collection<String> taskIds) {

@@ -4,7 +4,7 @@ import io.osmia.model.StopCause;
 import io.osmia.model.StopCause.Limit;
 import io.osmia.model.StopCause.Waiver;
 import io.osmia.settings.ConditionRules;
-import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.MaxUnavailable;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -49,36 +49,25 @@ public final class StopGate {
 
     /** Why the tasks would not pass now, such as "db needs 2 of 3 replicas ready, and db.3 is on node gamma, which is DOWN". */
     public static Optional<String> veto(View view, StopCause cause, Collection<Task> tasks) {
-        return shortfall(view, cause.limit(), tasks)
-                .filter(_ -> cause.waiver() != Waiver.ALLOWED_TASKS || !StopAllowances.cover(view, tasks));
-    }
-
-    /** What this limit has against the stop, whatever users have allowed. For warnings. */
-    public static Optional<String> shortfall(View view, Limit limit, Collection<Task> tasks) {
-        if (limit == Limit.NONE) {
+        if (cause.limit() == Limit.NONE) {
             return Optional.empty();
         }
         SortedMap<String, List<Task>> byService = new TreeMap<>();
         tasks.forEach(task -> byService.computeIfAbsent(task.getServiceId(), _ -> new ArrayList<>()).add(task));
-        return byService.values().stream().flatMap(own -> shortfallOfService(view, limit, own).stream()).findFirst();
+        return byService.values().stream().flatMap(own -> shortfall(view, cause.limit(), own).stream()).findFirst()
+                .filter(_ -> cause.waiver() != Waiver.ALLOWED_TASKS || !StopAllowances.cover(view, tasks));
     }
 
-    private static Optional<String> shortfallOfService(View view, Limit limit, List<Task> tasks) {
+    private static Optional<String> shortfall(View view, Limit limit, List<Task> tasks) {
         return view.get(Table.SERVICES, tasks.getFirst().getServiceId()) instanceof Service service
-                && limits(service.getSpec(), limit)
+                && (limit == Limit.STRICT || limits(service.getSpec()))
                 && tasks.stream().anyMatch(task -> ConditionRules.reported(task).isUp())
                         ? new ReplicaBudget(view, service, limit, tasks).shortfall()
                         : Optional.empty();
     }
 
-    /** Whether such stops can have to wait. The tasks of other services pass without being counted. */
-    public static boolean limits(ServiceSpec spec, Limit limit) {
-        return switch (limit) {
-            case NONE -> false;
-            case STRICT -> true;
-            case MAXIMUM -> spec.hasReplicated() && ServiceSettings.MAX_UNAVAILABLE.find(spec).isPresent();
-            case BOTH, BOTH_FOR_ONE_SLOT ->
-                limits(spec, Limit.MAXIMUM) || ServiceSettings.MIN_RUNNING.find(spec).isPresent();
-        };
+    /** Whether planned stops of the service can have to wait. The tasks of other services pass without being counted. */
+    public static boolean limits(ServiceSpec spec) {
+        return MaxUnavailable.withMinimum(spec, spec.getReplicated().getReplicas()).isPresent();
     }
 }

@@ -11,6 +11,7 @@ import io.osmia.store.Commit;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.volumerecords.Copy;
+import io.osmia.volumerecords.DataRecord;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.volumerecords.DataSlots;
 import io.osmia.volumerecords.DataUse;
@@ -44,6 +45,11 @@ final class DataRules {
     void started(SimulatedCluster cluster, Machine machine, Task task) {
         for (String volume : Disk.written(task)) {
             oneWriter(machine, task, volume);
+            if (machine.diskOf(task).files(volume).isEmpty() && new DataRecord(cluster.view(), volume).copies().stream()
+                    .anyMatch(
+                            copy -> copy.nodeId().equals(machine.id()) && copy.content() == LocalData.Content.EMPTY)) {
+                machine.reportFirstFile();
+            }
             machine.diskOf(task).write(volume, Disk.file(task, volume), cluster.now());
         }
         for (String volume : Disk.names(task)) {

@@ -23,11 +23,11 @@ sealed interface Delivery {
     /** The code of the problem after a failure. */
     String problem();
 
-    /** {@code osmia git add --atomic}. */
+    /** {@code osmia git add}. */
     record FromGit(SimulatedController controller, InstantSource clock) implements Delivery {
         private static final Source SOURCE =
                 new Source(Deployments.STACK, new Remote("https://git.example.org/shop.git", "main", "", "", "", ""),
-                        "", List.of(ShopCommit.FILE), "", "", false, true, true, true);
+                        "", List.of(ShopCommit.FILE), "", "", false, true, true, true, true);
 
         @Override
         public void poll(ShopCommit head, Runnable fetched) {
@@ -105,7 +105,7 @@ sealed interface Delivery {
             return DeployStackRequest.newBuilder().setStack(Deployments.STACK).setId("ci-" + commit.number())
                     .putFiles(ShopCommit.FILE, ByteString.copyFrom(commit.read(ShopCommit.FILE)))
                     .addStackFiles(ShopCommit.FILE)
-                    .setResolveImages(DeployStackRequest.ResolveImages.CHANGED).setAtomic(true).setUnattended(true)
+                    .setResolveImages(DeployStackRequest.ResolveImages.CHANGED).setUnattended(true)
                     .build();
         }
 

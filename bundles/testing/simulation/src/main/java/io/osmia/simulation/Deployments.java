@@ -14,6 +14,7 @@ import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.StoredDeployment;
@@ -73,7 +74,8 @@ final class Deployments {
         return new DeploymentDriver(
                 new DeploymentParts(access, cluster.placement(), Policies.NONE,
                         Objects.requireNonNullElseGet(backups,
-                                () -> new SimulatedBackups(cluster, new Users(cluster), _ -> {}))),
+                                () -> new SimulatedBackups(cluster, new Users(cluster), _ -> {})),
+                        _ -> List.of()),
                 found -> problems = found, _ -> {});
     }
 
@@ -89,7 +91,7 @@ final class Deployments {
     /**
      * Submits a line such as {@code deploy atomic unattended; migrate; web image=steady-2; old remove}. Each part after the first
      * writes one service, with the words of {@link Settings}, or only watches it, as {@code db watch} does. The first part may also have
-     * {@code back-up} and {@code by-plugin}.
+     * {@code back-up}, {@code by-plugin}, and {@code timeout} for one of five minutes.
      */
     void submit(String line) {
         cluster.history().add("%s", line);
@@ -99,6 +101,9 @@ final class Deployments {
                 .setId(Integer.toString(++submitted))
                 .setAtomic(parts.getFirst().contains("atomic")).setUnattended(parts.getFirst().contains("unattended"));
         request.setBackUp(parts.getFirst().contains("back-up"));
+        if (parts.getFirst().contains("timeout")) {
+            request.setTimeout(Times.of(Duration.ofMinutes(5)));
+        }
         for (String part : parts.subList(1, parts.size())) {
             List<String> words = List.of(part.split(" "));
             if (words.contains("watch")) {

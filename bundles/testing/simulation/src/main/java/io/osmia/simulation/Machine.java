@@ -86,6 +86,10 @@ final class Machine {
         return description.getResources();
     }
 
+    void reportFirstFile() {
+        volumeReports.firstFile();
+    }
+
     void reportVolumes() {
         volumeReports.request();
     }

@@ -146,7 +146,13 @@ final class RandomDeploymentRun extends SeededRun {
             Rules.require(own.stream().noneMatch(image -> image.matches("(missing|broken|unhealthy|crashing|late).*")),
                     "no bad version succeeds", seen);
         } else if (deployment.getAtomic() && deployment.getState() != State.SUPERSEDED) {
-            Rules.require(own.isEmpty(), "an atomic deployment that fails leaves none of its specs", seen);
+            // Only db has data. If it is the one that has failed, the others stay too.
+            List<String> kept = deployment.getNotDowngradedList();
+            Rules.require(List.of("db").containsAll(kept), "only a writer of data keeps its image", seen);
+            Rules.require(
+                    kept.contains(deployment.getFailure().getService())
+                            || kept.stream().map(images::get).toList().containsAll(own),
+                    "an atomic deployment that fails leaves none of its specs", seen);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import io.osmia.model.Ownership;
+import io.osmia.settings.AutomaticOrder;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.ServiceSettings;
@@ -107,6 +108,7 @@ final class Settings {
             case "canary", "promote-after", "keep-old", "deadline", "observe", "unready" ->
                 label(spec, "osmia.update." + name, value);
             case "blue-green" -> label(spec, ServiceSettings.ORDER.key(), value.equals("no") ? "" : name);
+            case "auto-order" -> label(spec, ServiceSettings.ORDER.key(), AutomaticOrder.AUTO);
             case "route" -> label(spec, ServiceSettings.ROUTE.key(), value);
             case "port-addresses" -> label(spec, ServiceSettings.PORT_ADDRESSES.key(), value);
             case "port" -> port(spec, PortConfig.PublishMode.HOST, value);

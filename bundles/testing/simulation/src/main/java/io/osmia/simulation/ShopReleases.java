@@ -11,6 +11,7 @@ final class ShopReleases implements AutoCloseable {
 
     private final SimulatedCluster cluster;
     private final VersionOracle oracle;
+    private final SimulatedProblems problems;
     private final SimulatedRegistry registry;
     private final SimulatedApi api;
     private final Delivery delivery;
@@ -24,6 +25,7 @@ final class ShopReleases implements AutoCloseable {
     ShopReleases(SimulatedCluster cluster, VersionOracle oracle, SimulatedProblems problems) {
         this.cluster = cluster;
         this.oracle = oracle;
+        this.problems = problems;
         registry = new SimulatedRegistry(oracle::imagePulled);
         api = new SimulatedApi(cluster, () -> LeaderServices.of(cluster, registry));
         delivery = cluster.chance().in(3) ? new Delivery.FromPipeline(api)
@@ -77,6 +79,15 @@ final class ShopReleases implements AutoCloseable {
             passes = newPasses();
         }
         images.run(passes::next);
+        rollBackDatabase();
+    }
+
+    /** The cluster does not downgrade a database, so a person does that when it asks. Only the images of pg have flaws. */
+    private void rollBackDatabase() {
+        if (problems.problems().stream().anyMatch(problem -> problem.getCode().equals("rollback-unsafe"))) {
+            Users users = new Users(cluster);
+            users.attempt(() -> users.rollBack(ShopStack.service("pg")));
+        }
     }
 
     @Override

@@ -39,7 +39,7 @@ final class ShopStack {
                 deploy:
                   replicas: 3
                   placement: {max_replicas_per_node: 1}
-                  labels: {<<: *data, osmia.max-unavailable: "1", osmia.exclusive-roles: primary}
+                  labels: *data
                   resources: {reservations: {memory: 2g}}
               migrate:
                 image: migrate:${migrate}

@@ -2,9 +2,9 @@ package io.osmia.simulation;
 
 import io.osmia.availability.StopAllowances;
 import io.osmia.model.Displacement;
-import io.osmia.model.Rebalance;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
+import io.osmia.settings.MaxUnavailable;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
@@ -16,7 +16,6 @@ import io.osmia.store.View;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.volumerecords.DataSlots;
 import io.osmia.wire.osmia.SlotVolumes;
-import io.osmia.wire.osmia.StopTerms;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -40,9 +39,9 @@ final class StopRules {
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Task task && change.former() instanceof Task former && Rules.wanted(former)
                     && task.getDesiredState() == TaskState.SHUTDOWN) {
-                StopTerms terms = StopAllowances.TERMS.get(before, task.getServiceId());
-                if (!terms.getAllowedTaskIdsList().contains(task.getId())) {
-                    stopped(commit, former, terms.getUnattended() && isUpdated(before, task));
+                if (!StopAllowances.TERMS.get(before, task.getServiceId()).getAllowedTaskIdsList()
+                        .contains(task.getId())) {
+                    stopped(commit, former, true);
                 }
             } else if (change.object() instanceof Task task && change.former() instanceof Task former
                     && Displacement.isVictim(task)) {
@@ -51,13 +50,6 @@ final class StopRules {
                 DataSlots.all(commit.after()).forEach(slot -> evicted(commit, slot));
             }
         }
-    }
-
-    private static boolean isUpdated(View view, Task task) {
-        return Rules.isWell(view.get(Table.NODES, task.getNodeId()))
-                && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
-                && !Rebalance.isUnderWay(service)
-                && !Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(view, service.getId()));
     }
 
     /** A restore or a release is the user's word that the present data are worthless. */
@@ -71,12 +63,12 @@ final class StopRules {
                 // Only osmia.max-unavailable limits the backup of a volume that several replicas share (rule 4.9.16).
                 boolean alone = tasks.stream().noneMatch(
                         other -> other.getServiceId().equals(task.getServiceId()) && !Rules.sameSlot(other, task));
-                stopped(commit, task, operation.getUnattended() && alone);
+                stopped(commit, task, alone || operation.getKind() != VolumeOperation.Kind.BACKUP);
             }
         }
     }
 
-    private static void stopped(Commit commit, Task former, boolean unattended) {
+    private static void stopped(Commit commit, Task former, boolean keepsMinimum) {
         View view = commit.after();
         if (!(view.get(Table.SERVICES, former.getServiceId()) instanceof Service service)
                 || !works(commit.before(), former)
@@ -91,8 +83,8 @@ final class StopRules {
                 (Staging.isUnpromoted(RecordKind.STAGED_UPDATE.get(view, service.getId())) ? service.getPreviousSpec()
                         : spec)
                         .getReplicated().getReplicas();
-        long allowed = ServiceSettings.MAX_UNAVAILABLE.find(spec).map(most -> most.of(replicas)).orElse(replicas);
-        if (unattended && ServiceSettings.MIN_RUNNING.find(spec).orElse(null) instanceof MinRunning least) {
+        long allowed = MaxUnavailable.find(spec).map(most -> most.of(replicas)).orElse(replicas);
+        if (keepsMinimum && ServiceSettings.MIN_RUNNING.find(spec).orElse(null) instanceof MinRunning least) {
             allowed = Math.min(allowed, Math.max(1, replicas - least.tasks(replicas)));
         }
         Rules.require(ready.contains(former.getSlot()) || replicas - ready.size() <= allowed,

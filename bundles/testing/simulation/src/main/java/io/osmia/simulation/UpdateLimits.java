@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import io.osmia.model.Rejections;
 import io.osmia.orchestrator.Staging;
+import io.osmia.settings.AutomaticOrder;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
@@ -26,6 +27,7 @@ record UpdateLimits(int tasksInSlot, long parallelism) {
     static UpdateLimits of(ServiceSpec spec) {
         boolean startsFirst = spec.getUpdate().getOrder() == UpdateOrder.START_FIRST
                 || spec.getRollback().getOrder() == UpdateOrder.START_FIRST
+                || AutomaticOrder.startsFirst(spec)
                 || MinRunning.of(spec).isPresent()
                 || StagingLabels.isStaged(spec);
         // The promotion of canaries joins two sets, in each of which a drain may be moving a task.

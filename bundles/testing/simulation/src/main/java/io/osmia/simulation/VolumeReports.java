@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import io.osmia.localvolumes.internal.ReportSync;
 import io.osmia.volumerecords.ReportedVolumes;
 import io.osmia.wire.osmia.LocalData;
+import java.time.Duration;
 import java.util.List;
 
 /** The exchange of one node with the leader: it gets the records of its copies, and sends the list of its volumes. */
@@ -29,6 +30,15 @@ final class VolumeReports {
                 exchange(machine.id(), machine.disk);
             } else if (machine.running()) {
                 request();
+            }
+        });
+    }
+
+    /** A node watches its empty volumes, and reports their first file at once. */
+    void firstFile() {
+        cluster.after(Duration.ofMillis(200), () -> {
+            if (machine.isReachable() && cluster.leader() != null) {
+                exchange(machine.id(), machine.disk);
             }
         });
     }

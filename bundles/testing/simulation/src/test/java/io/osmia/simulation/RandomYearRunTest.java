@@ -22,7 +22,7 @@ class RandomYearRunTest {
             List.of("devices", "privileged", "shm-size", "pid", "ipc", "selinux-relabel", "docker-", "port-",
                     "list-starting-tasks", "probe-period", "reverse-name",
                     "stop-delay", "role.", "route"),
-            "the data have to be safe without it", List.of("volumes"),
+            "the data have to be safe without it", List.of("volumes", "max-unavailable", "exclusive-roles"),
             "it needs restic, Prometheus or a provider of secrets",
             List.of("backup.", "autoscale.query", "on-secret-renewal"));
 

@@ -30,7 +30,9 @@ public final class GitCommand implements Command {
     private static final String OTHER_DATA = "--allow-other-data";
     private static final String OTHER_DATA_HELP =
             "Deploy this commit even if a service starts on other data than it has now.";
-    private static final String ATOMIC_HELP = "Take a commit back as a whole if one of its services fails.";
+    private static final String ATOMIC_HELP =
+            "Roll a failed commit back as a whole, whatever the failure actions in its files.";
+    private static final String NO_ATOMIC_HELP = "Leave a failed commit as it is.";
 
     /** Reaches the records, which are closed to viewers and teams. */
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
@@ -58,6 +60,7 @@ public final class GitCommand implements Command {
                                 "Deploy with this team's rights and policies, not with an operator's.")
                         .flag("--prune", "Remove services that a commit no longer has.")
                         .flag("--atomic", ATOMIC_HELP)
+                        .flag("--no-atomic", NO_ATOMIC_HELP)
                         .flag(OTHER_DATA, OTHER_DATA_HELP)
                         .flag("--paused", "Deploy nothing before 'git sync' or 'git resume'."),
                 Syntax.command("ls", "List the stacks with their commits, differences and problems.", this::list)
@@ -71,7 +74,7 @@ public final class GitCommand implements Command {
                 Syntax.command("set", "Change how the next commits are deployed.", GitCommand::set)
                         .argument(STACK, STACK_HELP)
                         .flag("--atomic", ATOMIC_HELP)
-                        .flag("--no-atomic", "Leave a failed commit as it is.")
+                        .flag("--no-atomic", NO_ATOMIC_HELP)
                         .flag("--dotenv",
                                 "Read the secret of --variables as a .env, also for 'env_file: .env', as new stacks do."),
                 Syntax.command("pause", "Deploy no new commits.", call -> pause(call, true)).argument(STACK,
@@ -153,13 +156,8 @@ public final class GitCommand implements Command {
     }
 
     private static void set(Invocation call) {
-        boolean on = call.isSet("--atomic");
-        boolean off = call.isSet("--no-atomic");
-        boolean dotEnv = call.isSet("--dotenv");
-        Source.require(on || off || dotEnv, "give --atomic, --no-atomic or --dotenv");
-        Source.require(!on || !off, "give either --atomic or --no-atomic");
-        records(call, call.client()).update(call.value(STACK), stored -> stored.with(
-                stored.source().with(on || (stored.source().atomic() && !off), dotEnv)));
+        Source.require(Source.statesAtomic(call) || call.isSet("--dotenv"), "give --atomic, --no-atomic or --dotenv");
+        records(call, call.client()).update(call.value(STACK), stored -> stored.with(stored.source().with(call)));
         call.println("stack " + call.value(STACK) + " gets these settings with its next commit or 'git sync'");
     }
 

@@ -116,7 +116,7 @@ public final class StackSync {
 
     /** Only the polls of an atomic stack wait. */
     private Optional<String> runningJob(StackPlan plan) {
-        if (!stack.source().atomic() || stack.request().isOpen()) {
+        if (!stack.source().isAtomic(plan) || stack.request().isOpen()) {
             return Optional.empty();
         }
         return services().entrySet().stream().filter(service -> plan.changedServices().contains(service.getKey())
@@ -223,7 +223,7 @@ public final class StackSync {
         Set<String> watched = new TreeSet<>(writing.watched().keySet());
         watched.retainAll(services().keySet());
         SubmitDeploymentRequest settings = CommitDeployments.settings(writing.commit())
-                .setAtomic(stack.source().atomic()).setAllowOtherData(allowsOtherData()).addAllWatched(watched)
+                .setAtomic(stack.source().isAtomic(plan)).setAllowOtherData(allowsOtherData()).addAllWatched(watched)
                 .addAllWarnings(lines(warnings, MOST_LINES))
                 .build();
         CommitDeployments deployments = new CommitDeployments(context.client(), stack.name());

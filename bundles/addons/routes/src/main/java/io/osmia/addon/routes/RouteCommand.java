@@ -65,7 +65,7 @@ public final class RouteCommand implements Command {
             services.forEach(service -> ProxyStack.renewImage(call, service));
             return;
         }
-        call.osmia(stack(), "stack", "deploy", "-c", "-", "routes");
+        call.osmia(stack(), "stack", "deploy", "--detach", "-c", "-", "routes");
         ProxyStack.services(call).stream().filter(RouteTable::isProxy)
                 .forEach(proxy -> completeFlags(call, proxy, null, ProxyFlags.of(services).trustedProxies()));
     }
@@ -84,7 +84,7 @@ public final class RouteCommand implements Command {
         // A second call for another contact must not replace a stack that the user has changed.
         if (call.isSet("--stack") || (!call.isSet("--no-proxy")
                 && call.client().services().list().stream().noneMatch(RouteTable::isProxy))) {
-            call.osmia(call.option("--stack").orElse(stack()), "stack", "deploy", "-c", "-", "routes");
+            call.osmia(call.option("--stack").orElse(stack()), "stack", "deploy", "--detach", "-c", "-", "routes");
         }
         if (!call.isSet("--no-proxy")) {
             call.client().services().list().stream().filter(RouteTable::isProxy)

@@ -8,6 +8,7 @@ import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.wire.Times;
+import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;
 import io.osmia.wire.swarmkit.Node;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Computes how far a service is from its spec, as a pure function of the cluster's objects. Managers stream the result; a client
@@ -92,7 +94,8 @@ public final class ConvergenceRules {
         WaitingTasks reasons = new WaitingTasks(service, select(tasks, isUpToDate));
         // The tasks of a global service on an unavailable node are not updated, so nobody waits for them.
         List<Task> wanted =
-                select(tasks, task -> TaskFacts.isWanted(task) && (!global || available.contains(task.getNodeId())));
+                select(tasks, task -> TaskFacts.isWanted(task) && (!global || available.contains(task.getNodeId()))
+                        && !reasons.awaitsNextRun(task));
         List<Task> waiting = select(wanted, task -> !ConditionRules.reported(task).isUp() || !reasons.isUpToDate(task));
         long desired = global ? desiredNodes(wanted) : service.getSpec().getReplicated().getReplicas();
         Set<String> succeeded = slots(select(tasks, task -> OneShots.hasSucceeded(task) && reasons.isUpToDate(task)
@@ -159,9 +162,18 @@ public final class ConvergenceRules {
                 .setSince(since(state, counted, waiting).orElse(service.getMeta().getUpdatedAt()))
                 .setWaitingTotal(waiting.size())
                 .addAllWaiting(reasons.sample(waiting))
+                .setFailedTaskId(failedTask(waiting, reasons).map(Task::getId).orElse(""))
                 // The digest is a sum, because managers and clients list tasks in different orders.
                 .setTasksDigest(counted.stream().mapToLong(task -> hash(task.getId())).sum());
         return service.hasUpdateStatus() ? result.setUpdateStatus(service.getUpdateStatus()) : result;
+    }
+
+    private Optional<Task> failedTask(List<Task> waiting, WaitingTasks reasons) {
+        Predicate<Task> hasFailed = task -> task.getStatus().getState() == TaskState.FAILED;
+        return Stream.concat(
+                tasks.stream()
+                        .filter(hasFailed.and(task -> UpdateCodes.blames(service.getUpdateStatus(), task.getId()))),
+                waiting.stream().map(reasons::lastEnded).filter(hasFailed)).findFirst();
     }
 
     private Optional<Timestamp> since(State state, List<Task> counted, List<Task> waiting) {

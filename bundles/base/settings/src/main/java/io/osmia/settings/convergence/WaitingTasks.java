@@ -2,6 +2,7 @@ package io.osmia.settings.convergence;
 
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.ConditionRules;
+import io.osmia.settings.OneShots;
 import io.osmia.wire.osmia.WaitingTask;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -61,6 +62,16 @@ public final class WaitingTasks {
             waiting.setPreviousState(before.getStatus().getState()).setPreviousErr(before.getStatus().getErr());
         }
         return waiting.build();
+    }
+
+    /** Whether the task waits for its restart delay after a run that has succeeded. */
+    boolean awaitsNextRun(Task task) {
+        return task.getDesiredState() == TaskState.READY && isUpToDate(task) && OneShots.hasSucceeded(lastEnded(task));
+    }
+
+    /** The newest task of the slot that has ended by itself; else this one. */
+    Task lastEnded(Task task) {
+        return previous.getOrDefault(TaskFacts.name(task, service), task);
     }
 
     boolean isUpToDate(Task task) {

@@ -2,7 +2,7 @@ package io.osmia.docker.api;
 
 import io.osmia.client.TaskWithCondition;
 import io.osmia.settings.ConditionRules;
-import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.StagingLabels;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,7 @@ record TaskTraffic(Set<String> served, Set<String> withoutBusyTasks) {
         // In a blue-green update, the condition of an unready task does not tell whether its set gets traffic.
         return new TaskTraffic(services(tasks, listed -> listed.condition().isWorking()),
                 services(tasks, listed -> listed.condition().isUp()
-                        || listed.task().getServiceAnnotations().containsLabels(ServiceSettings.ORDER.key())));
+                        || StagingLabels.isBlueGreen(listed.task().getServiceAnnotations())));
     }
 
     private static Set<String> services(List<TaskWithCondition> tasks, Predicate<TaskWithCondition> withSuchATask) {

@@ -14,17 +14,14 @@ import io.osmia.control.internal.rules.TeamRules;
 import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.model.ServiceDefaults;
-import io.osmia.model.StopCause;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
-import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.StackHistory;
 import io.osmia.orchestrator.Staging;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.Autoscale;
-import io.osmia.settings.ExclusiveRoles;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
@@ -171,9 +168,8 @@ public final class ServiceCalls {
         View before = store.store().view();
         Service updated = admission.update(store, request,
                 tx -> promotes ? promote(tx, request, history) : update(tx, request, history));
-        StopCause cause = new ServiceStops(store.store().view(), updated.getId()).causeOfUpdate();
         warn(known.getSpec(), updated.getSpec(),
-                StopCalls.warning(before, known, updated.getSpec(), cause).stream().toList());
+                StopCalls.warning(before, known, updated.getSpec()).stream().toList());
         return UpdateServiceResponse.newBuilder().setService(updated).build();
     }
 
@@ -183,14 +179,13 @@ public final class ServiceCalls {
                 : List.of();
     }
 
-    /** Warns of writers of local data (rule 4.9.6), too few ready replicas (rule 3.19.3), shared roles and missing strategies. */
+    /** Warns of writers of local data (rule 4.9.6), too few ready replicas (rule 3.19.3) and missing strategies. */
     private void warn(ServiceSpec before, ServiceSpec after, List<String> ofReplicas) {
         VolumeWriters writers = DataScheduling.writers(store.store().view(), after);
         writers.sharingNote(DataScheduling.writers(store.store().view(), before))
                 .ifPresent(text -> admission.note(after, "local-volumes", "second-writer", text));
         writers.orderNote().filter(_ -> !Admission.addsNothing(before, after))
                 .ifPresent(text -> admission.note(after, "local-volumes", "one-writer", text));
-        ExclusiveRoles.advice(before, after).ifPresent(text -> admission.note(after, "probes", "exclusive-role", text));
         ofReplicas.forEach(text -> admission.note(after, "availability", "ready-replicas", text));
         StrategyRules.missing(after.getAnnotations(), before.getAnnotations(), placement)
                 .forEach(text -> admission.note(after, "placement", "unknown-strategy", text));

@@ -10,7 +10,6 @@ import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.queries.ServiceView;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.MinRunning;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -60,7 +59,7 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
         SortedMap<String, List<String>> byService = new TreeMap<>();
         for (Task task : tasks) {
             if (TaskFacts.isAlive(task) && tx.get(Table.SERVICES, task.getServiceId()) instanceof Service service
-                    && (ServiceSettings.MAX_UNAVAILABLE.isSet(service.getSpec())
+                    && (StopGate.limits(service.getSpec())
                             || MinRunning.of(service.getSpec()).isPresent()
                             || (isDrain && service.getSpec().hasReplicated()))) {
                 byService.computeIfAbsent(service.getId(), _ -> new ArrayList<>()).add(task.getId());
@@ -87,24 +86,18 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
      *
      * @param before the state before the update
      */
-    static Optional<String> warning(View before, Service former, ServiceSpec spec, StopCause cause) {
+    static Optional<String> warning(View before, Service former, ServiceSpec spec) {
         boolean startsFirst =
                 spec.getUpdate().getOrder() == UpdateConfig.UpdateOrder.START_FIRST || StagingLabels.isBlueGreen(spec);
-        if (!StopGate.limits(spec, StopCause.Limit.BOTH) || !Staging.differ(former.getSpec(), spec)
+        if (!StopGate.limits(spec) || !Staging.differ(former.getSpec(), spec)
                 || (startsFirst && !DataScheduling.writers(before, spec).stopsFirst())) {
             return Optional.empty();
         }
         List<Task> first = before.find(Table.TASKS, By.service(former.getId())).stream()
                 .filter(task -> TaskConditions.of(before, task).isUp())
                 .limit(1).toList();
-        String override = "'osmia service update --allow-unavailable " + spec.getAnnotations().getName() + "'";
-        if (StopGate.limits(spec, cause.limit())) {
-            return StopGate.shortfall(before, cause.limit(), first)
-                    .map(veto -> veto + "; ready tasks wait for their update until the others are back, or until "
-                            + override);
-        }
-        return StopGate.shortfall(before, StopCause.Limit.BOTH, first)
-                .map(veto -> veto
-                        + "; an update by a command stops tasks nevertheless, unless you set osmia.max-unavailable");
+        return StopGate.veto(before, StopCause.UPDATE, first)
+                .map(veto -> veto + "; ready tasks wait for their update until the others are back, or until"
+                        + " 'osmia service update --allow-unavailable " + spec.getAnnotations().getName() + "'");
     }
 }

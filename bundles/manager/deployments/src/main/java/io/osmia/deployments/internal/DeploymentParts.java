@@ -2,6 +2,7 @@ package io.osmia.deployments.internal;
 
 import io.osmia.control.admission.Policies;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.dispatcher.TaskOutput;
 import io.osmia.localvolumes.SlotBackups;
 import io.osmia.orchestrator.queries.ServiceView;
 import io.osmia.scheduler.PlacementRules;
@@ -13,7 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The parts of one leadership that deployments work with. */
-public record DeploymentParts(StoreAccess access, PlacementRules placement, Policies policies, SlotBackups backups) {
+public record DeploymentParts(StoreAccess access, PlacementRules placement, Policies policies, SlotBackups backups,
+        TaskOutput output) {
 
     /** The whole state, whoever the caller is. */
     View view() {

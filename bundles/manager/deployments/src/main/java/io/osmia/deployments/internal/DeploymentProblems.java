@@ -15,6 +15,9 @@ final class DeploymentProblems {
     /** Problem: a deployment has failed, and the former version of a service does not run either. */
     private static final String ROLLBACK_FAILED = "rollback-failed";
 
+    /** Problem: a deployment has failed, and a service keeps its new image because that has started on its data. */
+    private static final String NOT_DOWNGRADED = "rollback-unsafe";
+
     private DeploymentProblems() {}
 
     static Optional<Problem> of(StoredDeployment stored) {
@@ -38,6 +41,15 @@ final class DeploymentProblems {
                     .critical(ROLLBACK_FAILED, kind, name, name, cause)
                     .next("The new version may have changed the data. Deploy a version that works, or restore a backup.",
                             "osmia service logs " + service));
+        }
+        if (deployment.getState() == Deployment.State.FAILED && deployment.getNotDowngradedCount() > 0) {
+            String writer = deployment.getNotDowngraded(0);
+            return Optional.of(Problem.warning(NOT_DOWNGRADED, kind, name, name,
+                    cause + ". Service " + writer
+                            + " was not rolled back, because its new image may have converted its data.")
+                    .afterFailureOf(deployment.getFailure().getService())
+                    .next("Deploy a version that works. To go back, deploy the former image; if that refuses the data, restore a"
+                            + " backup with 'osmia volume restore'.", "osmia volume backups " + writer));
         }
         // The problems of its services tell of any other deployment.
         return stored.getReported() || !(deployment.getAtomic() || deployment.getUnattended()) ? Optional.empty()

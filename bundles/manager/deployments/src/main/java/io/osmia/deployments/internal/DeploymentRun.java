@@ -129,9 +129,8 @@ final class DeploymentRun {
 
     /** Whether any limit depends on the time in the present step. */
     private boolean isTimed() {
-        boolean awaited = stored.hasTimeout() || (deployment().getAtomic() && !deployment().getUnattended());
         return deployment().getChangesLeft() > 0 || deployment().getState() == State.OBSERVING
-                || (awaited && !stored.getStaged() && !deployment().hasFailure());
+                || (stored.hasTimeout() && !stored.getStaged() && !deployment().hasFailure());
     }
 
     /** The first service that has neither the expected spec, nor the one that its own failure action has restored. */
@@ -197,11 +196,16 @@ final class DeploymentRun {
             end(State.ROLLBACK_FAILED, "the rollback has failed: " + failure.getReason());
             return;
         }
-        deployment().setFailure(failure).clearReason().clearPromotable();
-        Collection<ServiceWrite> undo = records.writes(parts.view(), DeploymentRecords.Queue.UNDO).values();
-        boolean takesBack = !undo.isEmpty() && deployment().getChangesLeft() < deployment().getChangesCount();
+        deployment().setFailure(withOutput(failure)).clearReason().clearPromotable();
+        List<ServiceWrite> undo = new ArrayList<>(records.writes(parts.view(), DeploymentRecords.Queue.UNDO).values());
+        List<String> kept = Downgrades.among(parts.view(), undo);
+        deployment().addAllNotDowngraded(kept);
+        undo.removeIf(write -> kept.contains(ServiceWrites.name(write)));
+        // The former versions of the others would wait for a writer that stays broken.
+        boolean takesBack = !undo.isEmpty() && deployment().getChangesLeft() < deployment().getChangesCount()
+                && !kept.contains(failure.getService());
         boolean failsObservation = deployment().getState() == State.OBSERVING && failure.getCause() != Cause.CANCELLED;
-        if (takesBack || failsObservation) {
+        if (takesBack || failsObservation || !kept.isEmpty()) {
             parts.write(tx -> new StackHistory(deployment().getAuthor(), deployment().getId()).markFailed(tx,
                     deployment().getStack()));
         }
@@ -211,6 +215,15 @@ final class DeploymentRun {
             applyFailureAction(failure);
             end(State.FAILED, "");
         }
+    }
+
+    /** Reads it now, because the rollback may remove the task. */
+    private DeploymentFailure withOutput(DeploymentFailure failure) {
+        String taskId = Specs.service(parts.view(), failure.getService())
+                .map(service -> parts.tasks(parts.view(), service).convergence().getFailedTaskId())
+                .filter(id -> !id.isEmpty() && failure.getCause() != Cause.CRASHED).orElse(failure.getTaskId());
+        return taskId.isEmpty() ? failure
+                : failure.toBuilder().addAllOutput(Lines.cut(parts.output().lastLines(taskId))).build();
     }
 
     private void beginRollback(Collection<ServiceWrite> undo) {

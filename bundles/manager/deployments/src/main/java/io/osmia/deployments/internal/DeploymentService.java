@@ -13,6 +13,7 @@ import io.osmia.control.RefusedException;
 import io.osmia.control.admission.Policies;
 import io.osmia.control.calls.OtherData;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.dispatcher.TaskOutput;
 import io.osmia.localvolumes.SlotBackups;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
@@ -62,10 +63,11 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
     @Activate
     public DeploymentService(@Reference Founded founded, @Reference Leadership leadership,
             @Reference PlacementRules placement,
-            @Reference Policies policies, @Reference SlotBackups backups, @Reference ProblemReports reports,
+            @Reference Policies policies, @Reference SlotBackups backups, @Reference TaskOutput output,
+            @Reference ProblemReports reports,
             @Reference Store store, @Reference Clock clock, @Reference Ids ids) {
-        parts = new DeploymentParts(new StoreAccess(store, leadership.term(), clock, ids), placement, policies,
-                backups);
+        parts = new DeploymentParts(new StoreAccess(store, leadership.term(), clock, ids), placement, policies, backups,
+                output);
         watches = new DeploymentWatches(store::view);
         driver = new DeploymentDriver(parts, problems -> reports.report("deployments", problems), watches::send);
         loop = new StoreLoop("deployments", store, clock, driver).start();
@@ -123,8 +125,16 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
     private List<Deployment> latest() {
         return DeploymentRecords.stacks(parts.access().view()).stream().filter(stack -> !stack.isEmpty())
                 .flatMap(stack -> ofStack(stack).reversed().stream().limit(1))
-                .map(deployment -> deployment.toBuilder().clearChanges().clearTakenBack().clearMounts().build())
+                .map(DeploymentService::brief)
                 .toList();
+    }
+
+    private static Deployment brief(Deployment whole) {
+        Deployment.Builder brief = whole.toBuilder().clearChanges().clearTakenBack().clearMounts();
+        if (brief.hasFailure()) {
+            brief.getFailureBuilder().clearOutput();
+        }
+        return brief.build();
     }
 
     private Deployment find(String stack, String id) {

@@ -1,5 +1,6 @@
 package io.osmia.deployments.internal;
 
+import io.osmia.model.Ownership;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.Staging;
@@ -11,6 +12,7 @@ import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.osmia.DeployedService;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.ServiceProgress;
 import io.osmia.wire.osmia.ServiceWrite;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The writes that take an atomic deployment back (rule 3.18.6). */
 final class Rollback {
@@ -37,7 +40,8 @@ final class Rollback {
      * The inverse writes of a new deployment. If it supersedes an atomic one that has not passed its observation, they lead back to the specs before
      * that one: its own specs may be as bad.
      */
-    static List<ServiceWrite> prepare(View view, SubmitDeploymentRequest request, DirtyCheck check) {
+    static List<ServiceWrite> prepare(View view, SubmitDeploymentRequest request, DirtyCheck check,
+            Predicate<Service> isReady) {
         SortedMap<String, ServiceWrite> undo = new TreeMap<>();
         Set<String> changed = new TreeSet<>();
         for (ServiceWrite write : request.getWritesList()) {
@@ -62,15 +66,34 @@ final class Rollback {
                 }
             }
         }
-        return undo.values().stream().filter(Rollback::changesSomething).toList();
+        return isFirstVersion(view, request.getStack(), changed, isReady) ? List.of()
+                : undo.values().stream().filter(Rollback::changesSomething).toList();
     }
 
-    /** A first version that is ready stays the way back: its own rollback would only remove running services. */
+    /** Whether the stack is new, or has never been ready and gets a correction. Its user needs the logs of a failure. */
+    private static boolean isFirstVersion(View view, String stack, Set<String> changed, Predicate<Service> isReady) {
+        List<Service> services = view.find(Table.SERVICES, By.ALL).stream()
+                .filter(service -> Ownership.stack(service.getSpec().getAnnotations()).equals(stack)).toList();
+        Set<String> neverReady = new TreeSet<>();
+        DeploymentRecords.ofStack(view, stack).reversed().stream().map(StoredDeployment::getDeployment)
+                .takeWhile(earlier -> !earlier.hasReady()).flatMap(earlier -> earlier.getChangesList().stream())
+                .filter(change -> change.getAction() == DeployedService.Action.CREATE)
+                .forEach(change -> neverReady.add(change.getName()));
+        return !stack.isEmpty() && (services.isEmpty() || (services.stream().map(Rollback::name)
+                .allMatch(neverReady::contains)
+                && services.stream().anyMatch(service -> changed.contains(name(service)) && !isReady.test(service))));
+    }
+
+    private static String name(Service service) {
+        return service.getSpec().getAnnotations().getName();
+    }
+
+    /** New services that are ready stay the way back: their own rollback would only remove running services. */
     private static Collection<ServiceWrite> inheritedFrom(View view, StoredDeployment earlier) {
         Collection<ServiceWrite> undo =
                 DeploymentRecords.of(earlier).writes(view, DeploymentRecords.Queue.UNDO).values();
-        boolean isFirstVersion = undo.stream().noneMatch(ServiceWrite::hasAfter);
-        return isFirstVersion && earlier.getDeployment().getState() == Deployment.State.OBSERVING ? List.of() : undo;
+        boolean onlyCreates = undo.stream().noneMatch(ServiceWrite::hasAfter);
+        return onlyCreates && earlier.getDeployment().getState() == Deployment.State.OBSERVING ? List.of() : undo;
     }
 
     /** The first service of the writes that the deployment is about to take back. */

@@ -181,11 +181,8 @@ final class ServiceJudge {
 
     /** The limit of a person or program that waits. Unlike the deadline, it does not rest. */
     Optional<Finding> timedOut() {
-        boolean byDefault = stored.getDeployment().getAtomic() && !times.unattended()
-                && !ServiceSettings.DEADLINE.isSet(service.getSpec()) && !isInitializing();
-        Duration limit =
-                stored.hasTimeout() ? Times.of(stored.getTimeout()) : UpdateTimes.COMMAND_TIMEOUT.plus(times.monitor());
-        boolean applies = (stored.hasTimeout() || byDefault) && !stored.getStaged() && !rollsBack;
+        Duration limit = Times.of(stored.getTimeout());
+        boolean applies = stored.hasTimeout() && !stored.getStaged() && !rollsBack;
         return applies && Duration.ofMillis(stored.getElapsed()).compareTo(limit) >= 0
                 ? Optional.of(failed(Cause.NOT_READY, "it was not ready within " + Lines.of(limit)))
                 : Optional.empty();
@@ -196,10 +193,12 @@ final class ServiceJudge {
             progress.setDone(state().getDone()).clearWaited();
         }
         Optional<Finding> excuse = excuse();
-        if (excuse.isPresent() || times.deadline().isEmpty()) {
+        Optional<Duration> limit =
+                new UpdateTimes(service.getSpec(), times.unattended() || stored.getDeployment().getAtomic()).deadline();
+        if (excuse.isPresent() || limit.isEmpty()) {
             return excuse.orElse(Finding.BUSY);
         }
-        Duration deadline = times.deadline().orElseThrow();
+        Duration deadline = limit.orElseThrow();
         progress.setWaited(progress.getWaited() + passed);
         return progress.getWaited() < deadline.plus(times.pauses()).toMillis() ? Finding.BUSY
                 : failed(Cause.NOT_READY, "it was not ready within " + Lines.of(deadline));

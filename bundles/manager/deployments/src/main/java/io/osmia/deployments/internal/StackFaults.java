@@ -5,7 +5,7 @@ import io.osmia.model.Ownership;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
-import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.MaxUnavailable;
 import io.osmia.settings.UpdateTimes;
 import io.osmia.settings.convergence.ConvergenceRules;
 import io.osmia.store.By;
@@ -105,7 +105,7 @@ final class StackFaults {
 
     private boolean hasTooFewTasks(Service service) {
         long replicas = service.getSpec().getReplicated().getReplicas();
-        long quorum = ServiceSettings.MAX_UNAVAILABLE.find(service.getSpec()).map(most -> replicas - most.of(replicas))
+        long quorum = MaxUnavailable.find(service.getSpec()).map(most -> replicas - most.of(replicas))
                 .orElse(1L);
         return tasks(service).stream().filter(task -> TaskConditions.of(view, task).isUp()).count() < Math.max(1,
                 quorum);

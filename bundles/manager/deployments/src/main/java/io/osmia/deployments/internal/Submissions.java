@@ -13,6 +13,7 @@ import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
 import io.osmia.wire.DeploymentId;
+import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceProgress;
 import io.osmia.wire.osmia.ServiceWrite;
 import io.osmia.wire.osmia.StoredDeployment;
@@ -20,6 +21,7 @@ import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +53,10 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
 
         View view = parts.view();
         List<ServiceWrite> undo =
-                request.getAtomic() ? Rollback.prepare(view, request, DirtyCheck.of(parts.placement())) : List.of();
+                request.getAtomic()
+                        ? Rollback.prepare(view, request, DirtyCheck.of(parts.placement()),
+                                service -> isReady(view, service))
+                        : List.of();
         List<Consumer<Tx>> writes = records.filling(view, DeploymentRecords.Queue.FORWARD, request.getWritesList());
         writes.addAll(records.filling(view, DeploymentRecords.Queue.UNDO, undo));
         StoredDeployment stored = record(view, id, undo);
@@ -110,10 +115,11 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
 
     private StoredDeployment record(View view, String id, List<ServiceWrite> undo) {
         Caller caller = Caller.current();
+        List<String> broken = brokenBefore(view);
         StoredDeployment.Builder stored = StoredDeployment.newBuilder().setSequence(view.version())
                 .setCaller(caller.nodeId()).setRole(caller.role())
                 .setBackUp(request.getBackUp()).setReported(request.getReportsFailure())
-                .addAllServices(services(view, undo));
+                .addAllServices(services(view, undo, broken));
         if (request.hasTimeout()) {
             stored.setTimeout(request.getTimeout());
         }
@@ -123,13 +129,31 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                 .setSubmitted(parts.access().now()).setAtomic(request.getAtomic())
                 .setUnattended(request.getUnattended())
                 .addAllChanges(Specs.summary(request.getWritesList())).setChangesLeft(request.getWritesCount())
-                .addAllWarnings(Lines.cut(request.getWarningsList()))
+                .addAllWarnings(Lines.cut(request.getWarningsList())).addAllNotAwaited(broken)
                 .addAllMounts(Lines.cut(request.getMountsList()));
         stored.getRestBuilder().addAllMissingBefore(new StackFaults(parts, view, stored).notNeeded());
         return stored.build();
     }
 
-    private Collection<ServiceProgress> services(View view, List<ServiceWrite> undo) {
+    /** The watched services that fail already, and that the writes do not concern. They would roll back each deployment of their stack. */
+    private List<String> brokenBefore(View view) {
+        if (!request.getAtomic() || request.getWritesCount() == 0) {
+            return List.of();
+        }
+        Set<String> concerned = Suspects.unfinished(DeploymentRecords.ofStack(view, request.getStack()));
+        request.getWritesList().forEach(write -> concerned.add(ServiceWrites.name(write)));
+        return request.getWatchedList().stream().distinct()
+                .filter(name -> Collections.disjoint(Specs.withDependencies(view, List.of(name)), concerned)
+                        && Specs.service(view, name)
+                                .filter(service -> isInStack(service.getSpec()) && !isReady(view, service)).isPresent())
+                .toList();
+    }
+
+    private boolean isReady(View view, Service service) {
+        return parts.tasks(view, service).convergence().getState() == ServiceConvergence.State.CONVERGED;
+    }
+
+    private Collection<ServiceProgress> services(View view, List<ServiceWrite> undo, List<String> broken) {
         Map<String, ServiceProgress> services = new LinkedHashMap<>();
         request.getWritesList().forEach(write -> services.put(ServiceWrites.name(write),
                 Specs.expecting(ServiceWrites.name(write), write.getAfter())));
@@ -140,6 +164,7 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
                                     .orElseThrow(() -> Refusal.notFound("service", Lines.cut(name)).exception())));
         }
 
+        broken.forEach(services::remove);
         undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
                 name -> Specs.expecting(name, Specs.present(view, name))));
         Set<String> suspects = Suspects.of(view, request);

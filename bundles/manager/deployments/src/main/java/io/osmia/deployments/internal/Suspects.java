@@ -31,9 +31,15 @@ final class Suspects {
         return suspects;
     }
 
-    private static Set<String> unproven(List<StoredDeployment> earlier) {
+    /** The suspects of the deployments that are under way. */
+    static Set<String> unfinished(List<StoredDeployment> earlier) {
         Set<String> names = new TreeSet<>();
         earlier.stream().filter(other -> !other.getDeployment().hasEnded()).forEach(other -> names.addAll(of(other)));
+        return names;
+    }
+
+    private static Set<String> unproven(List<StoredDeployment> earlier) {
+        Set<String> names = unfinished(earlier);
         if (!earlier.isEmpty() && earlier.getLast().getDeployment().getState() == Deployment.State.FAILED) {
             names.add(earlier.getLast().getDeployment().getFailure().getService());
         }

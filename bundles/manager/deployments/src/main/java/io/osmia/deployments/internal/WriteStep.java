@@ -2,7 +2,6 @@ package io.osmia.deployments.internal;
 
 import io.grpc.Context;
 import io.grpc.Status;
-import io.osmia.availability.StopAllowances;
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.Admission;
 import io.osmia.orchestrator.StackHistory;
@@ -50,10 +49,6 @@ record WriteStep(DeploymentParts parts, StoredDeployment stored) {
                 }
                 Finding finding = write(next.getValue(), tx -> {
                     DeploymentRecords.WRITES.remove(tx, next.getKey());
-                    if (stored.getDeployment().getUnattended()) {
-                        Specs.service(tx, ServiceWrites.name(next.getValue()))
-                                .ifPresent(service -> StopAllowances.markUnattended(tx, service));
-                    }
                     if (rollsBack()) {
                         Rollback.explain(tx, next.getValue());
                     }

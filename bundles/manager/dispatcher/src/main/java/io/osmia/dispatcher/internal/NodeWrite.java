@@ -5,9 +5,8 @@ import io.osmia.availability.StopGate;
 import io.osmia.model.MassSilence;
 import io.osmia.model.NodeCondition;
 import io.osmia.model.NodeMachine;
-import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
-import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.ExclusiveRoles;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -95,8 +94,8 @@ record NodeWrite(
         for (Task task : tx.find(Table.TASKS, By.node(nodeId))) {
             if (TaskFacts.isRunning(task) && !Unconfirmed.is(task.getStatus())
                     && tx.get(Table.SERVICES, task.getServiceId()) instanceof Service service
-                    && (StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)
-                            || ServiceSettings.EXCLUSIVE_ROLES.isSet(service.getSpec()))) {
+                    && (StopGate.limits(service.getSpec())
+                            || !ExclusiveRoles.of(service.getSpec()).isEmpty())) {
                 tx.update(Table.TASKS, task.toBuilder().setStatus(Unconfirmed.set(task.getStatus(), true)).build());
             }
         }

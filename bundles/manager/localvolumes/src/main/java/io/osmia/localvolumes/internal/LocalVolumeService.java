@@ -58,7 +58,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
@@ -108,10 +107,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                 request -> control(request, slot -> slot.restart(request.getAllowUnavailable())));
         serve(LocalVolumesGrpc.getStopSlotMethod(),
                 request -> control(request, slot -> slot.stop(request.getAllowUnavailable())));
-        serve(LocalVolumesGrpc.getStartSlotMethod(), request -> control(request, slot -> {
-            slot.start();
-            return Optional.empty();
-        }));
+        serve(LocalVolumesGrpc.getStartSlotMethod(), request -> control(request, SlotControl::start));
         SlotBackupProblems problems = new SlotBackupProblems();
         waits = new GateWaits(access.clock());
         scheduled = new BackupQueue(access.clock());
@@ -173,14 +169,16 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                 .flatMap(List::stream).toList();
     }
 
-    /** @param change returns a warning */
-    private SlotVolumes control(SlotRequest request, Function<SlotControl, Optional<String>> change) {
+    private SlotVolumes control(SlotRequest request, Consumer<SlotControl> change) {
         VolumeSlot slot = new VolumeSlot(request.getServiceId(), request.getSlot());
         if (access.view().get(Table.SERVICES, slot.serviceId()) == null) {
             throw Refusal.notFound("service", slot.serviceId()).exception();
         }
         requireOwn(slot);
-        asCluster(() -> access.write(tx -> change.apply(new SlotControl(tx, slot)))).ifPresent(PolicyWarnings::add);
+        asCluster(() -> access.write(tx -> {
+            change.accept(new SlotControl(tx, slot));
+            return slot;
+        }));
         return slot.read(access.store().view());
     }
 
@@ -256,7 +254,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                 : new Targets(view, slot, objections).choose(request.getNodeId(), node -> !node.equals(home));
         VolumeOperation.Builder move = operation(Kind.MOVE, request).setNodeId(target)
                 .setOverwrite(request.getOverwrite()).setResumableIn(BackupOrigin.of(view).name());
-        SlotVolumes begun = begin(Map.of(slot, move), "", PolicyWarnings::add).getFirst();
+        SlotVolumes begun = begin(Map.of(slot, move), "").getFirst();
         startMove(begun, false);
         return begun;
     }
@@ -300,7 +298,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                         request.getBackupId()))
                 : repository.history().runToRestore(names, request.getBackupId());
         restores.forEach((slot, restore) -> restore.setBackupTime(backups.get(slots.indexOf(slot)).getBegan()));
-        return start(begin(restores, request.getStack(), PolicyWarnings::add),
+        return start(begin(restores, request.getStack()),
                 run -> run.restore(backups, repository, request.getOverwrite()));
     }
 
@@ -314,7 +312,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
             warnings.add(absent.name(view) + " is not saved, since it is stopped or its node is down");
         }
         SlotVolumes first = asCluster(() -> start(
-                begin(backups(slots, operation(Kind.BACKUP, request)), request.getStack(), warnings::add),
+                begin(backups(slots, operation(Kind.BACKUP, request)), request.getStack()),
                 run -> run.backUp(request.getAccept(), () -> {})));
         warnings.forEach(PolicyWarnings::add);
         return first;
@@ -349,7 +347,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
 
     private List<SlotVolumes> beginUnattendedBackup(VolumeSlot slot) {
         VolumeOperation.Builder backup = VolumeOperation.newBuilder().setKind(Kind.BACKUP).setUnattended(true);
-        return asCluster(() -> begin(backups(List.of(slot), backup), "", _ -> {}));
+        return asCluster(() -> begin(backups(List.of(slot), backup), ""));
     }
 
     private Map<VolumeSlot, VolumeOperation.Builder> backups(List<VolumeSlot> slots, VolumeOperation.Builder backup) {
@@ -363,11 +361,10 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     }
 
     /** Begins all operations or none. The numbers of a run have one length, since a restore takes the start of an id. */
-    private List<SlotVolumes> begin(Map<VolumeSlot, VolumeOperation.Builder> operations, String stack,
-            Consumer<String> warnings) {
+    private List<SlotVolumes> begin(Map<VolumeSlot, VolumeOperation.Builder> operations, String stack) {
         String id = access.ids().next();
-        List<SlotVolumes> begun = new ArrayList<>();
-        access.write(tx -> {
+        return access.write(tx -> {
+            List<SlotVolumes> begun = new ArrayList<>();
             operations.forEach((slot, operation) -> {
                 operation.setId(id).setLeadership(leadership);
                 if (!stack.isEmpty()) {
@@ -375,9 +372,9 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                 }
                 begun.add(new SlotEdits(tx, slot).begin(operation));
             });
-            return new OperationStops(tx).admit(begun);
-        }).forEach(warnings);
-        return begun;
+            new OperationStops(tx).admit(begun);
+            return begun;
+        });
     }
 
     private SlotVolumes start(List<SlotVolumes> begun, Consumer<JointRun> steps) {

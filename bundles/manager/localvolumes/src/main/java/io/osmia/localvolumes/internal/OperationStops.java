@@ -36,28 +36,17 @@ public record OperationStops(View view) {
         return StopGate.veto(view, StopCause.UNATTENDED_BACKUP, tasks(List.of(planned)));
     }
 
-    /** Refuses a command whose run would have to wait from its start. Returns its warnings. */
-    public List<String> admit(List<SlotVolumes> run) {
+    /** Refuses a command whose run would have to wait from its start. */
+    public void admit(List<SlotVolumes> run) {
         VolumeOperation operation = run.getFirst().getOperation();
-        if (operation.getUnattended() || !isLimited(operation)) {
-            return List.of();
+        if (!operation.getUnattended() && isLimited(operation)) {
+            turns(run).forEach(
+                    turn -> StopGate.veto(view, cause(operation), tasks(turn)).ifPresent(OperationStops::refuse));
         }
-        List<String> warnings = new ArrayList<>();
-        for (List<SlotVolumes> turn : turns(run)) {
-            StopGate.veto(view, cause(operation), tasks(turn)).ifPresent(OperationStops::refuse);
-            warning(tasks(turn)).ifPresent(warnings::add);
-        }
-        return warnings.stream().distinct().toList();
     }
 
     static void refuse(String veto) {
         throw Refusal.precondition(veto + "; try again later, or give --allow-unavailable").exception();
-    }
-
-    /** The warning for a command against which only osmia.min-running is. */
-    Optional<String> warning(List<Task> tasks) {
-        return StopGate.shortfall(view, StopCause.Limit.BOTH, tasks)
-                .map(veto -> veto + "; the command goes on, since only osmia.max-unavailable limits commands");
     }
 
     /** Divides a run into groups that stop one after the other. A group has at most one slot of each service with a limit. */
@@ -82,7 +71,7 @@ public record OperationStops(View view) {
         }
         return Stream.concat(Stream.of(begun.getServiceId()), stoppedBy(begun).map(Task::getServiceId))
                 .filter(id -> view.get(Table.SERVICES, id) instanceof Service service
-                        && StopGate.limits(service.getSpec(), StopCause.Limit.MAXIMUM))
+                        && StopGate.limits(service.getSpec()))
                 .toList();
     }
 

@@ -15,31 +15,27 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
-import java.util.Optional;
 
 /** Restarts, stops and starts one slot, within one transaction (rule 4.9.14). */
 public record SlotControl(Tx tx, VolumeSlot slot) {
 
-    /** Returns the warning for the user. */
-    public Optional<String> restart(boolean allowUnavailable) {
+    public void restart(boolean allowUnavailable) {
         List<Task> tasks = placedTasks();
         slot.refuseIf(tx, slot.stored(tx).getStopped(),
                 "is stopped; 'osmia service start " + slot.name(tx) + "' starts it");
         slot.refuseIf(tx, tasks.isEmpty() || tasks.stream().anyMatch(new SlotEdits(tx, slot)::isLost),
                 "has no task on a working node; see 'osmia task why " + slot.name(tx) + "'");
-        return evict(tasks, allowUnavailable);
+        evict(tasks, allowUnavailable);
     }
 
-    /** Returns the warning for the user. */
-    public Optional<String> stop(boolean allowUnavailable) {
+    public void stop(boolean allowUnavailable) {
         List<Task> tasks = placedTasks();
         slot.refuseIf(tx, !canStayStopped(tx, slot),
                 "has no local volume that holds it, so it is like any other replica; scale the service instead");
         slot.refuseIf(tx, slot.tasks(tx, TaskFacts::isAlive).stream().anyMatch(task -> !DataScheduling.binds(tx, task)),
                 "is only getting its volumes; try again when its update has ended");
-        Optional<String> warning = evict(tasks, allowUnavailable);
+        evict(tasks, allowUnavailable);
         slot.change(tx, stored -> stored.setStopped(true));
-        return warning;
     }
 
     public void start() {
@@ -70,11 +66,9 @@ public record SlotControl(Tx tx, VolumeSlot slot) {
     }
 
     /** Has the tasks replaced, if the gate allows it. Unlike a release, it gives up no task on a lost node, which may still write. */
-    private Optional<String> evict(List<Task> tasks, boolean allowUnavailable) {
-        Optional<String> warning = allowUnavailable ? Optional.empty() : new OperationStops(tx).warning(tasks);
+    private void evict(List<Task> tasks, boolean allowUnavailable) {
         StopGate.pass(tx, StopCause.SLOT_COMMAND, tasks, allowUnavailable,
                 permit -> permit.evict(slot.serviceId(), slot.number(), tasks, _ -> false))
                 .ifPresent(OperationStops::refuse);
-        return warning;
     }
 }

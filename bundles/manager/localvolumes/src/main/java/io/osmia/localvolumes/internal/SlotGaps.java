@@ -2,7 +2,6 @@ package io.osmia.localvolumes.internal;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.availability.StopGate;
-import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -22,7 +21,7 @@ public record SlotGaps(View view) {
 
     public List<Problem> all() {
         return view.find(Table.SERVICES, By.ALL).stream()
-                .filter(service -> StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)
+                .filter(service -> StopGate.limits(service.getSpec())
                         && DataScheduling.hasIdentities(view, service))
                 .flatMap(service -> problem(service).stream()).toList();
     }

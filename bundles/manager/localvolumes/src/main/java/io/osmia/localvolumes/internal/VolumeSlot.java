@@ -4,7 +4,6 @@ import io.osmia.availability.StopGate;
 import io.osmia.control.Refusal;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
-import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -66,7 +65,7 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
     /** Those of the slots without which a backup goes on: absent members of a service with a limit, if another one is there. */
     static List<VolumeSlot> absentMembers(View view, List<VolumeSlot> slots) {
         return slots.stream()
-                .filter(slot -> StopGate.limits(slot.spec(view), StopCause.Limit.MAXIMUM) && slot.use(view).isMember()
+                .filter(slot -> StopGate.limits(slot.spec(view)) && slot.use(view).isMember()
                         && slot.isAbsent(view)
                         && slots.stream()
                                 .anyMatch(other -> other.serviceId.equals(slot.serviceId) && !other.isAbsent(view)))

@@ -3,7 +3,7 @@ package io.osmia.monitoring.internal;
 import io.osmia.api.notification.Problem;
 import io.osmia.availability.RoleHolders;
 import io.osmia.availability.TaskConditions;
-import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.ExclusiveRoles;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -38,7 +38,7 @@ final class ContestedRoles {
     List<Problem> find(View view, Instant now) {
         Map<String, Instant> contested = new HashMap<>();
         List<Problem> lasting = new ArrayList<>();
-        for (Service service : view.find(Table.SERVICES, new By.LabelPrefix(ServiceSettings.EXCLUSIVE_ROLES.key()))) {
+        for (Service service : view.find(Table.SERVICES, By.ALL)) {
             contest(view, service).ifPresent(problem -> {
                 Instant begin = since.getOrDefault(service.getId(), now);
                 contested.put(service.getId(), begin);
@@ -53,7 +53,7 @@ final class ContestedRoles {
 
     private static Optional<Problem> contest(View view, Service service) {
         String name = service.getSpec().getAnnotations().getName();
-        for (String role : ServiceSettings.EXCLUSIVE_ROLES.of(service.getSpec())) {
+        for (String role : ExclusiveRoles.of(service.getSpec())) {
             // A machine that is off cannot withdraw its claim.
             List<String> claimants = RoleHolders.claimants(view, service.getId(), role).stream()
                     .filter(task -> TaskConditions.of(view, task).isWorking()).map(task -> Texts.name(task, view))

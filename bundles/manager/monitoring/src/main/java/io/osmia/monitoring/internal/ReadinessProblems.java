@@ -7,7 +7,6 @@ import io.osmia.api.notification.Problem;
 import io.osmia.availability.RoleHolders;
 import io.osmia.availability.StopGate;
 import io.osmia.availability.TaskConditions;
-import io.osmia.model.StopCause;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.ConditionRules;
@@ -125,7 +124,7 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
     }
 
     Optional<Concern> blocked() {
-        if (!StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)
+        if (!StopGate.limits(service.getSpec())
                 || !Ticker.hasPassed(facts.patience(), facts.index().service(service.getId()).lastChange(service),
                         facts.now())) {
             return Optional.empty();

@@ -22,7 +22,6 @@ import io.osmia.availability.TaskConditions;
 import io.osmia.model.GoDuration;
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
-import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.StackHistory;
@@ -152,7 +151,7 @@ final class ServiceProblems {
             case WHILE_STARTING -> !tasks.starting.isEmpty();
             case WHILE_STOPPING -> !tasks.stopping.isEmpty();
             case WHILE_UNREADY -> !tasks.unready.isEmpty();
-            case WHILE_GATED -> StopGate.limits(service.getSpec(), StopCause.Limit.BOTH)
+            case WHILE_GATED -> StopGate.limits(service.getSpec())
                     && (census.isShort() || !tasks.unready.isEmpty() || !facts.index().lost(service).isEmpty());
             case WITH_SCHEDULE -> Schedule.isPeriodic(service.getSpec());
             case WITH_ROLES -> !ProbeLabels.roles(service.getSpec().getTask()).isEmpty();

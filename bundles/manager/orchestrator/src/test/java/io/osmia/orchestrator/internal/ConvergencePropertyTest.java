@@ -250,7 +250,8 @@ class ConvergencePropertyTest {
                 assertThat(live.size()).isEqualTo((int) service.getSpec().getReplicated().getReplicas());
             }
             assertThat(live).as("on nodes that must not")
-                    .noneMatch(t -> TaskStates.desires(t, TaskState.RUNNING) && TaskStates.onInvalidNode(view, t) && !servesAloneOnDrainedNode(view, service, live, t));
+                    .noneMatch(t -> TaskStates.desires(t, TaskState.RUNNING) && TaskStates.onInvalidNode(view, t)
+                            && !servesAloneOnDrainedNode(view, service, live, t));
             if (service.getSpec().hasGlobal()) {
                 List<String> active =
                         candidates(view, service).filter(n -> !TaskStates.paused(n)).map(Node::getId).toList();

@@ -1,7 +1,6 @@
 package io.osmia.plans.internal;
 
 import com.google.protobuf.Message;
-import io.osmia.availability.StopAllowances;
 import io.osmia.control.Refusal;
 import io.osmia.control.RefusedException;
 import io.osmia.control.admission.Policies;
@@ -18,7 +17,6 @@ import io.osmia.store.Table;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.UpdateServiceRequest;
 
 /**
  * Runs the requests of a trial through the same code as the calls of the Control service.
@@ -51,22 +49,14 @@ public record TrialCalls(StoreAccess fork, PlacementRules placement, SecretDrive
             case CREATE_SERVICE ->
                 new ServiceCalls(fork, placement, admission).create(request.getCreateService()).getService().getId();
             case UPDATE_CONFIG -> new ConfigCalls(fork).update(request.getUpdateConfig()).getConfig().getId();
-            case UPDATE_SERVICE -> withoutOldPorts(update(request, admission));
+            case UPDATE_SERVICE -> withoutOldPorts(
+                    new ServiceCalls(fork, placement, admission).update(request.getUpdateService()).getService());
             case REMOVE_NETWORK -> noId(new NetworkCalls(fork).remove(request.getRemoveNetwork()));
             case REMOVE_SECRET -> noId(new SecretCalls(fork).remove(request.getRemoveSecret()));
             case REMOVE_CONFIG -> noId(new ConfigCalls(fork).remove(request.getRemoveConfig()));
             case REMOVE_SERVICE -> noId(new ServiceCalls(fork, placement).remove(request.getRemoveService()));
             case CHANGE_NOT_SET -> throw Refusal.notYet("this kind of change in a trial").exception();
         };
-    }
-
-    private Service update(TrialRequest request, Admission admission) {
-        UpdateServiceRequest update = request.getUpdateService();
-        return new ServiceCalls(fork, placement, admission, tx -> {
-            if (request.getUnattended() && tx.get(Table.SERVICES, update.getServiceId()) instanceof Service updated) {
-                StopAllowances.markUnattended(tx, updated);
-            }
-        }).update(update).getService();
     }
 
     /** No allocator runs on the fork to release the ports that the service has given up. */

@@ -1,6 +1,5 @@
 package io.osmia.secrets.internal;
 
-import io.osmia.availability.StopAllowances;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.Revision;
@@ -143,7 +142,6 @@ final class RenewalRestarts implements Reconciler {
             Service changed = Revision.of(tx, service, spec.build(), service.getMeta().getVersion(),
                     new DirtyCheck((_, _) -> true));
             Staging.updated(tx, service, changed);
-            StopAllowances.markUnattended(tx, changed);
             SpecHistory.add(tx, service, changed.getSpec(), "secret " + secret.getSpec().getAnnotations().getName());
             tx.update(Table.SERVICES, changed);
         }

@@ -117,7 +117,7 @@ public final class StackDiff {
         removeOldVersions();
         changes.addAll(0, preceding.apply(changes));
         writers.warn(client, changes);
-        return checked(client, changes, options.unattended(), findings, this::position);
+        return checked(client, changes, findings, this::position);
     }
 
     private String position(StackChange change, PolicyFinding finding) {
@@ -128,14 +128,14 @@ public final class StackDiff {
 
     /** Has the leader try the changes. */
     public static List<StackChange> checked(OsmiaClient client, List<StackChange> changes, Findings findings) {
-        return checked(client, changes, false, findings, (change, _) -> change.origin());
+        return checked(client, changes, findings, (change, _) -> change.origin());
     }
 
-    private static List<StackChange> checked(OsmiaClient client, List<StackChange> changes, boolean unattended,
+    private static List<StackChange> checked(OsmiaClient client, List<StackChange> changes,
             Findings findings,
             BiFunction<StackChange, PolicyFinding, String> position) {
         try (Trial trial = new Trial(client.channel())) {
-            check(trial, changes, unattended, findings, position);
+            check(trial, changes, findings, position);
         }
         findings.throwIfAny();
         return changes;
@@ -231,7 +231,7 @@ public final class StackDiff {
     }
 
     /** Adds the refusals to the findings. A service that refers to a refused object is not tried. */
-    private static void check(Trial trial, List<StackChange> changes, boolean unattended, Findings findings,
+    private static void check(Trial trial, List<StackChange> changes, Findings findings,
             BiFunction<StackChange, PolicyFinding, String> position) {
         CreatedIds ids = new CreatedIds();
         Deque<StackChange> untried = new ArrayDeque<>(changes);
@@ -247,7 +247,7 @@ public final class StackDiff {
             }
             Optional<List<TrialResponse>> responses =
                     trial.runAll(batch.stream()
-                            .map(change -> ids.request(change).toBuilder().setUnattended(unattended).build()).toList(),
+                            .map(ids::request).toList(),
                             untried.isEmpty());
             if (responses.isEmpty()) {
                 findings.warn(

@@ -33,7 +33,6 @@ public final class Submission {
         this.request = settings.toBuilder()
                 .setId(settings.getId().isEmpty() ? UUID.randomUUID().toString() : settings.getId());
         this.done = done;
-        this.needsLeader = settings.getAtomic();
     }
 
     /** As {@link #run}, but fails if the leader cannot take the deployment: for callers that cannot judge it or take it back. */

@@ -4,6 +4,7 @@ import io.osmia.client.text.Amount;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.ImageReference;
 import io.osmia.model.PredefinedNetworks;
+import io.osmia.settings.AutomaticOrder;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.settings.ProbeLabels;
@@ -78,6 +79,9 @@ final class ComposeServices {
         mode(deploy, spec);
         if (deploy.has("update_config")) {
             spec.setUpdate(update(deploy.get("update_config")));
+            if (!deploy.get("update_config").has("order")) {
+                AutomaticOrder.keep(spec);
+            }
         }
         if (deploy.has("rollback_config")) {
             spec.setRollback(update(deploy.get("rollback_config")));

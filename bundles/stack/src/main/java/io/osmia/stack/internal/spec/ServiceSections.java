@@ -2,6 +2,7 @@ package io.osmia.stack.internal.spec;
 
 import io.osmia.client.text.SecurityOptions;
 import io.osmia.model.ImageReference;
+import io.osmia.settings.AutomaticOrder;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Driver;
@@ -120,7 +121,9 @@ final class ServiceSections {
                                         task.getContainer().getPidsLimit()))
                         .put("reservations", amounts(task.getResources().getReservations())))
                 .putIf(task.hasRestart(), "restart_policy", restart(task.getRestart()))
-                .putIf(spec.hasUpdate(), "update_config", update(spec.getUpdate()))
+                .putIf(spec.hasUpdate(), "update_config",
+                        update(spec.getUpdate()).putIf(AutomaticOrder.isOverridden(spec), "order",
+                                spec.getUpdate().getOrder()))
                 .putIf(spec.hasRollback(), "rollback_config", update(spec.getRollback()));
     }
 

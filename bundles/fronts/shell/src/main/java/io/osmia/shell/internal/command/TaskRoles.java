@@ -24,7 +24,7 @@ public record TaskRoles(Map<String, StagedUpdate> updates) {
     public static TaskRoles ask(NodeConnection session, Stream<Annotations> services) {
         boolean possible = services.anyMatch(
                 service -> service.containsLabels(ServiceSettings.CANARY.key())
-                        || service.containsLabels(ServiceSettings.ORDER.key()));
+                        || StagingLabels.isBlueGreen(service));
         return new TaskRoles(possible ? OptionalQueries.stagedUpdates(session) : Map.of());
     }
 

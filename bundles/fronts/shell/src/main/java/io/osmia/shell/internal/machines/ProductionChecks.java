@@ -4,6 +4,8 @@ import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.reboots.Reboots;
 import io.osmia.model.NodeSoftware;
+import io.osmia.model.Ownership;
+import io.osmia.settings.AutomaticOrder;
 import io.osmia.settings.BackupSettings;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
@@ -101,8 +103,10 @@ final class ProductionChecks {
 
     private Stream<Gap> updates() {
         return servicesThat(spec -> hasRoute(spec) && !keepsData(spec) && !StagingLabels.isStaged(spec)
-                && (spec.getUpdate().getOrder() != UpdateConfig.UpdateOrder.START_FIRST
-                        || spec.getUpdate().getFailureAction() != UpdateConfig.FailureAction.ROLLBACK),
+                && ((spec.getUpdate().getOrder() != UpdateConfig.UpdateOrder.START_FIRST
+                        && !AutomaticOrder.startsFirst(spec))
+                        || (spec.getUpdate().getFailureAction() != UpdateConfig.FailureAction.ROLLBACK
+                                && Ownership.stack(spec.getAnnotations()).isEmpty())),
                 "a bad version can cause downtime",
                 "osmia service update --update-order start-first --update-failure-action rollback %s");
     }

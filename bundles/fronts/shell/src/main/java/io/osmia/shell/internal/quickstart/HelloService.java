@@ -35,7 +35,8 @@ final class HelloService {
                 .build();
         List<Service> found = session.control().listServices(byName).getServicesList();
         Service service = found.isEmpty() ? create() : found.getFirst();
-        ServiceWait.run(session.client().waitFor(service).timeout(BOUND).stableFor(STEADY), session.err(), false);
+        ServiceWait.run(session.client(), session.client().waitFor(service).timeout(BOUND).stableFor(STEADY),
+                session.err(), false);
         return service.getId();
     }
 

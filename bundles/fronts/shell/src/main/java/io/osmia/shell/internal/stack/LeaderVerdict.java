@@ -1,19 +1,27 @@
 package io.osmia.shell.internal.stack;
 
+import io.osmia.client.DeploymentCatalog;
 import io.osmia.client.OsmiaClient;
+import io.osmia.settings.UpdateTimes;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.Deployment.State;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Follows an atomic deployment, and turns the leader's verdict into the command's output and exit code. */
 final class LeaderVerdict {
     private final StackRollout rollout;
     private final StackRun steps;
+    /** A deployment can wait for a node without limit, but a pipeline cannot. */
+    private @Nullable Instant waitingSince;
 
     LeaderVerdict(StackRollout rollout) {
         this.rollout = rollout;
@@ -23,9 +31,12 @@ final class LeaderVerdict {
     void show(Deployment submitted) {
         List<Service> services = rollout.services();
         missingImage(services).ifPresent(reason -> steps.deployments().cancel(submitted, reason));
+        submitted.getNotAwaitedList().forEach(
+                name -> steps.warn("service " + name + " was not ready before this deployment, so it cannot fail it"));
         Deployment verdict;
         try (StackProgress progress = new StackProgress(steps, services, rollout.progress(), false)) {
-            verdict = progress.await(submitted, state -> state.hasFailure() || state.getPromotable());
+            verdict = progress.await(submitted, this::endsTheWait);
+            progress.showOutput(verdict.getFailure());
         }
         if (verdict.hasFailure()) {
             steps.deployments().cancel(verdict, ""); // the user sees the failure, so it is no problem of the cluster
@@ -37,7 +48,23 @@ final class LeaderVerdict {
                     steps.name());
         } else if (verdict.getState() == State.SUPERSEDED) {
             awaitLaterChange();
+        } else if (!verdict.hasReady()) {
+            throw Failure.timedOut("the deployment of stack " + steps.name() + " continues without this command: "
+                    + verdict.getReason() + "; see 'osmia status'");
+        } else if (rollout.waits().waitsForAll() && submitted.getNotAwaitedCount() > 0) {
+            rollout.awaitServices(true);
         }
+    }
+
+    private boolean endsTheWait(Deployment state) {
+        Instant now = steps.session().now();
+        if (state.getState() != State.WAITING || waitingSince == null) {
+            waitingSince = state.getState() == State.WAITING ? now : null;
+        }
+        boolean isStuck = waitingSince != null && rollout.waits().timeout().isEmpty()
+                && now.isAfter(waitingSince.plus(UpdateTimes.COMMAND_TIMEOUT));
+        return state.hasFailure() || state.getPromotable() || isStuck
+                || (state.hasReady() && !rollout.waits().waitsForAll());
     }
 
     /** The leader would wait for the image until the timeout. */
@@ -102,10 +129,12 @@ final class LeaderVerdict {
             return Failure.notUpdated("stack " + steps.name() + " has its former specs, but " + deployment.getReason());
         }
         return Failure.notUpdated("the deployment of stack " + steps.name() + " was taken back"
-                + (deployment.getReason().isEmpty() ? "" : "; " + deployment.getReason()));
+                + Stream.of(deployment.getReason(), DeploymentCatalog.notDowngradedText(deployment))
+                        .filter(text -> !text.isEmpty()).map("; "::concat).collect(Collectors.joining()));
     }
 
     static String failureText(Deployment failed) {
-        return "the deployment of stack " + failed.getStack() + " has failed: " + failed.getFailure().getReason();
+        return "the deployment of stack " + failed.getStack() + " has failed: " + DeploymentCatalog.reasonText(failed)
+                + (failed.getNotDowngradedCount() > 0 ? "; see 'osmia status'" : "");
     }
 }

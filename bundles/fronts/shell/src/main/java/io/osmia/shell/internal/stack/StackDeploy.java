@@ -4,7 +4,6 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.PlanOptions;
-import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.stack.ServiceChoice;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChanges;
@@ -28,10 +27,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "deploy", description = "Create or update a stack from Compose files. Nothing is changed before all of it is checked.", sortOptions = false, footer = {
+@Command(name = "deploy", description = "Create or update a stack from Compose files, and wait until it is ready. A failed deployment is rolled back.", sortOptions = false, footer = {
     "",
     "  cd shop && osmia stack up",
-    "  osmia stack deploy -c stack.yml --wait shop"})
+    "  osmia stack deploy -c stack.yml shop"})
 final class StackDeploy extends SessionCommand {
 
     @Parameters(paramLabel = "STACK", arity = "0..*", description = "Name of the stack. It prefixes the names of its objects. Default in Compose mode: that of the project. Several names, or any with -p or -f, are services.")
@@ -65,14 +64,11 @@ final class StackDeploy extends SessionCommand {
     @Mixin
     private final ImageOptions imageOptions = new ImageOptions();
 
-    @Option(names = {"-q", "--quiet"}, description = "No progress of builds and of --wait.")
+    @Option(names = {"-q", "--quiet"}, description = "No progress of builds and of services.")
     private boolean quiet;
 
-    @Option(names = "--atomic", description = "Wait. If a service fails, the cluster takes all back, also after Ctrl-C.")
-    private boolean atomic;
-
     @Mixin
-    private final WaitOptions wait = new WaitOptions();
+    private final RolloutOptions waits = new RolloutOptions();
 
     @Mixin
     private final PlanOptions preview = new PlanOptions();
@@ -86,14 +82,11 @@ final class StackDeploy extends SessionCommand {
 
     @Override
     protected void run() {
-        if (atomic && !preview.isAsked()) {
-            wait.imply();
-        }
-        wait.check();
-        boolean planned = preview.isAsked(wait.isAsked());
+        waits.check();
+        boolean planned = preview.isAsked(waits.statesWait());
         Stack stack = read();
         name = stack.name();
-        if (atomic) {
+        if (waits.statesAtomic()) {
             steps().history(); // SwarmKit has no deployments, and refuses this read before anything is written
         }
         session.readAhead(stack.reads(session.client()));
@@ -126,12 +119,12 @@ final class StackDeploy extends SessionCommand {
         StackChanges deployment = preparation.get();
         move.ifPresent(project -> project.confirm(deployment, agreed));
         images.forEach(builds::copyToNodes);
-        StackRollout rollout = new StackRollout(steps(), stack, deployment, wait, progress());
+        StackRollout rollout = new StackRollout(steps(), stack, deployment, waits, progress());
         SubmitDeploymentRequest.Builder settings =
                 SubmitDeploymentRequest.newBuilder().setSource("command").setAllowOtherData(allowOtherData || takeOver)
                         .addAllWarnings(files.warnings()).addAllWarnings(warnings);
         move.ifPresentOrElse(project -> project.run(deployment, settings, () -> rollout.awaitServices(true)),
-                () -> rollout.run(settings.setAtomic(atomic)));
+                () -> rollout.run(settings));
         tags.report(deployment);
     }
 

@@ -73,7 +73,7 @@ final class StackHistory extends SessionCommand {
         }
     }
 
-    /** The rollback of a first deployment leaves no service, and this is the only place that tells why. */
+    /** The deployments of a stack outlive its services for some minutes, and this is the only place that shows their failure. */
     private void requireServices() {
         try {
             StackName.services(session, name);
@@ -151,6 +151,8 @@ final class StackHistory extends SessionCommand {
                 isRollback(revision) ? "the deployment that was taken back" : "revision " + revision.getNumber();
         deployment(revision).ifPresent(deployment -> {
             printList("Warnings of " + subject + ":", deployment.getWarningsList());
+            printList("Last output of the failed task of " + deployment.getFailure().getService() + ":",
+                    deployment.getFailure().getOutputList());
             printList("Mounts of " + subject + ":", deployment.getMountsList());
         });
     }

@@ -5,16 +5,20 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.ConvergenceWait;
 import io.osmia.client.ConvergenceWatch;
 import io.osmia.client.OsmiaClient;
+import io.osmia.shell.internal.service.progress.FailedOutput;
 import io.osmia.shell.internal.service.progress.ServiceWait;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.Deployment;
+import io.osmia.wire.osmia.DeploymentFailure;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.swarmkit.Service;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +31,7 @@ final class StackProgress implements AutoCloseable {
     private final PrintStream out;
     private final Context.CancellableContext calls = Context.current().withCancellation();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Map<String, FailedOutput> outputs = new ConcurrentHashMap<>();
     private String lastReason = "";
 
     StackProgress(StackRun steps, List<Service> services, PrintStream out, boolean isRollback) {
@@ -40,7 +45,8 @@ final class StackProgress implements AutoCloseable {
         OsmiaClient client = steps.retrying();
         ConvergenceWait times = client.waitFor(service);
         Consumer<ServiceConvergence> printer =
-                ServiceWait.printer(StackPart.name(service), isRollback ? times.expectRollback() : times, out);
+                ServiceWait.printer(StackPart.name(service), isRollback ? times.expectRollback() : times, out,
+                        output(StackPart.name(service)));
         try {
             client.retry(() -> {
                 try (ConvergenceWatch watch = client.watchConvergence(service.getId())) {
@@ -53,6 +59,15 @@ final class StackProgress implements AutoCloseable {
         } catch (StatusRuntimeException e) {
             // The verdict has come, or the service was removed. The wait for the verdict reports a lost manager.
         }
+    }
+
+    private FailedOutput output(String service) {
+        return outputs.computeIfAbsent(service, _ -> new FailedOutput(steps.session().client(), out));
+    }
+
+    /** Prints the lines that the leader has kept, unless the progress had them. */
+    void showOutput(DeploymentFailure failure) {
+        output(failure.getService()).print(failure.getService(), failure.getOutputList());
     }
 
     Deployment await(Deployment deployment, Predicate<Deployment> enough) {

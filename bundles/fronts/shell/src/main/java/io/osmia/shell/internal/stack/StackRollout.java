@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Submits the deployment of {@code stack deploy}, and waits as its flags ask. */
-record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptions waits, PrintStream progress) {
+record StackRollout(StackRun steps, Stack stack, StackChanges changes, RolloutOptions waits, PrintStream progress) {
     void run(SubmitDeploymentRequest.Builder settings) {
         if (changes.changes().isEmpty()) {
             steps.say("stack " + steps.name() + " is up to date");
@@ -29,24 +29,31 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
         if (!changed().isEmpty()) {
             settings.addAllWatched(declared());
         }
-        if (settings.getAtomic()) {
-            runAtomic(settings);
+        if (waits.isAtomic(stack.isAtomic(changes.changes()))) {
+            waits.timeout().map(Times::of).ifPresent(settings.setAtomic(true)::setTimeout);
+        }
+        String remedy = "deploy again to make them";
+        Optional<Deployment> submitted = waits.statesAtomic() ? steps.deploy(changes, settings, remedy)
+                : steps.deployAnyway(changes, settings, remedy);
+        if (waits.detaches()) {
             return;
         }
-        Optional<Deployment> submitted = submit(settings);
-        if (waits.isAsked()) {
-            submitted.ifPresentOrElse(this::awaitEachService, () -> awaitServices(false));
+        if (submitted.isEmpty()) {
+            awaitWithoutDeployment();
+        } else if (settings.getAtomic()) {
+            new LeaderVerdict(this).show(submitted.get());
+        } else {
+            awaitEachService(submitted.get());
         }
     }
 
-    private void runAtomic(SubmitDeploymentRequest.Builder settings) {
-        waits.timeout().map(Times::of).ifPresent(settings::setTimeout);
-        // There is no deployment if no service has to change.
-        submit(settings).ifPresentOrElse(new LeaderVerdict(this)::show, () -> awaitServices(true));
-    }
-
-    private Optional<Deployment> submit(SubmitDeploymentRequest.Builder settings) {
-        return steps.deploy(changes, settings, "deploy again to make them");
+    /** A command that changes nothing may repeat one that has failed or was interrupted, and must not succeed in its place. */
+    private void awaitWithoutDeployment() {
+        if (waits.waitsForAll() || !changed().isEmpty() || steps.deployments().find(steps.name(), "")
+                .filter(last -> !last.hasReady() && (!last.hasEnded() || last.getState() == State.FAILED))
+                .isPresent()) {
+            awaitServices(waits.statesAtomic());
+        }
     }
 
     /** The leader stops at the first failure, but {@code --wait} names each service that fails, and has its exit code. */
@@ -90,7 +97,8 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, WaitOptio
         Set<String> changed = changed();
         StackWait.await(steps.session(), services(), service -> {
             // An unchanged service may have got the spec of the files by an earlier rollback.
-            ConvergenceWait waiting = waits.waitFor(steps.session(), service);
+            ConvergenceWait waiting = WaitOptions.ifImageExists(steps.session(), service);
+            waits.timeout().ifPresent(waiting::timeout);
             boolean rolledBack = service.getUpdateStatus().getState().name().startsWith("ROLLBACK_");
             return rolledBack && !changed.contains(StackPart.name(service)) ? waiting.expectRollback() : waiting;
         }, progress, endsAtFirstFailure);

@@ -81,6 +81,12 @@ record StackRun(NodeConnection session, String name) {
                 done -> changes.deploy(session.client(), settings.setStack(name).build(), done));
     }
 
+    /** As {@link #apply}, for {@link StackChanges#deployAnyway}. */
+    Optional<Deployment> deployAnyway(StackChanges changes, SubmitDeploymentRequest.Builder settings, String remedy) {
+        return printing(changes, remedy,
+                done -> changes.deployAnyway(session.client(), settings.setStack(name).build(), done));
+    }
+
     private Optional<Deployment> printing(StackChanges changes, String remedy,
             Function<Consumer<StackChange>, Optional<Deployment>> writes) {
         return changes.tracking(done -> writes.apply(done.andThen(change -> print(session, change))),

@@ -65,7 +65,7 @@ final class StackWait {
         String name = service.getSpec().getAnnotations().getName();
         try {
             session.client().retryingFor(OsmiaClient.RETRY_TIME).retry(() -> {
-                calls.run(() -> ServiceWait.runNamed(name, waits.apply(service), progress));
+                calls.run(() -> ServiceWait.runNamed(session.client(), name, waits.apply(service), progress));
                 return name;
             });
             return Optional.empty();

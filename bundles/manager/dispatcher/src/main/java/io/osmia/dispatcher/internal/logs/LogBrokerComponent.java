@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.dispatcher.TaskOutput;
 import io.osmia.dispatcher.internal.CallSink;
 import io.osmia.dispatcher.internal.CallerCheck;
 import io.osmia.dispatcher.internal.LoopInbox;
@@ -20,20 +21,23 @@ import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.ListenSubscriptionsRequest;
 import io.osmia.wire.swarmkit.LogBrokerGrpc;
 import io.osmia.wire.swarmkit.LogSelector;
+import io.osmia.wire.swarmkit.LogSubscriptionOptions;
 import io.osmia.wire.swarmkit.LogsGrpc;
 import io.osmia.wire.swarmkit.PublishLogsMessage;
 import io.osmia.wire.swarmkit.PublishLogsResponse;
 import io.osmia.wire.swarmkit.SubscribeLogsMessage;
 import io.osmia.wire.swarmkit.SubscribeLogsRequest;
 import io.osmia.wire.swarmkit.SubscriptionMessage;
+import java.time.Duration;
+import java.util.List;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** The log broker on the leader. Serves {@code LogBroker}, the side of the nodes. */
-@Component(service = {BindableService.class, LogBrokerComponent.class})
-public final class LogBrokerComponent implements BindableService {
+@Component(service = {BindableService.class, LogBrokerComponent.class, TaskOutput.class})
+public final class LogBrokerComponent implements BindableService, TaskOutput {
 
     private final Store store;
     private final Broker broker;
@@ -94,6 +98,14 @@ public final class LogBrokerComponent implements BindableService {
                 }
             }
         };
+    }
+
+    @Override
+    public List<String> lastLines(String taskId) {
+        CollectedLines lines = new CollectedLines();
+        subscribe(SubscribeLogsRequest.newBuilder().setSelector(LogSelector.newBuilder().addTaskIds(taskId))
+                .setOptions(LogSubscriptionOptions.newBuilder().setTail(-1L - CollectedLines.MOST)).build(), lines);
+        return lines.await(Duration.ofSeconds(2));
     }
 
     private boolean isOwn(LogSelector selector) {

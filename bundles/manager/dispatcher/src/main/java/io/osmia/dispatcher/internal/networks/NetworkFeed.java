@@ -1,12 +1,12 @@
 package io.osmia.dispatcher.internal.networks;
 
-import static io.osmia.settings.ServiceSettings.EXCLUSIVE_ROLES;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.grpc.Status;
 import io.osmia.availability.RoleHolders;
 import io.osmia.availability.TaskConditions;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.dispatcher.internal.networks.NetworkFacts.Key;
+import io.osmia.settings.ExclusiveRoles;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
@@ -123,7 +123,7 @@ public final class NetworkFeed implements Reactor {
                     if (change.former() instanceof Service former) {
                         networks.addAll(NetworkFacts.networks(former));
                         specChanged(former, service);
-                        if (!EXCLUSIVE_ROLES.find(former.getSpec()).equals(EXCLUSIVE_ROLES.find(service.getSpec()))) {
+                        if (!ExclusiveRoles.of(former.getSpec()).equals(ExclusiveRoles.of(service.getSpec()))) {
                             rolesChanged(service.getId());
                         }
                     }

@@ -57,7 +57,8 @@ record NewTasks(SlotFacts facts) {
         TaskOrigin.Builder origin = TaskOrigin.newBuilder().setCause(Cause.UPDATE).setReplacedTaskId(old.getId());
         origin.setMoveDisplaced(facts.demandOn(old) == Demand.DRAIN).getProgressBuilder()
                 .setRolloutId(facts.set().rollout().orElseThrow().getId());
-        return new Create(facts.service(), waiting(origin, facts.overlaps(old) ? List.of() : facts.alive(), beside),
+        return new Create(facts.service(),
+                waiting(origin, facts.overlaps(old) && !beside ? List.of() : facts.alive(), beside),
                 old, beside);
     }
 

@@ -43,6 +43,11 @@ public final class PlannedStops {
     }
 
     private static boolean isLimited(View view, StopCause cause, Task task) {
-        return new ServiceStops(view, task.getServiceId()).isLimited(cause) && TaskConditions.of(view, task).isUp();
+        boolean hasLimit = switch (cause.limit()) {
+            case NONE -> false;
+            case STRICT -> true;
+            case BOTH, BOTH_FOR_ONE_SLOT -> new ServiceStops(view, task.getServiceId()).isLimited();
+        };
+        return hasLimit && TaskConditions.of(view, task).isUp();
     }
 }

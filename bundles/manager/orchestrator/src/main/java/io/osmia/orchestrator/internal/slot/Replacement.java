@@ -128,10 +128,19 @@ final class Replacement {
                 && facts.isRestarted(current)) {
             return SlotPlan.of(cancellation(), next.forDrain(current, false, true)); // it may need the room of the old task
         }
+        if (!slot.isMove() && !slot.stopsFirst() && SlotFacts.hasNoNode(candidate) && mayStopFirst()) {
+            return SlotPlan.of(cancellation(), next.forUpdate(current, true));
+        }
         boolean holdsUpDrain = onCurrent == Demand.DRAIN && !slot.isMove()
                 && (SlotFacts.isTroubled(candidate) || isOlderThanRestart()) && !facts.isDrainGivenUp(current);
         return holdsUpDrain ? SlotPlan.of(cancellation(), next.forDrain(current, true, !facts.movesFirst(current)))
                 : SlotPlan.REST;
+    }
+
+    /** Whether start-first is only the default here, and gives way when there is no room for two tasks. */
+    private boolean mayStopFirst() {
+        return set.startsFirstIfRoom() && onCurrent == Demand.NONE && facts.hold(current).isEmpty()
+                && facts.takesTasks();
     }
 
     /** The restart of a slot does not wait for a version that may never get ready, unless its own successors have failed. */
@@ -151,7 +160,8 @@ final class Replacement {
             return true;
         }
         return slot.stopsFirst()
-                ? set.staged || facts.overlaps(current) || facts.hold(current).isPresent() || !facts.takesTasks()
+                ? set.staged || (facts.overlaps(current) && !mayStopFirst()) || facts.hold(current).isPresent()
+                        || !facts.takesTasks()
                 : !set.staged && !facts.overlaps(current) && !facts.isWorking(candidate);
     }
 

@@ -14,6 +14,7 @@ import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskSet;
+import io.osmia.settings.AutomaticOrder;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -93,6 +94,11 @@ public final class SetPolicy {
 
     public boolean startsFirst() {
         return startsFirst.get();
+    }
+
+    /** Whether the set starts first only by default, so that a candidate without a node may take the room of the old task. */
+    boolean startsFirstIfRoom() {
+        return !staged && AutomaticOrder.startsFirst(service.getSpec()) && startsFirst();
     }
 
     public StopCause causeOfUpdate() {

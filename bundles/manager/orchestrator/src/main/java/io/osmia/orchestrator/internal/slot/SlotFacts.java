@@ -130,7 +130,8 @@ public record SlotFacts(SetPolicy set, SlotKey key, List<Task> tasks) {
 
     /** Whether the successor of a drained or restarted task has to run before that stops. */
     boolean movesFirst(Task task) {
-        return hasMinimum(task) || (isRestarted(task) && !set.isDrained(task) && set.startsFirst());
+        return hasMinimum(task) || set.startsFirstIfRoom()
+                || (isRestarted(task) && !set.isDrained(task) && set.startsFirst());
     }
 
     /** The place of a successor with volumes depends on the files that this task leaves when it stops (rule 4.9.3). */

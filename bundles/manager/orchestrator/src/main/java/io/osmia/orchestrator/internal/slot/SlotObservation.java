@@ -1,5 +1,7 @@
 package io.osmia.orchestrator.internal.slot;
 
+import io.osmia.availability.StopGate;
+import io.osmia.model.FirstFailure;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.settings.ConditionRules;
 import io.osmia.volumerecords.DataScheduling;
@@ -18,7 +20,8 @@ public record SlotObservation(Task task, SlotProgress progress, boolean isFailur
 
     /** Empty if the stored progress is up to date. A task that the orchestrator has stopped is no failure. */
     public static Optional<SlotObservation> of(SlotFacts facts, Task task) {
-        if (!(facts.set().progress(task).orElse(null) instanceof SlotProgress progress)) {
+        if (!(facts.set().progress(task).or(() -> ofAddedSlot(facts, task))
+                .orElse(null) instanceof SlotProgress progress)) {
             return Optional.empty();
         }
         Instant now = facts.now();
@@ -33,5 +36,14 @@ public record SlotObservation(Task task, SlotProgress progress, boolean isFailur
                 progress.hasSince() || ConditionRules.reported(task).isUp() || TaskStates.spendsAttempt(task)
                         || DataScheduling.isStopped(facts.view(), task);
         return !counts && isThrough ? Optional.of(new SlotObservation(task, next.build(), false)) : Optional.empty();
+    }
+
+    /** A slot that scaling has added joins the update when its tasks keep failing. It would hold the update at the gate for ever. */
+    private static Optional<SlotProgress> ofAddedSlot(SlotFacts facts, Task task) {
+        return facts.set().rollout()
+                .filter(_ -> TaskStates.failsUpdate(task) && FirstFailure.idIn(task).isPresent()
+                        && !facts.isOutdated(task)
+                        && StopGate.limits(facts.service().getSpec()))
+                .map(rollout -> SlotProgress.newBuilder().setRolloutId(rollout.getId()).build());
     }
 }

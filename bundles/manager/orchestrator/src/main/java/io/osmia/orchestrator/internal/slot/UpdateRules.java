@@ -3,10 +3,10 @@ package io.osmia.orchestrator.internal.slot;
 import io.osmia.model.HostPorts;
 import io.osmia.model.Rebalance;
 import io.osmia.model.ServiceDefaults;
+import io.osmia.settings.AutomaticOrder;
 import io.osmia.settings.FailureRatio;
 import io.osmia.settings.MaxUnavailable;
 import io.osmia.settings.MinRunning;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.store.View;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.wire.Times;
@@ -49,7 +49,9 @@ public record UpdateRules(
                 config.getFailureAction(),
                 config.hasMonitor() ? Times.of(config.getMonitor()) : ServiceDefaults.MONITOR,
                 config.getMaxFailureRatio(),
-                (config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST && !sharesHostPort(service))
+                ((config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST
+                        || AutomaticOrder.startsFirst(service.getSpec()))
+                        && !sharesHostPort(service))
                         || (Rebalance.isUnderWay(service) && MinRunning.of(service.getSpec()).isPresent()));
     }
 
@@ -61,9 +63,8 @@ public record UpdateRules(
     /** The effective parallelism; 0 for all. More prepared tasks than may stop would wait at the gate, and pass it in any order. */
     public long slotsAtOnce(View view, Service service) {
         ServiceSpec spec = service.getSpec();
-        if (ServiceSettings.MAX_UNAVAILABLE.find(spec).orElse(null) instanceof MaxUnavailable limit
+        if (MaxUnavailable.withMinimum(spec, spec.getReplicated().getReplicas()).orElse(null) instanceof Long most
                 && !startsFirst(view, service)) {
-            long most = limit.of(spec.getReplicated().getReplicas());
             return parallelism <= 0 ? most : Math.min(most, parallelism);
         }
         return parallelism;

@@ -70,7 +70,8 @@ final class RolloutSlots {
                 if (!hasReadyTask(facts.wanted())) {
                     idle.add(key);
                 }
-                if (idle.contains(key) && !facts.wanted().isEmpty() && facts.wanted().stream().allMatch(facts::isReturning)) {
+                if (idle.contains(key) && !facts.wanted().isEmpty()
+                        && facts.wanted().stream().allMatch(facts::isReturning)) {
                     returning.add(key);
                 }
             }

@@ -12,6 +12,7 @@ import io.osmia.orchestrator.internal.start.StartOrder;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.settings.ConditionRules;
+import io.osmia.settings.MaxUnavailable;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -83,7 +84,7 @@ final class RolloutStep {
                 UpdateReport.waiting(view, service, UpdateCode.AWAITING_DEPENDENCY, reason).ifPresent(edits::add);
                 return;
             }
-            boolean limited = new ServiceStops(view, service.getId()).isLimited(policy.causeOfUpdate());
+            boolean limited = new ServiceStops(view, service.getId()).isLimited();
             do {
                 veto = take(slots.next(view, limited));
             } while (veto.isEmpty() && mayAdmit(vetoes.size()));
@@ -105,7 +106,9 @@ final class RolloutStep {
 
     /** Whether the new tasks may be unready only because the other members are. They then hold up no unready slot (rule 3.19.4). */
     private boolean mayLackQuorum() {
-        return ServiceSettings.UNREADY.of(service.getSpec()).equals("replace") && admitted.isEmpty()
+        boolean replaces = ServiceSettings.UNREADY.find(service.getSpec()).map("replace"::equals)
+                .orElseGet(() -> MaxUnavailable.find(service.getSpec()).isPresent());
+        return replaces && admitted.isEmpty()
                 && slots.busy().entrySet().stream()
                         .allMatch(slot -> ConditionRules.reported(slot.getValue().task()) == TaskCondition.UNREADY
                                 && !RolloutSlots.hasReadyTask(SlotTasks.wanted(view, slot.getKey())));

@@ -99,6 +99,6 @@ final class VictimRules {
     private boolean isLimited(Task task) {
         return limited.computeIfAbsent(task.getServiceId(),
                 id -> view.get(Table.SERVICES, id) instanceof Service service
-                        && StopGate.limits(service.getSpec(), StopCause.PREEMPTION.limit()));
+                        && StopGate.limits(service.getSpec()));
     }
 }

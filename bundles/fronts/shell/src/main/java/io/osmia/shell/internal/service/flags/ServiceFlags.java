@@ -122,11 +122,13 @@ public final class ServiceFlags {
             resources.mergeInto(spec);
             placement.mergeInto(spec);
             restart.mergeInto(spec);
+            boolean hadUpdateConfig = spec.hasUpdate();
             update.mergeInto(spec);
             rollback.mergeInto(spec);
             lists.replace(spec, session);
             devices.mergeInto(spec);
             settings.mergeInto(spec);
+            update.keepOrder(spec, hadUpdateConfig);
             log.mergeInto(
                     spec.getTask().getLogDriver(),
                     driver -> spec.getTaskBuilder().setLogDriver(driver),

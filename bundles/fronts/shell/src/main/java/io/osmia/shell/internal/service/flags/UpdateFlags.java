@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.service.flags;
 
+import io.osmia.settings.AutomaticOrder;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.shell.internal.command.Heading;
@@ -22,7 +23,7 @@ final class UpdateFlags {
         "--update-failure-action"}, paramLabel = "pause|continue|rollback", description = "What to do when new tasks fail. Default: pause.")
     private @Nullable String onFailure;
 
-    @Option(names = "--update-order", paramLabel = "ORDER", description = "stop-first (default): the old task stops first. start-first: the new task starts first. blue-green: all new tasks start without traffic, and 'service promote' moves it.")
+    @Option(names = "--update-order", paramLabel = "ORDER", description = "stop-first (default): the old task stops first. start-first: the new task starts first. auto (default with a route): start-first without data, if there is room. blue-green: all new tasks start without traffic, and 'service promote' moves it.")
     private @Nullable String order;
 
     @Option(names = "--update-monitor", paramLabel = "TIME", description = "How long a new task is watched for failing. Default: 5s.")
@@ -35,26 +36,34 @@ final class UpdateFlags {
         return values().isGiven();
     }
 
-    private boolean isBlueGreen() {
-        return StagingLabels.BLUE_GREEN.equals(order);
+    /** Whether the order is one that only the label can state. */
+    private boolean isLabel() {
+        return StagingLabels.BLUE_GREEN.equals(order) || AutomaticOrder.AUTO.equals(order);
     }
 
     private UpdateConfigValues values() {
         return new UpdateConfigValues("--update", Set.of("pause", "continue", "rollback"), parallelism, delay,
-                onFailure, isBlueGreen() ? null : order, monitor, maxFailureRatio);
+                onFailure, isLabel() ? null : order, monitor, maxFailureRatio);
     }
 
     void mergeInto(ServiceSpec.Builder spec) {
-        if (isBlueGreen()) {
-            ServiceSettings.ORDER.set(spec, StagingLabels.BLUE_GREEN);
-        } else if (order != null) {
-            ServiceSettings.ORDER.set(spec, "");
-            ServiceSettings.KEEP_OLD.set(spec, "");
+        if (order != null) {
+            ServiceSettings.ORDER.set(spec, isLabel() ? order : "");
+            if (!order.equals(StagingLabels.BLUE_GREEN)) {
+                ServiceSettings.KEEP_OLD.set(spec, "");
+            }
         }
         UpdateConfigValues values = values();
         if (values.isGiven()) {
             boolean given = spec.hasUpdate();
             values.mergeInto(spec.getUpdateBuilder(), given);
+        }
+    }
+
+    /** Call it when the spec has its routes and mounts. */
+    void keepOrder(ServiceSpec.Builder spec, boolean hadUpdateConfig) {
+        if (order == null && !hadUpdateConfig && spec.hasUpdate()) {
+            AutomaticOrder.keep(spec);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service.progress;
 
 import io.osmia.client.ConvergenceWait;
+import io.osmia.client.OsmiaClient;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.ServiceConvergence;
@@ -23,30 +24,37 @@ public final class ServiceWait {
 
     private final ConvergenceWait wait;
     private final ServiceProgress progress;
+    private final FailedOutput output;
 
-    private ServiceWait(ConvergenceWait wait, ServiceProgress progress) {
+    private ServiceWait(ConvergenceWait wait, ServiceProgress progress, FailedOutput output) {
+        this.output = output;
         this.wait = wait;
         this.progress = progress;
     }
 
     /** @param mentionsCtrlC whether the progress says that Ctrl-C is harmless, which holds if waiting is the command's last step */
-    public static void run(ConvergenceWait wait, PrintStream err, boolean mentionsCtrlC) {
-        new ServiceWait(wait, new ServiceProgress(err, "", mentionsCtrlC ? ServiceProgress.CTRL_C_HINT : "")).run();
+    public static void run(OsmiaClient client, ConvergenceWait wait, PrintStream err, boolean mentionsCtrlC) {
+        new ServiceWait(wait, new ServiceProgress(err, "", mentionsCtrlC ? ServiceProgress.CTRL_C_HINT : ""),
+                new FailedOutput(client, err)).run();
     }
 
     /** For one of several services: the progress begins with its name. */
-    public static void runNamed(String name, ConvergenceWait wait, PrintStream err) {
-        new ServiceWait(wait, new ServiceProgress(err, name + ": ", "")).run();
+    public static void runNamed(OsmiaClient client, String name, ConvergenceWait wait, PrintStream err) {
+        new ServiceWait(wait, new ServiceProgress(err, name + ": ", ""), new FailedOutput(client, err)).run();
     }
 
     /** Prints each state as {@link #runNamed} does, for a caller that gets its verdict elsewhere. */
-    public static Consumer<ServiceConvergence> printer(String name, ConvergenceWait wait, PrintStream err) {
-        return new ServiceWait(wait, new ServiceProgress(err, name + ": ", ""))::show;
+    public static Consumer<ServiceConvergence> printer(String name, ConvergenceWait wait, PrintStream err,
+            FailedOutput output) {
+        return new ServiceWait(wait, new ServiceProgress(err, name + ": ", ""), output)::show;
     }
 
     private void run() {
         ConvergenceWait.Result result = wait.onProgress(this::show).await();
         ServiceConvergence state = result.state();
+        if (result.outcome() != ConvergenceWait.Outcome.CONVERGED) {
+            output.show(state);
+        }
         String name = state.getServiceName();
         String see = "; see 'osmia service ps --all " + name + "'";
         String why = state.getUpdateStatus().getMessage();
@@ -92,6 +100,7 @@ public final class ServiceWait {
                     ? "; watching them for " + wait.stableFor().toSeconds() + " s"
                     : ""), waiting);
         }
+        output.show(state);
     }
 
     private static boolean awaitsPromotion(ServiceConvergence state) {

@@ -40,11 +40,6 @@ public final class WaitOptions {
         }
     }
 
-    /** For a flag that includes {@code --wait}. */
-    public void imply() {
-        wait = true;
-    }
-
     /** Validates the flags; call it before changing anything. */
     public void check() {
         if (wait && Boolean.TRUE.equals(detach)) {
@@ -69,7 +64,7 @@ public final class WaitOptions {
         if (wait) {
             PrintStream err = quiet ? new PrintStream(OutputStream.nullOutputStream()) : session.err();
             ConvergenceWait waiting = waitFor(session, service);
-            ServiceWait.run(rollback ? waiting.expectRollback() : waiting, err, true);
+            ServiceWait.run(session.client(), rollback ? waiting.expectRollback() : waiting, err, true);
         }
     }
 
@@ -83,13 +78,18 @@ public final class WaitOptions {
         return Optional.ofNullable(timeout);
     }
 
-    /** Fails at once if the service's image exists nowhere. */
+    /** As {@link #ifImageExists}, with the given timeout. */
     public ConvergenceWait waitFor(NodeConnection session, Service service) {
+        ConvergenceWait waiting = ifImageExists(session, service);
+        return timeout == null ? waiting : waiting.timeout(timeout);
+    }
+
+    /** A wait with the default times. Fails at once if the service's image exists nowhere. */
+    public static ConvergenceWait ifImageExists(NodeConnection session, Service service) {
         session.missingImages().obstacle(session.client(), service.getSpec()).ifPresent(why -> {
             throw Failure.notUpdated(
                     "no new task of service " + service.getSpec().getAnnotations().getName() + " can start: " + why);
         });
-        ConvergenceWait waiting = session.client().waitFor(service);
-        return timeout == null ? waiting : waiting.timeout(timeout);
+        return session.client().waitFor(service);
     }
 }
