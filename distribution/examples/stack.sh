@@ -3,8 +3,8 @@
 set -eu
 cd "$(dirname "$0")"
 
-osmia stack deploy -c stack.yml --wait demo
-MESSAGE='the second version' osmia stack deploy -c stack.yml --wait demo
+osmia stack deploy -c stack.yml demo
+MESSAGE='the second version' osmia stack deploy -c stack.yml demo
 
 osmia stack ps demo
 osmia service logs demo_announcer

@@ -56,7 +56,6 @@ function version(greeting) {
     files: { 'stack.yml': FILE },
     stack_files: ['stack.yml'],
     variables: { GREETING: greeting },
-    atomic: true,
   };
 }
 

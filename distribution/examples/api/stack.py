@@ -43,7 +43,7 @@ def version(greeting):
     # With an id, a repeated request takes effect once.
     return stacks_pb2.DeployStackRequest(
         stack=STACK, id=str(uuid.uuid4()), files={"stack.yml": FILE}, stack_files=["stack.yml"],
-        variables={"GREETING": greeting}, atomic=True)
+        variables={"GREETING": greeting})
 
 
 def deploy(channel, method, request):

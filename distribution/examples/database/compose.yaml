@@ -16,9 +16,7 @@ services:
     hostname: etcd-{{.Task.Slot}}
     volumes: ["etcd:/data"]
     labels: {osmia.ready: "http://:2379/health"}
-    deploy:
-      <<: *members
-      labels: {osmia.max-unavailable: 1}
+    deploy: *members
   pg:
     <<: *task
     command: sh /start patroni
@@ -37,7 +35,7 @@ services:
       osmia.role.replica: http://:8008/replica
     deploy:
       <<: *members
-      labels: {osmia.max-unavailable: 1, osmia.exclusive-roles: primary, osmia.port-roles: "${LISTEN_PORT:-5432}=primary"}
+      labels: {osmia.port-roles: "${LISTEN_PORT:-5432}=primary"}
   dump:
     <<: *task
     command: sleep infinity

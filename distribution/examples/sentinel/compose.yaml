@@ -20,18 +20,14 @@ services:
     labels:
       osmia.ready: tcp://:6379
       osmia.role.primary: exec:sh -c 'redis-cli role | grep -qx master'
-    deploy:
-      <<: *members
-      labels: {osmia.max-unavailable: 1, osmia.exclusive-roles: primary}
+    deploy: *members
   sentinel:
     <<: *task
     command: sh /start sentinel
     hostname: sentinel-{{.Task.Slot}}
     volumes: ["sentinel:/data"]
     labels: {osmia.ready: "tcp://:26379"}
-    deploy:
-      <<: *members
-      labels: {osmia.max-unavailable: 1}
+    deploy: *members
 
 volumes:
   redis: {name: "${COMPOSE_PROJECT_NAME}-redis-{{.Task.Slot}}"}
