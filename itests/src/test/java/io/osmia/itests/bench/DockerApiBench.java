@@ -80,7 +80,7 @@ public final class DockerApiBench {
                 .mapToObj(i -> "  s" + i
                         + ": {image: 'localhost/app:1', deploy: {placement: {constraints: [node.labels.nowhere==true]}}}\n")
                 .collect(Collectors.joining("", "version: '3.8'\nservices:\n", "")));
-        String deploy = "stack deploy --detach --resolve-image never -c " + file + " shop";
+        String deploy = "stack deploy --resolve-image never -c " + file + " shop";
         Work remove = host -> {
             // dockerd may refuse to remove the network until it has seen the end of the services.
             host.sh("docker stack rm shop || docker stack rm shop");
@@ -99,7 +99,7 @@ public final class DockerApiBench {
         List<Double> millis = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             long begin = System.nanoTime();
-            Distribution.Result result = node.installedCli(deploy.split(" "));
+            Distribution.Result result = node.installedCli((deploy + " --detach").split(" "));
             millis.add(Figures.millisSince(begin));
             if (result.code() != 0) {
                 throw new IOException(result.err());

@@ -57,7 +57,7 @@ class UpdatesIT {
             Awaitility.await().atMost(Node.SOON)
                     .untilAsserted(() -> assertThat(node.cli("service", "update", "--force", "--plan", "db"))
                             .satisfies(plan -> assertThat(plan.out() + plan.err())
-                                    .contains(veto + "; an update by a command stops tasks nevertheless")));
+                                    .contains(veto + "; ready tasks wait for their update")));
 
             succeed(node, "service update db --label-rm osmia.min-running --max-unavailable 1");
             assertThat(succeed(node, "service restart db").err())

@@ -80,7 +80,7 @@ class StackFilesIT {
     void eitherCommandTakesTheStackOverWithoutAChange(String name) throws Exception {
         Path override = STACKS.resolve(name.replace(".yml", ".override.yaml"));
         String files = "-c " + STACKS.resolve(name) + (Files.exists(override) ? " -c " + override : "");
-        manager.succeed(deploy(files));
+        manager.succeed(deploy(files) + " --detach");
         Map<String, ServiceSpec> services = specs();
         Set<Object> others = otherObjects();
 
@@ -123,12 +123,12 @@ class StackFilesIT {
     }
 
     private static String deploy(String files) {
-        return "stack deploy --detach --resolve-image never " + files + " s";
+        return "stack deploy --resolve-image never " + files + " s";
     }
 
     private static void changesNothing(String files) {
         Map<String, ServiceSpec> before = specs();
-        Result result = manager.succeed(deploy(files));
+        Result result = manager.succeed(deploy(files) + " --detach");
         boolean jobs = before.values().stream().anyMatch(ServiceSpec::hasGlobalJob);
         assertThat(result.out()).matches(jobs ? "(service \\S+ updated\n)+" : "stack s is up to date\n");
         assertThat(result.err()).doesNotContain("keeps its present");

@@ -125,7 +125,7 @@ abstract class DataDefaultsCases {
 
     @Test
     void dockersCommandNeitherRenamesAVolumeNorInventsAnExternalOne() throws Exception {
-        String deploy = "stack deploy --detach --resolve-image never -c " + wikiFile() + " wiki";
+        String deploy = "stack deploy --resolve-image never -c " + wikiFile() + " wiki";
         writeWiki("{name: wiki-pages, external: true}");
         assertThat(hosts.docker(deploy)).contains("no node has the external volume wiki-pages", "exit 1");
         assertThat(hosts.refusal(deploy)).contains("no node has the external volume wiki-pages", "--allow-other-data");

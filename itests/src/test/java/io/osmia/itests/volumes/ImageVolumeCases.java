@@ -110,8 +110,8 @@ abstract class ImageVolumeCases {
                 volumes: {%%s}
                 """.formatted(image("hidden", 1), WRITER);
         Path path = Files.writeString(dir.resolve("hidden.yml"), file.formatted("", ""));
-        String deploy = "stack deploy --detach --resolve-image never -c " + path + " hidden";
-        hosts.osmia(deploy);
+        String deploy = "stack deploy --resolve-image never -c " + path + " hidden";
+        hosts.osmia(deploy + " --detach");
         hosts.awaitOutput("volume local", "hidden_db.1.image.data n1 kept");
 
         Files.writeString(path, file.formatted("'rows:/data'", "rows: {}"));
@@ -120,7 +120,7 @@ abstract class ImageVolumeCases {
         assertThat(hosts.docker(deploy)).contains(refusal);
 
         Files.writeString(path, file.formatted("'rows:/data'", "rows: {name: hidden_db.1.image.data}"));
-        hosts.osmia(deploy);
+        hosts.osmia(deploy + " --detach");
         hosts.awaitOutput("task exec hidden_db.1 cat /data/rows", "row row");
 
         Files.writeString(path, file.formatted("", ""));

@@ -56,7 +56,8 @@ class DeploymentTest {
         SimulatedCluster cluster = new SimulatedCluster(1);
         Users users = new Users(cluster);
         users.join("a");
-        users.create("db", "compose=shop", "local-volume=data", "volume-policy=stay");
+        // The only writer of data would keep its new image.
+        users.create("db", "compose=shop", "local-volume=data", "volume-policy=stay", "writers=several");
         users.create("migrate", "compose=shop", "image=finishing", "completions=1", "restart=none", "depends-on=db");
         users.create("web", "compose=shop", "replicas=3", "order=start-first", "on-failure=rollback",
                 "depends-on=migrate");
