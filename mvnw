@@ -29,7 +29,7 @@
 #   MVNW_VERBOSE - true: enable verbose log; debug: trace the mvnw script; others: silence the output
 # ----------------------------------------------------------------------------
 
-# Osmia's own: Maven runs on a JDK 25 if there is one; if not, one line says what to install.
+# Osmia's own: Maven runs on a JDK 25; without one, a line says what to install.
 jdk=$("$(dirname "$0")/.mvn/require-jdk") || exit 1
 [ -z "$jdk" ] || export JAVA_HOME="$jdk"
 

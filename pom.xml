@@ -124,9 +124,9 @@
     <test.seeds.percent>20</test.seeds.percent>
 
     <!-- OSGi -->
-    <felix.framework.version>7.0.5</felix.framework.version>
-    <felix.scr.version>2.2.18</felix.scr.version>
-    <felix.configadmin.version>1.9.26</felix.configadmin.version>
+    <felix.framework.version>8.1.0</felix.framework.version>
+    <felix.scr.version>2.3.0</felix.scr.version>
+    <felix.configadmin.version>1.10.0</felix.configadmin.version>
     <felix.gogo.runtime.version>1.1.6</felix.gogo.runtime.version>
     <felix.gogo.jline.version>1.1.8</felix.gogo.jline.version>
     <osgi.component.version>1.5.1</osgi.component.version>
@@ -152,7 +152,7 @@
 
     <!-- Other libraries. The three Bouncy Castle jars always move together. -->
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus.version>10.11.1</nimbus.version>
+    <nimbus.version>10.11.2</nimbus.version>
     <docker-java.version>3.7.1</docker-java.version>
     <htm.version>3.1.1</htm.version>
     <!-- JLine 4 is a new major version, with which the console has not been tested. -->
@@ -169,7 +169,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.9</re2j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <sshd.version>2.20.1</sshd.version>
+    <sshd.version>2.21.0</sshd.version>
     <!-- The newest of this WebJar; npm has later ones. -->
     <xterm.version>4.9.0</xterm.version>
     <ratis.version>3.3.0</ratis.version>
@@ -198,13 +198,13 @@
     <pax.exam.version>4.14.0</pax.exam.version>
 
     <!-- Build -->
-    <bnd.version>7.3.0</bnd.version>
+    <bnd.version>7.5.0</bnd.version>
     <doclint>all,-missing</doclint>
     <errorprone.version>2.54.0</errorprone.version>
-    <maven.compiler.plugin.version>3.15.0</maven.compiler.plugin.version>
+    <maven.compiler.plugin.version>3.16.0</maven.compiler.plugin.version>
     <!-- The version that this compiler plugin uses. -->
-    <plexus.compiler.version>2.16.2</plexus.compiler.version>
-    <maven.surefire.version>3.6.1</maven.surefire.version>
+    <plexus.compiler.version>2.17.0</plexus.compiler.version>
+    <maven.surefire.version>3.7.0</maven.surefire.version>
     <!-- Seconds, and minutes of one test: only what hangs gets there. -->
     <surefire.timeout>1200</surefire.timeout>
     <failsafe.timeout>3600</failsafe.timeout>
@@ -227,10 +227,9 @@
       junit.jupiter.execution.timeout.default=10m
       junit.jupiter.execution.timeout.threaddump.enabled=true
     </test.parameters>
-    <maven.toolchains.plugin.version>3.3.0</maven.toolchains.plugin.version>
     <formatter.version>2.29.0</formatter.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <protobuf.plugin.version>3.10.3</protobuf.plugin.version>
+    <protobuf.plugin.version>5.1.14</protobuf.plugin.version>
     <!-- Error Prone: its errors, NullAway for every package that is @NullMarked, and those of its warnings that are
          bugs more often than taste. A check is either an error or off: warnings that nobody reads help nobody.
          No line breaks inside: javac gets all of it as one argument. -->
@@ -321,37 +320,28 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>${maven.toolchains.plugin.version}</version>
-          <executions>
-            <execution>
-              <goals><goal>select-jdk-toolchain</goal></goals>
-              <configuration><version>[25,26)</version></configuration>
-            </execution>
-          </executions>
-        </plugin>
-        <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.vafer</groupId>
           <artifactId>jdeb</artifactId>
-          <version>1.14</version>
+          <version>1.15</version>
         </plugin>
         <plugin>
           <groupId>biz.aQute.bnd</groupId>
           <artifactId>bnd-resolver-maven-plugin</artifactId>
-          <version>${bnd.version}</version>
+          <!-- The newest release of this plugin that could be fetched. -->
+          <version>7.3.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-clean-plugin</artifactId>
@@ -359,19 +349,19 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <phase>${release.phase}</phase>
@@ -508,19 +498,19 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf.plugin.version}</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
             <sourceDirectories>
               <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
             </sourceDirectories>
-            <binaryMavenPlugins>
-              <binaryMavenPlugin>
+            <plugins>
+              <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
                 <version>${grpc.version}</version>
                 <!-- Without it the stubs carry javax.annotation.Generated, which no JDK has. -->
                 <options>@generated=omit</options>
-              </binaryMavenPlugin>
-            </binaryMavenPlugins>
+              </plugin>
+            </plugins>
           </configuration>
           <executions>
             <execution>
@@ -533,7 +523,20 @@
 
     <plugins>
       <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>3.10</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,26)</version></requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>biz.aQute.bnd</groupId>
@@ -561,7 +564,7 @@
         <!-- An installed POM needs the version in place of the property, which only .mvn/maven.config sets. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -592,7 +595,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <inherited>false</inherited>
             <configuration>
               <projectType>application</projectType>
@@ -704,17 +707,6 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <!-- Error Prone reads the insides of javac; the compiler is forked on the JDK of the toolchain. -->
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                 <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-XX:TieredStopAtLevel=1</arg>

@@ -38,8 +38,6 @@
             <configuration>
               <compilerId>eclipse</compilerId>
               <compileSourceRoots><root>${project.build.directory}/generated-sources/protobuf</root></compileSourceRoots>
-              <!-- Maven itself, in which this compiler runs, may be on Java 17. -->
-              <release>17</release>
               <proc>none</proc>
               <showWarnings>false</showWarnings>
               <compilerArgs combine.self="override"/>

@@ -27,7 +27,7 @@ function SignIn({ name, host }) {
     const code = await post('/api/issuer/code', JSON.stringify({ name }));
     setState({ code });
     const end = Date.now() + 1000 * code.lifetime;
-    for (let seconds = code.interval; Date.now() < end; ) {
+    for (let seconds = code.interval; Date.now() < end;) {
       await new Promise((resolve) => setTimeout(resolve, 1000 * seconds));
       const answer = await post('/api/issuer/session', JSON.stringify({ name, deviceCode: code.deviceCode }));
       if (answer.key) return location.reload();
