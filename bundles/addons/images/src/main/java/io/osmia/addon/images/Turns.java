@@ -12,7 +12,7 @@ final class Turns {
     /** How long an update holds back the other services of its stack, unless it is ready earlier. */
     static final Duration TURN = Duration.ofMinutes(10);
 
-    /** A plain {@code stack up} has no deadline, so one service that never starts would end the updates of all others. */
+    /** A deployment with {@code --no-atomic} has no deadline, so one service that never starts would end the updates of all others. */
     private static final Duration ABANDONED = Duration.ofDays(1);
 
     private Turns() {}

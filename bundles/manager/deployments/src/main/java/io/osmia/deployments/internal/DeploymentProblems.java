@@ -42,21 +42,20 @@ final class DeploymentProblems {
                     .next("The new version may have changed the data. Deploy a version that works, or restore a backup.",
                             "osmia service logs " + service));
         }
-        if (deployment.getState() == Deployment.State.FAILED && deployment.getNotDowngradedCount() > 0) {
+        String failed = deployment.getState() == Deployment.State.FAILED ? deployment.getFailure().getService() : "";
+        if (deployment.hasEnded() && deployment.getNotDowngradedCount() > 0) {
             String writer = deployment.getNotDowngraded(0);
             return Optional.of(Problem.warning(NOT_DOWNGRADED, kind, name, name,
                     cause + ". Service " + writer
                             + " was not rolled back, because its new image may have converted its data.")
-                    .afterFailureOf(deployment.getFailure().getService())
+                    .afterFailureOf(failed)
                     .next("Deploy a version that works. To go back, deploy the former image; if that refuses the data, restore a"
                             + " backup with 'osmia volume restore'.", "osmia volume backups " + writer));
         }
         // The problems of its services tell of any other deployment.
         return stored.getReported() || !(deployment.getAtomic() || deployment.getUnattended()) ? Optional.empty()
                 : Optional.of(Problem.warning(DEPLOYMENT_FAILED, kind, name, name, cause)
-                        .afterFailureOf(
-                                deployment.getState() == Deployment.State.FAILED ? deployment.getFailure().getService()
-                                        : "")
+                        .afterFailureOf(failed)
                         .next("Deploy a version that works, or acknowledge this.",
                                 "osmia " + kind + " history " + name));
     }

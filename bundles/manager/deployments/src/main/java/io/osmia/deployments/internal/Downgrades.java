@@ -1,6 +1,7 @@
 package io.osmia.deployments.internal;
 
 import io.osmia.model.StopCause;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceWrites;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.settings.VolumeWriters;
@@ -10,6 +11,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.wire.osmia.ServiceWrite;
+import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
@@ -42,10 +44,13 @@ final class Downgrades {
     private static boolean writesAlone(View view, ServiceSpec spec) {
         VolumeWriters local = DataScheduling.writers(view, spec);
         if (local.stopsFirst()) {
-            return !local.sharedByReplicas().containsAll(local.names());
+            return VolumeWriters.asksForSeveralNodes(spec) || !local.sharedByReplicas().containsAll(local.names());
         }
-        return !VolumeWriters.areSeveral(spec) && spec.getReplicated().getReplicas() == 1
-                && !VolumePolicy.of(spec, () -> view.find(Table.CLUSTERS, By.ALL)).dataMounts(spec).isEmpty();
+        return !VolumeWriters.areSeveral(spec)
+                && VolumePolicy.of(spec, () -> view.find(Table.CLUSTERS, By.ALL)).dataMounts(spec).stream()
+                        .anyMatch(mount -> spec.getReplicated().getReplicas() == 1
+                                || mount.getType() == Mount.Type.CLUSTER
+                                || NamedVolumes.dependsOn(mount.getSource(), ".Task.Slot"));
     }
 
     private static boolean hasStarted(Task task) {

@@ -23,7 +23,7 @@ final class RolloutOptions {
         "--detach"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Do not wait until the services are ready. The cluster still rolls back.")
     private @Nullable Boolean detach;
 
-    @Option(names = "--timeout", paramLabel = "TIME", converter = WaitOptions.Time.class, description = "The time in which all services have to be ready. Default: 10m for each further task.")
+    @Option(names = "--timeout", paramLabel = "TIME", converter = WaitOptions.Time.class, description = "The time in which all services have to be ready. Default: 10m for each further task; 5m in all if the deployment is not atomic.")
     private @Nullable Duration timeout;
 
     /** Validates the flags; call it before changing anything. */

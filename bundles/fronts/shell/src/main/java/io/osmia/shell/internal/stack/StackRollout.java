@@ -31,10 +31,17 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, RolloutOp
         }
         if (waits.isAtomic(stack.isAtomic(changes.changes()))) {
             waits.timeout().map(Times::of).ifPresent(settings.setAtomic(true)::setTimeout);
+        } else if (waits.detaches() && waits.timeout().isPresent()) {
+            throw Failure.usage("--timeout has no effect with --detach, because a changed service states a failure action"
+                    + " that is not rollback; leave it out, or add --atomic");
         }
         String remedy = "deploy again to make them";
         Optional<Deployment> submitted = waits.statesAtomic() ? steps.deploy(changes, settings, remedy)
                 : steps.deployAnyway(changes, settings, remedy);
+        if (submitted.isEmpty() && settings.getAtomic() && !changed().isEmpty()) {
+            steps.warn("a failure will not roll the stack back, because the leader could not store the deployment:"
+                    + " it is too large, or the store is full");
+        }
         if (waits.detaches()) {
             return;
         }
