@@ -29,7 +29,6 @@ services:
     command: [sh, -c, "while psql -qc ''; do sleep 1; done; exit 1"]
     deploy:
       replicas: 3
-      update_config: {parallelism: 0}
       labels: {osmia.update.observe: "${OBSERVE:-0s}"}
   # Version 2 fails as soon as its migration has begun.
   worker:

@@ -51,7 +51,7 @@ public final class ConvergenceWait {
         this.serviceId = service.getId();
         UpdateTimes times = new UpdateTimes(service.getSpec(), false);
         this.stableFor = times.monitor();
-        this.observation = times.observation();
+        this.observation = times.awaitedObservation();
         this.startTime = UpdateTimes.COMMAND_TIMEOUT.plus(times.deadline().orElse(Duration.ZERO)
                 .multipliedBy(Math.clamp(service.getSpec().getReplicated().getReplicas(), 1, 1000)));
     }

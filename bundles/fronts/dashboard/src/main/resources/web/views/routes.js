@@ -9,8 +9,9 @@ import { routeLink } from '../ui/service-uses.js';
 import { Failures, Notice, State } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 import { Text, Time } from '../ui/text.js';
+import { trafficText } from '../ui/traffic.js';
 
-/** @typedef {{route: string, service: string, ready: string, ends: string, problem: string}} Route */
+/** @typedef {{route: string, service: string, ready: string, requests: string, errors: string, latency: string, ends: string, problem: string}} Route */
 
 const PERIOD_MILLIS = 5000;
 
@@ -27,6 +28,7 @@ const COLUMNS = [
   { name: 'Route', cell: ({ route }) => routeLink(route) },
   { name: 'Service', from: 'medium', cell: ({ service }) => link('service', service.split(/[: ]/)[0], service) },
   { name: 'Tasks', from: 'medium', width: '8rem', cell: ({ ready }) => ready.replace('/', ' of ') },
+  { name: 'Last 5 minutes', from: 'medium', key: ({ requests }) => Number(requests), cell: trafficText },
   { name: 'Certificate', width: '11rem', key: ({ ends }) => ends, cell: certificate },
 ];
 
@@ -38,7 +40,7 @@ export function Routes() {
   const { data, error } = useAnswer(() => runCommand('route ls', {}), [], PERIOD_MILLIS);
   const routes = (data ?? [])
     .flatMap((output) => output.table?.rows ?? [])
-    .map(({ words: [route, service, ready, ends, problem] }) => ({ route, service, ready, ends, problem }));
+    .map(({ words: [route, service, ready, requests, errors, latency, ends, problem] }) => ({ route, service, ready, requests, errors, latency, ends, problem }));
   const found = useFound(routes, ({ route, service }) => [route, service]);
   if (!data) return html`<${Page} title="Routes"><${Pending} error=${error} /><//>`;
   const actions = html`

@@ -12,6 +12,7 @@ import { ReadyTasks, Roles, ServiceProgress, ServiceState } from '../ui/service-
 import { uses } from '../ui/service-uses.js';
 import { TaskTable } from '../ui/task-table.js';
 import { labelTags, Text, Time, tags } from '../ui/text.js';
+import { Traffic } from '../ui/traffic.js';
 import { Usage } from '../ui/usage.js';
 import { ProblemCause, withCause } from './cause.js';
 import { History } from './service-history.js';
@@ -92,6 +93,7 @@ function Details({ service, stored }) {
       Image: service.image,
       Command: command && html`<code><${Text} value=${command} /></code>`,
       ...uses([service]),
+      'Last 5 minutes': service.routes.length > 0 && html`<${Traffic} service=${service} />`,
       Reserved: amounts(task?.resources?.reservations),
       Limits: amounts(task?.resources?.limits),
       Constraints: tags(task?.placement?.constraints),

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Atomic deployments of an application with PostgreSQL, whose rollback would do harm (rules 3.18.6 and 3.18.10). */
 final class AtomicReleases {
-    private static final String DEPLOY = " osmia stack deploy -c /media/app.yml --resolve-image never --atomic app";
+    private static final String DEPLOY = " osmia stack deploy -c /media/app.yml --resolve-image never app";
     private static final String STEPS = "select step from steps where step not like 'hold%' order by id";
     /** The rest after the reboot, and the whole observation. */
     private static final Duration VERDICT = Duration.ofMinutes(8);
@@ -41,7 +41,7 @@ final class AtomicReleases {
 
     void rebootDuringObservation() throws Exception {
         other.sh("systemd-run -E VERSION=3 -E OBSERVE=90s -E HOME sh -c '" + DEPLOY
-                + " >/root/deploy.log 2>&1; echo exit $? >>/root/deploy.log'");
+                + " --wait >/root/deploy.log 2>&1; echo exit $? >>/root/deploy.log'");
         awaitHistory("observing");
         database.sh("systemctl reboot");
         database.awaitOff();

@@ -62,7 +62,7 @@ final class BadReleases {
             ThrowingRunnable exhausted) throws Exception {
         String badTasks = "docker ps -q -f label=takes=" + resource;
         cluster.afterEvent(() -> remove(cluster, machine, badTasks));
-        machine.sh(DEPLOY + "--wait release");
+        machine.sh(DEPLOY + "release");
         List<String> daemons = cluster.onAll(DAEMONS);
         List<String> tasks = cluster.onAll(OTHER_TASKS);
 

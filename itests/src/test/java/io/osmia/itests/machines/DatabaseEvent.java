@@ -13,7 +13,7 @@ enum DatabaseEvent {
     UPDATE {
         @Override
         void happen(DatabaseCluster cluster) throws Exception {
-            assertReplacesAllMembers(cluster, () -> cluster.first.sh(CHANGE + " --wait"));
+            assertReplacesAllMembers(cluster, () -> cluster.first.sh(CHANGE));
         }
     },
 
@@ -40,7 +40,7 @@ enum DatabaseEvent {
                         command: sleep infinity
                         environment: {PGPASSWORD: "$(cat ../database/password)"}
                     END
-                    osmia stack up --wait
+                    osmia stack up
                     """.formatted(DatabaseCluster.GUIDE.yaml("Connect")));
             String isReplica = "osmia task exec shop_web.1 psql -At -c 'select pg_is_in_recovery()'";
             assertThat(cluster.first.sh(isReplica)).isEqualTo("f");
@@ -104,7 +104,7 @@ enum DatabaseEvent {
                 Machine drained = cluster.primary();
                 cluster.first.sh("osmia node drain " + drained);
                 assertKept(cluster, survivors, Duration.ofSeconds(15));
-                cluster.first.sh("osmia node activate " + drained + "\n" + CHANGE);
+                cluster.first.sh("osmia node activate " + drained + "\n" + CHANGE + " --detach");
                 assertKept(cluster, survivors, Duration.ofSeconds(20));
                 lost.boot();
             });
@@ -235,7 +235,7 @@ enum DatabaseEvent {
 
     /** Changes the tasks of all services. */
     private static final String CHANGE =
-            "cd database; sed -i \"s/init: true/&\\n  extra_hosts: [v$(date +%s):127.0.0.1]/; /^  extra_hosts/d\" compose.yaml; osmia stack up --detach";
+            "cd database; sed -i \"s/init: true/&\\n  extra_hosts: [v$(date +%s):127.0.0.1]/; /^  extra_hosts/d\" compose.yaml; osmia stack up";
 
     /** The pattern sees each name with the prefix {@code HA_}, which tells it from an {@link Event}. */
     static List<DatabaseEvent> matching(Pattern selected) {

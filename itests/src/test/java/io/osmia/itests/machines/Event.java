@@ -219,7 +219,7 @@ enum Event {
     UPDATE_DATABASE(Target.DATABASE) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
-            machine.sh("VERSION=2 osmia stack deploy -c /media/data.yml --wait data");
+            machine.sh("VERSION=2 osmia stack deploy -c /media/data.yml data");
             List<Instant> starts = times(cluster, "running", "StartedAt");
             assertThat(starts).as("the start of the new server").hasSize(1);
             assertThat(times(cluster, "exited", "FinishedAt")).as("the ends of the former servers").isNotEmpty()

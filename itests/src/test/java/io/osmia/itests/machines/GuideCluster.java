@@ -38,10 +38,12 @@ final class GuideCluster {
     /** The last release splits a shared folder, so only this build has one. */
     final Optional<Uploads> uploads;
     private final Deque<Site.Action> repairs = new ArrayDeque<>();
+    private final Version version;
     private int earlierAlerts;
 
     GuideCluster(Site site, Version version) throws Exception {
         this.site = site;
+        this.version = version;
         site.sh("sh %1$s/media '%2$s' '%3$s' '%4$s'; cp %1$s/*.yml '%5$s' media; cp '%6$s' media/first.deb"
                 .formatted(
                         Site.SCRIPTS, Prepared.traefik(), PostgresImage.files(site.dir),
@@ -66,9 +68,15 @@ final class GuideCluster {
             joinByHand();
         }
         setUp(version == Version.THIS_BUILD ? laptop : first);
-        first.sh("osmia stack deploy -c /media/data.yml --wait data");
+        deploy("data");
         clients = new Clients(site, machines);
         uploads = version == Version.THIS_BUILD ? Optional.of(new Uploads(site, machines)) : Optional.empty();
+    }
+
+    /** Deploys the file of that name. The last release waits only with a flag. */
+    void deploy(String stack) throws IOException, InterruptedException {
+        machines.getFirst().sh("osmia stack deploy -c /media/%1$s.yml %1$s".formatted(stack)
+                + (version == Version.LAST_RELEASE ? " --wait" : ""));
     }
 
     private void joinByHand() throws IOException, InterruptedException {
@@ -104,8 +112,8 @@ final class GuideCluster {
     void deployReadmeExample() throws IOException, InterruptedException {
         Machine first = machines.getFirst();
         Files.writeString(site.dir.resolve("media/readme.yml"), new Guide(Path.of("../README.md")).yaml("An example"));
-        first.sh(
-                "openssl rand -hex 16 | osmia secret create db-password -; osmia stack deploy -c /media/readme.yml --wait readme");
+        first.sh("openssl rand -hex 16 | osmia secret create db-password -");
+        deploy("readme");
         Site.await("the README's site", () -> {
             Files.writeString(site.dir.resolve("root.crt"), first.sh("osmia route ca"));
             clients.assertAnswers("shop.localhost", "root.crt", machines);

@@ -67,7 +67,7 @@ class MachinesIT {
         try (Site site = new Site(dir)) {
             try {
                 GuideCluster cluster = new GuideCluster(site, version);
-                cluster.machines.getFirst().sh("osmia stack deploy -c /media/slow.yml --wait slow");
+                cluster.deploy("slow");
                 play(cluster, steps);
                 assertThat(failures).isEmpty();
                 cluster.capture.assertNoTrafficOfTheCluster(cluster.machines);

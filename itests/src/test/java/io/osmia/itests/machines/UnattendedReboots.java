@@ -21,7 +21,7 @@ record UnattendedReboots(DatabaseCluster cluster) {
                 labels: {osmia.ready: "tcp://:8000"}
                 deploy: {replicas: 3, update_config: {order: start-first}}
             END
-            osmia stack up --wait
+            osmia stack up
             """;
     private static final String VISITS = "exec curl -s -m 10 --noproxy '*' --rate 2/s"
             + " -w '%%{stderr}%%{http_code} %%header{date} %%{errormsg}\\n' 'http://%s/?[1-1000000]' 2>&1 >/dev/null";

@@ -16,7 +16,7 @@ final class Uploads {
     Uploads(Site site, List<Machine> machines) throws IOException, InterruptedException {
         this.site = site;
         this.manager = machines.getFirst();
-        manager.sh("osmia stack deploy -c /media/uploads.yml --wait uploads");
+        manager.sh("osmia stack deploy -c /media/uploads.yml uploads");
         site.start(LOG, "n=0; while sleep 1; do n=$((n + 1)); echo $n | curl -fs -m 5 --noproxy '*' -H Expect: -T -"
                 + " http://203.0.113.$((n % 3 + 1)):8088/$n && echo $n; done");
     }

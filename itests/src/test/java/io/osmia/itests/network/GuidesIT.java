@@ -96,14 +96,18 @@ class GuidesIT {
 
     @Test
     void https() throws Exception {
-        Path traefik = Prepared.traefik();
-        // Traefik needs the dynamic loader, which comes with env.
-        Path archive = BusyboxRoot.archive(new Images(docker, dir).with("traefik", traefik.toString(), "env"));
-        cluster.hosts().sh(1,
-                "docker -H %s import -c 'ENTRYPOINT [\"%s\"]' %s traefik:v3.8".formatted(docker.host(), traefik,
-                        archive));
+        importTraefik(cluster, docker, dir);
 
         play("https.md");
+    }
+
+    static void importTraefik(HostCluster into, PrivateDocker engine, Path folder) throws Exception {
+        Path traefik = Prepared.traefik();
+        // Traefik needs the dynamic loader, which comes with env.
+        Path archive = BusyboxRoot.archive(new Images(engine, folder).with("traefik", traefik.toString(), "env"));
+        into.hosts().sh(1,
+                "docker -H %s import -c 'ENTRYPOINT [\"%s\"]' %s traefik:v3.8".formatted(engine.host(), traefik,
+                        archive));
     }
 
     @Test

@@ -81,7 +81,7 @@ public final class NamedVolumes {
         return local && !dependsOn(name, ".Task.ID") && !dependsOn(name, ".Task.Name");
     }
 
-    static boolean dependsOn(String name, String field) {
+    public static boolean dependsOn(String name, String field) {
         return Template.is(name) && name.contains(field);
     }
 

@@ -89,7 +89,7 @@ public final class ServiceSettings {
     public static final Setting<Duration> OBSERVE = add(label(UPDATES, "osmia.update.observe", TIME)
             .flag("--update-observe").modes(Modes.NO_JOBS)
             .describe("A deployment fails if a task crashes in this time after all services were ready."
-                    + " Default for git and automatic updates: 5m.", "1m"));
+                    + " Default for a service with a route, and for git and automatic updates: 5m.", "1m"));
     /** The API takes it out of a promotion before the checks. */
     public static final Setting<String> PROMOTE = add(label(UPDATES, "osmia.promote", text(StagingLabels.NOW))
             .modes(Modes.NO_JOBS)

@@ -37,7 +37,13 @@ public record UpdateTimes(ServiceSpec spec, boolean unattended) {
 
     /** How long the tasks have to stay up after all services are ready. */
     public Duration observation() {
-        return ServiceSettings.OBSERVE.find(spec).orElse(unattended && !isJob() ? OBSERVATION : Duration.ZERO);
+        return ServiceSettings.OBSERVE.find(spec)
+                .orElse((unattended || ServiceSettings.ROUTE.isSet(spec)) && !isJob() ? OBSERVATION : Duration.ZERO);
+    }
+
+    /** A command waits only for an observation that the service states. */
+    public Duration awaitedObservation() {
+        return ServiceSettings.OBSERVE.find(spec).orElse(Duration.ZERO);
     }
 
     /** How long a new task may take until it is ready; empty for no limit. */

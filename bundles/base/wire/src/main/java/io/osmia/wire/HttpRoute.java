@@ -1,8 +1,10 @@
 package io.osmia.wire;
 
 import java.net.IDN;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +24,9 @@ public record HttpRoute(String host, String path, int port) {
     public static final String PROXY_LABEL = "osmia.route.proxy";
     /** The protocol between the proxy and the tasks. */
     public static final String SCHEME_LABEL = "osmia.route.scheme";
+
+    /** The end of the name of the router for plain HTTP from trusted proxies. */
+    public static final String FORWARDED_ROUTER = "-forwarded";
 
     private static final Pattern FORM = Pattern.compile("([^/:]+)(/[\\w.~/-]{0,200})?:([1-9]\\d{0,4})");
     private static final Pattern HOST =
@@ -70,5 +75,11 @@ public record HttpRoute(String host, String path, int port) {
     /** Host and path, which only one service can have. */
     public String address() {
         return host + path;
+    }
+
+    /** The name of its router in the proxy. The names of related routers begin with it. */
+    public String routerName() {
+        return address().replaceAll("\\W", "-") + "-"
+                + UUID.nameUUIDFromBytes(address().getBytes(StandardCharsets.UTF_8));
     }
 }

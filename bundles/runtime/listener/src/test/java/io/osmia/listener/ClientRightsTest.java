@@ -33,6 +33,7 @@ class ClientRightsTest {
             "osmia.v1.Placements/ListObjections", "osmia.v1.TaskLogs/ReadLogs", "docker.swarmkit.v1.Logs/SubscribeLogs",
             "osmia.v1.Plugins/ListPlugins", "docker.swarmkit.v1.Watch/Watch", CONTROL + "ListClusters",
             "osmia.v1.Statistics/ListUsage", "osmia.v1.Statistics/ListMachineLoads",
+            "osmia.v1.Statistics/ListRouteTraffic",
             "osmia.v1.Autoscaling/GetAutoscaling",
             "osmia.v1.Jobs/ListJobRuns", "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check",
             "osmia.v1.Engines/Read", "osmia.v1.ClusterBackups/ListBackups", "osmia.v1.Machines/GetSpace",

@@ -4,6 +4,7 @@ import io.osmia.roles.ClusterHealth;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.NodeUsage;
+import io.osmia.roles.RouteTraffic;
 import io.osmia.roles.WorkerRole;
 import io.osmia.roles.loops.Defects;
 import io.osmia.settings.node.NodeSettings;
@@ -54,6 +55,9 @@ public final class MetricsComponent {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable ClusterHealth health;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable RouteTraffic traffic;
+
     private final SchedulingDelay delay;
     private final Defects defects = new Defects();
     private final LogDelays log;
@@ -88,7 +92,7 @@ public final class MetricsComponent {
                 manager != null,
                 leadership != null,
                 Optional.ofNullable(store).map(Store::view),
-                Stream.of(List.of(delay.snapshot()), log.snapshot(), tasks(), problems())
+                Stream.of(List.of(delay.snapshot()), log.snapshot(), tasks(), problems(), routes())
                         .<MetricSnapshot>flatMap(List::stream)
                         .toList());
     }
@@ -97,6 +101,10 @@ public final class MetricsComponent {
     private List<MetricSnapshot> problems() {
         ClusterHealth cluster = health;
         return cluster == null || leadership == null ? List.of() : HealthMetrics.of(cluster.problemsAndServices());
+    }
+
+    private List<MetricSnapshot> routes() {
+        return traffic instanceof RouteTraffic leader ? RouteMetrics.of(leader.totals()) : List.of();
     }
 
     private List<MetricSnapshot> tasks() {

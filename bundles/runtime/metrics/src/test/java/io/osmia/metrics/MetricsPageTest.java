@@ -3,6 +3,7 @@ package io.osmia.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.ListProblemsResponse;
+import io.osmia.wire.osmia.RequestCounts;
 import io.osmia.wire.osmia.ServiceHealth;
 import io.osmia.wire.osmia.TaskUsage;
 import io.osmia.wire.swarmkit.Task;
@@ -36,6 +37,7 @@ class MetricsPageTest {
                 .addServices(ServiceHealth.getDefaultInstance()).build()));
         more.addAll(TaskMetrics.of(
                 Map.of(Task.getDefaultInstance(), TaskUsage.newBuilder().setCpuNanos(1).setMemoryBytes(1).build())));
+        more.addAll(RouteMetrics.of(Map.of("shop.example.org", RequestCounts.getDefaultInstance())));
         String table =
                 Gauges.of(Optional.empty(), true, true, Optional.empty(), more).stream().map(MetricsPageTest::row)
                         .collect(Collectors.joining("", MARKER + "| name | meaning |\n| --- | --- |\n", ""));

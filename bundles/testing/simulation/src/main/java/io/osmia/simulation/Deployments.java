@@ -37,6 +37,7 @@ final class Deployments {
     static final String STACK = "shop";
 
     private final SimulatedCluster cluster;
+    private final Visitors visitors;
     private @Nullable SlotBackups backups;
     private boolean enabled;
     private int submitted;
@@ -45,6 +46,13 @@ final class Deployments {
 
     Deployments(SimulatedCluster cluster) {
         this.cluster = cluster;
+        this.visitors = new Visitors(cluster);
+    }
+
+    /** See {@link Visitors#set}. */
+    void visit(String service, List<String> words) {
+        enable();
+        visitors.set(service, words);
     }
 
     /** Enables the loop; see {@link SimulatedCluster#haveJobs}. */
@@ -75,7 +83,7 @@ final class Deployments {
                 new DeploymentParts(access, cluster.placement(), Policies.NONE,
                         Objects.requireNonNullElseGet(backups,
                                 () -> new SimulatedBackups(cluster, new Users(cluster), _ -> {})),
-                        _ -> List.of()),
+                        _ -> List.of(), visitors),
                 found -> problems = found, _ -> {});
     }
 

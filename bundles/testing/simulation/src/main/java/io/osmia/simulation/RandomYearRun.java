@@ -31,7 +31,8 @@ final class RandomYearRun extends SeededRun {
     private final ShopFiles files = new ShopFiles(cluster, workloads);
     private final OutageOracle outages = new OutageOracle(cluster);
     private final VersionOracle versions = new VersionOracle(cluster, workloads, outages);
-    private final ShopReleases releases = new ShopReleases(cluster, versions, problems);
+    private final ShopCommit first = ShopCommit.first(chance.in(3));
+    private final ShopReleases releases = new ShopReleases(cluster, versions, problems, first);
     private final YearCalendar calendar = new YearCalendar(cluster, workloads, clients, releases, outages, versions);
     private final SimulatedBackups backups = new SimulatedBackups(cluster, users, this::backupBegins);
 
@@ -46,7 +47,8 @@ final class RandomYearRun extends SeededRun {
     void play() {
         cluster.deployments().use(backups);
         cluster.deployments().enable();
-        ShopStack.create(cluster, users);
+        ShopStack.create(cluster, users, first);
+        cluster.deployments().visit(ShopStack.service("web"), List.of("10", "crawlers=1"));
         clients.setLoad(260);
         tick();
         cluster.run(Duration.ofMinutes(3));

@@ -13,6 +13,8 @@ record Release(Flaw flaw, int number) {
         FAILING,
         /** It turns unready for good after some minutes. */
         STALLING,
+        /** It is healthy, and answers each request with 500. Only for web servers. */
+        ERRING,
         /** It reserves more memory than any machine has. */
         OVERSIZED
     }

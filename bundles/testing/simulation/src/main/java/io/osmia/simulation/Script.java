@@ -192,6 +192,7 @@ public final class Script {
             case "rebalance" -> users.rebalance(name.isEmpty() ? List.of() : List.of(name),
                     more.isEmpty() ? 0 : Long.parseLong(more.getFirst().replace("max-moves=", "")));
             case "deploy", "deploy;" -> cluster.deployments().submit(String.join(" ", words));
+            case "visitors" -> cluster.deployments().visit(name, more);
             case "cancel" -> cluster.deployments().cancel();
             case "rollback" -> users.rollBack(name);
             case "promote" -> users.promote(name);

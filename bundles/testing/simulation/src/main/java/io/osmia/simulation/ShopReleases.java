@@ -18,11 +18,12 @@ final class ShopReleases implements AutoCloseable {
     private final SimulatedController images;
     private ImagePasses passes;
     private long term;
-    private ShopCommit head = ShopCommit.first();
+    private ShopCommit head;
     private boolean isHeadFetched = true;
     private int pushedImages;
 
-    ShopReleases(SimulatedCluster cluster, VersionOracle oracle, SimulatedProblems problems) {
+    ShopReleases(SimulatedCluster cluster, VersionOracle oracle, SimulatedProblems problems, ShopCommit first) {
+        this.head = first;
         this.cluster = cluster;
         this.oracle = oracle;
         this.problems = problems;

@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The application of the simulated year, with the settings that the guides for production recommend, and with default times apart from
- * the monitor periods.
- */
+/** The application of the simulated year, as the guides for production recommend it. Only some years tune its updates. */
 final class ShopStack {
     static final List<String> MACHINES = List.of("a", "b", "c", "d");
 
@@ -54,8 +51,8 @@ final class ShopStack {
                 depends_on:
                   migrate: {condition: service_completed_successfully}
                 deploy:
-                  labels: {osmia.autoscale: "min=2,max=8,cpu=70%"}
-                  update_config: {order: start-first, failure_action: rollback, monitor: "${monitor}"}
+                  labels: {osmia.autoscale: "min=2,max=8,cpu=70%", osmia.route: "shop.example.org:80"}
+                  ${tuned} {order: start-first, failure_action: rollback, monitor: "${monitor}"}
                   resources: {reservations: {memory: "${web_memory}"}}
               worker:
                 image: worker:${worker}
@@ -63,14 +60,14 @@ final class ShopStack {
                 labels: *probe
                 deploy:
                   replicas: 2
-                  update_config: {order: start-first, monitor: "${monitor}"}
+                  ${tuned} {order: start-first, monitor: "${monitor}"}
                   resources: {reservations: {memory: "${worker_memory}"}}
               gallery:
                 image: gallery:good-0
                 volumes: ["uploads:/srv/uploads"]
                 deploy:
                   replicas: 2
-                  update_config: {order: start-first}
+                  ${tuned} {order: start-first}
               thumbnails:
                 image: thumbnails:good-0
                 volumes: ["uploads:/srv/uploads"]
@@ -135,13 +132,13 @@ final class ShopStack {
         return keys;
     }
 
-    static List<ServiceSpec> specs() {
+    static List<ServiceSpec> specs(ShopCommit commit) {
         StackInput input =
-                TreeFiles.input(ShopCommit.first(), Path.of(""), List.of(ShopCommit.FILE), Map.of(), false, _ -> {});
+                TreeFiles.input(commit, Path.of(""), List.of(ShopCommit.FILE), Map.of(), false, _ -> {});
         return Stack.read(Deployments.STACK, input, _ -> {}).services();
     }
 
-    static void create(SimulatedCluster cluster, Users users) {
+    static void create(SimulatedCluster cluster, Users users, ShopCommit first) {
         for (String name : MACHINES) {
             cluster.machine(name).describe(machine -> Settings.set(machine, List.of("memory=8g")));
             users.join(name);
@@ -149,7 +146,7 @@ final class ShopStack {
         users.network("ingress", true);
         users.network("backend", false);
         cluster.run(Duration.ofSeconds(3));
-        for (ServiceSpec spec : specs()) {
+        for (ServiceSpec spec : specs(first)) {
             String pinned = spec.getTask().getContainer().getImage() + "@" + Release.FIRST.digest();
             users.create(spec.getAnnotations().getName(), false, _ -> Users.image(pinned).apply(spec.toBuilder()));
         }

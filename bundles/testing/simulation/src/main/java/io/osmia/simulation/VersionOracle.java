@@ -148,6 +148,10 @@ final class VersionOracle {
                 .plus(ALERT_WAIT);
     }
 
+    boolean awaitsVerdict() {
+        return !awaitedAlerts.isEmpty();
+    }
+
     boolean lacksImage() {
         return !outdated(expectedImages).isEmpty();
     }

@@ -94,6 +94,12 @@ final class YearCalendar {
                 outages.allow(Cause.MACHINE, database, time.plus(FAILOVER));
             }
         }
+        // A verdict rests for a service that goes away during its deployment (rule 3.18.10).
+        cluster.after(FAILOVER, () -> {
+            if (!machine.running() && machine.disk.has("uploads") && versions.awaitsVerdict()) {
+                outages.allow(Cause.MACHINE, "gallery", time.minus(FAILOVER));
+            }
+        });
         machine.killMachine();
         if (chance.in(3)) {
             cluster.leaderFails();

@@ -21,7 +21,7 @@ class RandomYearRunTest {
             "it acts on a node, in an engine or in the network, which are not simulated",
             List.of("devices", "privileged", "shm-size", "pid", "ipc", "selinux-relabel", "docker-", "port-",
                     "list-starting-tasks", "probe-period", "reverse-name",
-                    "stop-delay", "role.", "route"),
+                    "stop-delay", "role.", "route."),
             "the data have to be safe without it", List.of("volumes", "max-unavailable", "exclusive-roles"),
             "it needs restic, Prometheus or a provider of secrets",
             List.of("backup.", "autoscale.query", "on-secret-renewal"));
@@ -33,7 +33,7 @@ class RandomYearRunTest {
 
     @Test
     void eachLabelOfServicesIsUsedOrExcused() {
-        List<ServiceSpec> specs = ShopStack.specs();
+        List<ServiceSpec> specs = ShopStack.specs(ShopCommit.first(false));
         List<String> excused = EXCUSED.values().stream().flatMap(List::stream).map("osmia."::concat).toList();
 
         assertThat(ServiceSettings.TABLE.settings()).filteredOn(setting -> specs.stream().noneMatch(setting::isSet))

@@ -13,7 +13,7 @@ import java.util.List;
 final class ProxyStack {
 
     /** The label {@code routes.revision} in {@code stack.yml}. Raise both with each change that running proxies should get. */
-    static final int REVISION = 2;
+    static final int REVISION = 3;
 
     private ProxyStack() {}
 

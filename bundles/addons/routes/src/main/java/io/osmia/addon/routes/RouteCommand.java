@@ -51,7 +51,9 @@ public final class RouteCommand implements Command {
                         RouteCommand::upgrade)
                         .flag("--shipped-stack",
                                 "Deploy the stack of this version of Osmia. Of your changes, only --trusted-proxies stays."),
-                Syntax.command("ls", "List the routes, with their certificates and problems.", this::list).listing(),
+                Syntax.command("ls",
+                        "List the routes, with their requests of the last five minutes, certificates and problems.",
+                        this::list).listing(),
                 Syntax.command("renew", "Order the certificate of a host now, also during a pause.", this::renew)
                         .argument("HOST", "The host of a route, or a name of a secret with the driver acme."),
                 Syntax.command("stack", "Print the stack file of the proxy.",
@@ -168,6 +170,7 @@ public final class RouteCommand implements Command {
         List<RouteStatus> parts = status(call);
         Map<String, RouteStatus.Row> status = new HashMap<>();
         parts.forEach(part -> status.putAll(part.routes()));
+        TrafficCells traffic = TrafficCells.read(call.client());
         List<List<String>> rows = new ArrayList<>();
         for (ServiceRoute each : routes) {
             String address = each.route().address();
@@ -178,10 +181,12 @@ public final class RouteCommand implements Command {
                 case PREVIEW -> ":" + each.route().port() + " (preview)";
                 case PREVIOUS -> ":" + each.route().port() + " (old tasks)";
                 case TRAEFIK -> " (labels)";
-            }, ready.text(each), row.certificateEnd().replaceFirst("T(.....).*", " $1"),
+            }, ready.text(each), traffic.requests(address), traffic.errors(address), traffic.latency(address),
+                    row.certificateEnd().replaceFirst("T(.....).*", " $1"),
                     row.problem()));
         }
-        call.table(List.of("Route", "Service", "Ready", "Certificate Ends", "Problem"), rows);
+        call.table(List.of("Route", "Service", "Ready", "Requests", "5xx", "Latency", "Certificate Ends", "Problem"),
+                rows);
     }
 
     private void printRoot(Invocation call) {

@@ -7,14 +7,12 @@ import io.osmia.wire.HttpRoute;
 import io.osmia.wire.RouteMiddleware;
 import io.osmia.wire.TraefikLabels;
 import io.osmia.wire.TraefikRule;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -104,8 +102,7 @@ final class TraefikFile {
             rule += guardedHosts.stream().filter(host -> Issued.covers(List.of(route.host()), host))
                     .map(host -> " && !Host(`" + host + "`)").collect(Collectors.joining());
         }
-        String name = route.address().replaceAll("\\W", "-") + "-"
-                + UUID.nameUUIDFromBytes(route.address().getBytes(StandardCharsets.UTF_8));
+        String name = route.routerName();
         int priority = (wildcard ? 2 : EXACT_HOST) + route.path().length();
         List<TraefikRule> preceding = backend.routers().stream().map(LabelRouter::rule).distinct().toList();
         if (!preceding.isEmpty()) {
@@ -183,8 +180,9 @@ final class TraefikFile {
                 object("rule", rule, "priority", priority, "service", service, "middlewares", chain, "tls", object()));
         if (behindProxies) {
             // Traefik keeps this header only from trusted proxies, which have ended the client's TLS.
-            routers.put(name + "-forwarded", object("rule", rule + " && Header(`X-Forwarded-Proto`, `https`)",
-                    "priority", FORWARDED + priority, "service", service, "middlewares", chain));
+            routers.put(name + HttpRoute.FORWARDED_ROUTER,
+                    object("rule", rule + " && Header(`X-Forwarded-Proto`, `https`)",
+                            "priority", FORWARDED + priority, "service", service, "middlewares", chain));
         }
     }
 

@@ -14,6 +14,12 @@ services:
       - --providers.file.directory=/run/secrets/traefik
       - --providers.providersThrottleDuration=200ms
       - --providers.swarm.exposedByDefault=false
+      - --entrypoints.metrics.address=127.0.0.1:8082 # where the node reads the requests and errors of each route
+      - --metrics.prometheus.entryPoint=metrics
+      - --metrics.prometheus.addRoutersLabels=true
+      - --metrics.prometheus.addServicesLabels=false
+      - --metrics.prometheus.addEntryPointsLabels=false
+      - --metrics.prometheus.buckets=1
       - --ping
       - --global.checkNewVersion=false
     ports:
@@ -29,7 +35,7 @@ services:
     deploy:
       mode: global
       update_config: {order: start-first, failure_action: rollback}
-      labels: {osmia.docker-socket: viewer, osmia.route.proxy: "true", routes.revision: "2"}
+      labels: {osmia.docker-socket: viewer, osmia.route.proxy: "true", routes.revision: "3"}
 
   # Answers the CA's HTTP challenges, which Traefik cannot do for another client.
   challenge:

@@ -56,6 +56,7 @@ public final class DeploymentDriver implements Reactor {
     private final Consumer<List<Problem>> problems;
     private final Consumer<String> recordChanged;
     private final UpdateDeadlines updates;
+    private final RouteWatch routes;
 
     // All three by the key of a deployment that is under way or has a problem.
     private final SortedMap<String, DeploymentRun> runs = new TreeMap<>();
@@ -73,6 +74,7 @@ public final class DeploymentDriver implements Reactor {
         this.problems = problems;
         this.recordChanged = recordChanged;
         this.updates = new UpdateDeadlines(parts);
+        this.routes = new RouteWatch(parts);
     }
 
     @Override
@@ -88,6 +90,7 @@ public final class DeploymentDriver implements Reactor {
         lastStep.clear();
         due.clear();
         updates.start(view, now);
+        routes.start(view, now);
         for (StoredDeployment stored : DeploymentRecords.all(view)) {
             String key = DeploymentRecords.of(stored).key();
             recordChanged.accept(key);
@@ -150,9 +153,11 @@ public final class DeploymentDriver implements Reactor {
                 }
             } else if (change.object() instanceof Resource resource) {
                 DeploymentRecords.DEPLOYMENTS.key(resource).ifPresent(recordChanged);
-            } else if (change.object() instanceof Service service && cleanUpAt == null
-                    && commit.after().get(Table.SERVICES, service.getId()) == null) {
-                cleanUpAt = now.plus(LINGER);
+            } else if (change.object() instanceof Service service) {
+                routes.serviceChanged(commit.after(), service.getId(), now);
+                if (cleanUpAt == null && commit.after().get(Table.SERVICES, service.getId()) == null) {
+                    cleanUpAt = now.plus(LINGER);
+                }
             }
         }
         if (commit.changes().stream().anyMatch(change -> !(change.object() instanceof Resource))) {
@@ -177,13 +182,15 @@ public final class DeploymentDriver implements Reactor {
     @Override
     public void tick(Instant now) {
         updates.tick(now);
+        routes.tick(now);
         if (cleanUpAt != null && !now.isBefore(cleanUpAt)) {
             cleanUp(now);
         }
         due.takeAllDue(now).forEach(key -> step(key, now));
         runs.values().removeIf(run -> run.present().getServicesCount() == 0);
         List<Problem> found =
-                runs.values().stream().flatMap(run -> DeploymentProblems.of(run.present()).stream()).toList();
+                Stream.concat(runs.values().stream().flatMap(run -> DeploymentProblems.of(run.present()).stream()),
+                        routes.problems()).toList();
         if (!found.equals(reported)) {
             reported = found;
             problems.accept(found);
@@ -227,7 +234,7 @@ public final class DeploymentDriver implements Reactor {
 
     @Override
     public @Nullable Instant deadline() {
-        return Stream.of(due.first(), updates.deadline(), cleanUpAt).filter(Objects::nonNull)
+        return Stream.of(due.first(), updates.deadline(), routes.deadline(), cleanUpAt).filter(Objects::nonNull)
                 .min(Comparator.naturalOrder()).orElse(null);
     }
 }

@@ -98,7 +98,8 @@ record DeploymentJudge(DeploymentParts parts, StoredDeployment.Builder stored, V
         List<ServiceJudge> judges = new ArrayList<>();
         for (ServiceProgress.Builder progress : stored.getServicesBuilderList()) {
             Specs.service(view, progress.getName())
-                    .ifPresent(service -> judges.add(new ServiceJudge(before, progress, parts.tasks(view, service))));
+                    .ifPresent(service -> judges.add(new ServiceJudge(before, progress, parts.tasks(view, service),
+                            new RouteTrials(parts, view))));
         }
         return judges;
     }

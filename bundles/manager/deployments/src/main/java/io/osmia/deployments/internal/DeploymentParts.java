@@ -5,6 +5,7 @@ import io.osmia.control.calls.StoreAccess;
 import io.osmia.dispatcher.TaskOutput;
 import io.osmia.localvolumes.SlotBackups;
 import io.osmia.orchestrator.queries.ServiceView;
+import io.osmia.roles.RouteTraffic;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.StoreException;
 import io.osmia.store.Tx;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
 
 /** The parts of one leadership that deployments work with. */
 public record DeploymentParts(StoreAccess access, PlacementRules placement, Policies policies, SlotBackups backups,
-        TaskOutput output) {
+        TaskOutput output, RouteTraffic traffic) {
 
     /** The whole state, whoever the caller is. */
     View view() {

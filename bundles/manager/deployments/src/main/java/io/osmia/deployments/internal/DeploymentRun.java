@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The states of one deployment (rule 3.18). A new state is stored before the work that follows it. Timers are stored now and then,
@@ -237,9 +238,9 @@ final class DeploymentRun {
         step(0);
     }
 
-    /** The orchestrator does not see these two failures, so a service that asks for rollbacks gets one from here. */
+    /** The orchestrator does not see these failures, so a service that asks for rollbacks gets one from here. */
     private void applyFailureAction(DeploymentFailure failure) {
-        if ((failure.getCause() != Cause.CRASHED && failure.getCause() != Cause.NOT_READY)
+        if (!Set.of(Cause.CRASHED, Cause.NOT_READY, Cause.ROUTE_ERRORS).contains(failure.getCause())
                 || deployment().getChangesList().stream()
                         .noneMatch(change -> change.getName().equals(failure.getService()))) {
             return;

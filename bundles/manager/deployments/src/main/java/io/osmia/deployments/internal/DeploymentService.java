@@ -18,6 +18,7 @@ import io.osmia.localvolumes.SlotBackups;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
+import io.osmia.roles.RouteTraffic;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
@@ -64,10 +65,10 @@ public final class DeploymentService extends DeploymentsGrpc.DeploymentsImplBase
     public DeploymentService(@Reference Founded founded, @Reference Leadership leadership,
             @Reference PlacementRules placement,
             @Reference Policies policies, @Reference SlotBackups backups, @Reference TaskOutput output,
-            @Reference ProblemReports reports,
+            @Reference RouteTraffic traffic, @Reference ProblemReports reports,
             @Reference Store store, @Reference Clock clock, @Reference Ids ids) {
         parts = new DeploymentParts(new StoreAccess(store, leadership.term(), clock, ids), placement, policies, backups,
-                output);
+                output, traffic);
         watches = new DeploymentWatches(store::view);
         driver = new DeploymentDriver(parts, problems -> reports.report("deployments", problems), watches::send);
         loop = new StoreLoop("deployments", store, clock, driver).start();

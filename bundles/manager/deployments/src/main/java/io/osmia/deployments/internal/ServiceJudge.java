@@ -21,6 +21,7 @@ import io.osmia.wire.Times;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.Deployment;
 import io.osmia.wire.osmia.DeploymentFailure.Cause;
+import io.osmia.wire.osmia.RouteTrial;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceProgress;
 import io.osmia.wire.osmia.StoredDeployment;
@@ -48,7 +49,10 @@ final class ServiceJudge {
 
     /** How long tasks may fail their readiness probe during the observation. */
     private static final Duration LONGEST_UNREADY = Duration.ofMinutes(2);
+    /** How much longer the observation may wait for the verdict on risen errors. */
+    private static final Duration LONGEST_DOUBT = Duration.ofMinutes(15);
 
+    private final RouteTrials routes;
     private final StoredDeployment stored;
     private final ServiceProgress.Builder progress;
     private final ServiceView tasks;
@@ -58,7 +62,8 @@ final class ServiceJudge {
     private final UpdateTimes times;
     private final boolean rollsBack;
 
-    ServiceJudge(StoredDeployment stored, ServiceProgress.Builder progress, ServiceView tasks) {
+    ServiceJudge(StoredDeployment stored, ServiceProgress.Builder progress, ServiceView tasks, RouteTrials routes) {
+        this.routes = routes;
         this.stored = stored;
         this.progress = progress;
         this.tasks = tasks;
@@ -138,9 +143,13 @@ final class ServiceJudge {
         boolean outdated =
                 Times.of(stored.getDeployment().getReady()).plus(times.observation()).plus(LONGEST_PAUSE).isBefore(now);
         boolean wasUnready = progress.getWaited() > 0;
-        if (outdated || progress.getBystander()
-                || (stored.getElapsed() >= times.observation().toMillis() && !wasUnready)) {
+        if (outdated || progress.getBystander()) {
             return Finding.DONE;
+        }
+        Finding errors = judgeRoutes(passed);
+        if (errors instanceof Finding.Failed
+                || (stored.getElapsed() >= times.observation().toMillis() && !wasUnready)) {
+            return errors;
         }
         if (areTooMany(crashed)) {
             return failedTask(Cause.CRASHED, crashed.getFirst(), "has ended");
@@ -149,6 +158,20 @@ final class ServiceJudge {
         progress.setWaited(areTooMany(unready) ? progress.getWaited() + passed : 0);
         return progress.getWaited() < LONGEST_UNREADY.toMillis() ? Finding.BUSY
                 : failedTask(Cause.NOT_READY, unready.getFirst(), "was unready for " + Lines.of(LONGEST_UNREADY));
+    }
+
+    private Finding judgeRoutes(long passed) {
+        if (!progress.hasRoutes() || times.observation().isZero()
+                || stored.getElapsed() >= times.observation().plus(LONGEST_DOUBT).toMillis()) {
+            return Finding.DONE;
+        }
+        RouteTrial.Builder trial = progress.getRoutesBuilder();
+        trial.setUnexplained(Math.min(trial.getUnexplained(), stored.getElapsed())); // a rest starts the observation over
+        return switch (routes.judge(service.getSpec(), trial, passed)) {
+            case RouteTrials.Risen(String counts) ->
+                new Finding.Failed(Cause.ROUTE_ERRORS, progress.getName(), "", counts);
+            case RouteTrials.None(boolean isOpen) -> isOpen ? Finding.BUSY : Finding.DONE;
+        };
     }
 
     /** Tasks that scaling has added since the service was ready may still be warming up. */

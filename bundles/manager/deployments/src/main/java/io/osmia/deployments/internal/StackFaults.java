@@ -50,8 +50,12 @@ final class StackFaults {
         this.view = view;
         this.suspects = new TreeSet<>(Suspects.of(stored));
         this.needed = Specs.withDependencies(view, suspects);
-        String stack = stored.getDeployment().getStack();
-        this.services = view.find(Table.SERVICES, By.ALL).stream().filter(service -> needed.contains(name(service))
+        this.services = around(view, stored.getDeployment().getStack(), needed);
+    }
+
+    /** The services of the stack and those with these names, apart from jobs. */
+    static List<Service> around(View view, String stack, Set<String> needed) {
+        return view.find(Table.SERVICES, By.ALL).stream().filter(service -> needed.contains(name(service))
                 || (!stack.isEmpty() && Ownership.stack(service.getSpec().getAnnotations()).equals(stack)))
                 .filter(service -> !ConvergenceRules.isJob(service)).toList();
     }

@@ -23,6 +23,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,9 +169,17 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
         undo.forEach(write -> services.computeIfAbsent(ServiceWrites.name(write),
                 name -> Specs.expecting(name, Specs.present(view, name))));
         Set<String> suspects = Suspects.of(view, request);
-        return services.values().stream()
-                .map(service -> service.toBuilder().setBystander(!suspects.contains(service.getName())).build())
-                .toList();
+        Map<String, ServiceSpec> written = new HashMap<>();
+        request.getWritesList().forEach(write -> written.put(ServiceWrites.name(write), write.getAfter()));
+        return services.values().stream().map(service -> {
+            ServiceProgress.Builder progress = service.toBuilder().setBystander(!suspects.contains(service.getName()));
+            if (!progress.getBystander() && !written.isEmpty()) {
+                ServiceSpec present = Specs.present(view, service.getName());
+                new RouteTrials(parts, view).begin(present, written.getOrDefault(service.getName(), present))
+                        .ifPresent(progress::setRoutes);
+            }
+            return progress.build();
+        }).toList();
     }
 
     /** Deployments that have ended go first. */

@@ -3,6 +3,7 @@ package io.osmia.agent.internal;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.session.Agent;
+import io.osmia.agent.internal.usage.ProxyMeter;
 import io.osmia.agent.internal.usage.UsageMeter;
 import io.osmia.agent.internal.usage.UsageStream;
 import io.osmia.api.executor.ExecutorException;
@@ -35,7 +36,8 @@ public final class UsageComponent implements NodeUsage {
         this.agent = agent.agent();
         this.executors = executors;
         meter = new UsageMeter(this::usage, this.agent.worker()::knows);
-        reports = new SessionCall(manager -> UsageStream.begin(manager, meter));
+        reports = new SessionCall(
+                manager -> UsageStream.begin(manager, meter, new ProxyMeter(this.agent.worker()::port)));
         this.agent.addLinkListener(reports);
     }
 

@@ -35,7 +35,9 @@ final class LeaderVerdict {
                 name -> steps.warn("service " + name + " was not ready before this deployment, so it cannot fail it"));
         Deployment verdict;
         try (StackProgress progress = new StackProgress(steps, services, rollout.progress(), false)) {
-            verdict = progress.await(submitted, this::endsTheWait);
+            boolean observes = rollout.waits().waitsForAll() && services.stream()
+                    .anyMatch(service -> new UpdateTimes(service.getSpec(), false).awaitedObservation().isPositive());
+            verdict = progress.await(submitted, state -> endsTheWait(state, observes));
             progress.showOutput(verdict.getFailure());
         }
         if (verdict.hasFailure()) {
@@ -56,7 +58,7 @@ final class LeaderVerdict {
         }
     }
 
-    private boolean endsTheWait(Deployment state) {
+    private boolean endsTheWait(Deployment state, boolean observes) {
         Instant now = steps.session().now();
         if (state.getState() != State.WAITING || waitingSince == null) {
             waitingSince = state.getState() == State.WAITING ? now : null;
@@ -64,7 +66,7 @@ final class LeaderVerdict {
         boolean isStuck = waitingSince != null && rollout.waits().timeout().isEmpty()
                 && now.isAfter(waitingSince.plus(UpdateTimes.COMMAND_TIMEOUT));
         return state.hasFailure() || state.getPromotable() || isStuck
-                || (state.hasReady() && !rollout.waits().waitsForAll());
+                || (state.hasReady() && !observes);
     }
 
     /** The leader would wait for the image until the timeout. */

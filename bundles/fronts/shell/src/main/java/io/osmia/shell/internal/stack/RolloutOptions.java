@@ -16,7 +16,7 @@ final class RolloutOptions {
     @Option(names = "--atomic", description = "Roll all back if a service fails, whatever the failure actions in the files. Implies --wait.")
     private boolean atomic;
 
-    @Option(names = "--wait", description = "Also wait for the observation, and for the services that this command does not change.")
+    @Option(names = "--wait", description = "Also wait for an observation that a label states, and for the services that this command does not change.")
     private boolean wait;
 
     @Option(names = {"-d",

@@ -32,8 +32,9 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, RolloutOp
         if (waits.isAtomic(stack.isAtomic(changes.changes()))) {
             waits.timeout().map(Times::of).ifPresent(settings.setAtomic(true)::setTimeout);
         } else if (waits.detaches() && waits.timeout().isPresent()) {
-            throw Failure.usage("--timeout has no effect with --detach, because a changed service states a failure action"
-                    + " that is not rollback; leave it out, or add --atomic");
+            throw Failure
+                    .usage("--timeout has no effect with --detach, because a changed service states a failure action"
+                            + " that is not rollback; leave it out, or add --atomic");
         }
         String remedy = "deploy again to make them";
         Optional<Deployment> submitted = waits.statesAtomic() ? steps.deploy(changes, settings, remedy)

@@ -7,6 +7,7 @@ import io.osmia.model.TaskFacts;
 import io.osmia.roles.Clock;
 import io.osmia.roles.ClusterUsage;
 import io.osmia.roles.Leadership;
+import io.osmia.roles.RouteTraffic;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.store.By;
 import io.osmia.store.Store;
@@ -17,10 +18,14 @@ import io.osmia.transport.Caller;
 import io.osmia.transport.NodeCallRegistry;
 import io.osmia.transport.QueriedNode;
 import io.osmia.transport.memory.Unary;
+import io.osmia.wire.HttpRoute;
 import io.osmia.wire.osmia.ListMachineLoadsRequest;
 import io.osmia.wire.osmia.ListMachineLoadsResponse;
+import io.osmia.wire.osmia.ListRouteTrafficRequest;
+import io.osmia.wire.osmia.ListRouteTrafficResponse;
 import io.osmia.wire.osmia.ListUsageRequest;
 import io.osmia.wire.osmia.ListUsageResponse;
+import io.osmia.wire.osmia.RequestCounts;
 import io.osmia.wire.osmia.StatisticsGrpc;
 import io.osmia.wire.osmia.TaskUsage;
 import io.osmia.wire.osmia.UsageQuery;
@@ -46,9 +51,10 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /** Serves {@code osmia.v1.Statistics} on the leader. */
-@Component(service = {BindableService.class, ClusterUsage.class}, configurationPid = "io.osmia.usage")
+@Component(service = {BindableService.class, ClusterUsage.class,
+    RouteTraffic.class}, configurationPid = "io.osmia.usage")
 @Designate(ocd = StatisticsService.Config.class)
-public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase implements ClusterUsage {
+public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase implements ClusterUsage, RouteTraffic {
 
     /** A node needs up to four seconds for each of two readings, and one second between them. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
@@ -68,6 +74,8 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     private final Clock clock;
     private final UsageRecorder recorder;
     private final Ticker recording;
+    private final RouteRecorder routes;
+    private final Ticker counting;
     private final NodeCallRegistry<QueriedNode<UsageReport, UsageQuery>> nodes = new NodeCallRegistry<>();
 
     @Activate
@@ -77,6 +85,8 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
         this.clock = clock;
         this.recorder = new UsageRecorder(store, this::askNodes, clock, config.on_demand());
         this.recording = new Ticker("usage-history", UsageRecorder.PERIOD, recorder::recordIfDue);
+        this.routes = new RouteRecorder(store, new RouteHistory(), this::askForCounters);
+        this.counting = new Ticker("route-history", PERIOD.minus(RouteRecorder.TIME_LIMIT), routes::record);
     }
 
     @Override
@@ -112,6 +122,26 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
         Thread.ofVirtual().name("machine-loads").start(() -> {
             Unary.answer(answer, measureMachines(store.view()));
         });
+    }
+
+    @Override
+    public void listRouteTraffic(ListRouteTrafficRequest request, StreamObserver<ListRouteTrafficResponse> answer) {
+        Unary.answer(answer, routes.list(TeamScope.view(store.view(), Caller.currentRole()), request.getServiceId()));
+    }
+
+    @Override
+    public List<RequestCounts> readings(List<HttpRoute> wanted) {
+        return routes.history().readings(wanted);
+    }
+
+    @Override
+    public Map<String, RequestCounts> totals() {
+        return routes.history().totals();
+    }
+
+    private CompletableFuture<UsageReport> askForCounters(String nodeId, UsageQuery.Builder query) {
+        return nodes.of(nodeId).map(node -> node.ask(id -> query.setId(id).build(), RouteRecorder.TIME_LIMIT))
+                .orElseGet(() -> CompletableFuture.completedFuture(UsageReport.getDefaultInstance()));
     }
 
     private ListMachineLoadsResponse measureMachines(View view) {
@@ -175,6 +205,7 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     @Deactivate
     public void close() {
         recording.close();
+        counting.close();
         nodes.close(NodeCallRegistry.NOT_LEADING);
     }
 }

@@ -50,7 +50,8 @@ public record UpdateRules(
                 config.hasMonitor() ? Times.of(config.getMonitor()) : ServiceDefaults.MONITOR,
                 config.getMaxFailureRatio(),
                 ((config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST
-                        || (AutomaticOrder.startsFirst(service.getSpec()) && !(rollback && service.getSpec().hasRollback())))
+                        || (AutomaticOrder.startsFirst(service.getSpec())
+                                && !(rollback && service.getSpec().hasRollback())))
                         && !sharesHostPort(service))
                         || (Rebalance.isUnderWay(service) && MinRunning.of(service.getSpec()).isPresent()));
     }

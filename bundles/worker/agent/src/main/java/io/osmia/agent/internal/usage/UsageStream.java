@@ -23,15 +23,17 @@ public final class UsageStream extends StandingCall.Call<UsageReport, UsageQuery
     private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     private final UsageMeter meter;
+    private final ProxyMeter proxies;
     private final MachineMeter machine = new MachineMeter();
 
-    private UsageStream(UsageMeter meter) {
+    private UsageStream(UsageMeter meter, ProxyMeter proxies) {
         this.meter = meter;
+        this.proxies = proxies;
     }
 
-    public static StandingCall begin(Channel manager, UsageMeter meter) {
+    public static StandingCall begin(Channel manager, UsageMeter meter, ProxyMeter proxies) {
         return StandingCall.begin("usage-calls", PAUSES, () -> {
-            UsageStream call = new UsageStream(meter);
+            UsageStream call = new UsageStream(meter, proxies);
             StatisticsGrpc.newStub(manager).report(call);
             return call;
         });
@@ -45,7 +47,8 @@ public final class UsageStream extends StandingCall.Call<UsageReport, UsageQuery
     private void answer(UsageQuery query) {
         try {
             List<TaskUsage> tasks = meter.measure(query.getTaskIdsList(), Set.copyOf(query.getFreshTaskIdsList()));
-            UsageReport.Builder report = UsageReport.newBuilder().setQueryId(query.getId()).addAllTasks(tasks);
+            UsageReport.Builder report = UsageReport.newBuilder().setQueryId(query.getId()).addAllTasks(tasks)
+                    .putAllProxies(proxies.read(query.getProxyTaskIdsList()));
             if (query.getMachine()) {
                 machine.measure().ifPresent(report::setMachine);
             }
