@@ -40,7 +40,16 @@ export function Routes() {
   const { data, error } = useAnswer(() => runCommand('route ls', {}), [], PERIOD_MILLIS);
   const routes = (data ?? [])
     .flatMap((output) => output.table?.rows ?? [])
-    .map(({ words: [route, service, ready, requests, errors, latency, ends, problem] }) => ({ route, service, ready, requests, errors, latency, ends, problem }));
+    .map(({ words: [route, service, ready, requests, errors, latency, ends, problem] }) => ({
+      route,
+      service,
+      ready,
+      requests,
+      errors,
+      latency,
+      ends,
+      problem,
+    }));
   const found = useFound(routes, ({ route, service }) => [route, service]);
   if (!data) return html`<${Page} title="Routes"><${Pending} error=${error} /><//>`;
   const actions = html`

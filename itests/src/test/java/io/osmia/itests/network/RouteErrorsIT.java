@@ -78,7 +78,7 @@ class RouteErrorsIT {
 
             deploy(osmia, 200, "good");
             clients.scheduleAtFixedRate(() -> get(cluster, "/bug"), 0, 1, TimeUnit.SECONDS);
-            awaitOutput(osmia, "stack history shop", "(?s)rolled back.*succeeded", Duration.ofMinutes(8));
+            awaitOutput(osmia, "stack history shop", "4 .current.* succeeded", Duration.ofMinutes(8));
             assertThat(get(cluster, "/")).isEqualTo("good");
             assertThat(osmia.tries("status").out()).doesNotContain("deployment-failed");
         }

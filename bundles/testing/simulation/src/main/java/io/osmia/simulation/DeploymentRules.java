@@ -1,9 +1,11 @@
 package io.osmia.simulation;
 
 import io.osmia.model.Rejections;
+import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.JobIteration;
+import io.osmia.settings.ConditionRules;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -11,6 +13,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.wire.Interruptions;
+import io.osmia.wire.TaskCondition;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -90,7 +93,10 @@ final class DeploymentRules {
         }
         require(!isBesidePredecessor(view, task) || task.getDesiredState() == TaskState.READY || Rules.ended(task),
                 "a successor does not start beside its predecessor", Rules.slot(task));
-        if (TaskFacts.isRunning(former) && task.getDesiredState() == TaskState.SHUTDOWN
+        // A successor that is cancelled before it is ready has served nobody.
+        boolean isCancelled =
+                StopCause.CANCELLED.explains(task) && ConditionRules.reported(former) == TaskCondition.UNREADY;
+        if (TaskFacts.isRunning(former) && !isCancelled && task.getDesiredState() == TaskState.SHUTDOWN
                 && StagingRules.isLive(commit, task)
                 && Rules.isWell(view.get(Table.NODES, task.getNodeId())) && task.getVolumesCount() == 0
                 && !task.hasJobIteration() && !DataScheduling.isEvicted(view, task)) {

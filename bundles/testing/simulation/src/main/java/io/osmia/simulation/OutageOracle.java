@@ -24,12 +24,15 @@ final class OutageOracle {
 
     private record Excuse(Cause cause, Set<String> services, Instant until) {}
 
+    /** @param touched the services of its excuses */
+    private record Outage(Instant since, Set<String> touched) {}
+
     private static final Duration LASTING = Duration.ofMinutes(5);
 
     private final SimulatedCluster cluster;
     private final List<Excuse> excuses = new ArrayList<>();
     private final Map<Cause, Long> seconds = new EnumMap<>(Cause.class);
-    private final Map<String, Instant> failingSince = new TreeMap<>();
+    private final Map<String, Outage> failingSince = new TreeMap<>();
 
     /** By "code name", the text of each alert that has not been resolved. */
     private final SortedMap<String, String> openAlerts = new TreeMap<>();
@@ -77,10 +80,14 @@ final class OutageOracle {
         List<Excuse> open = excuses.stream().filter(excuse -> excuse.services().contains(service)).toList();
         Rules.require(!open.isEmpty(), "a request fails only while a fault explains it", why);
         seconds.merge(open.getFirst().cause(), period.toSeconds(), Long::sum);
-        Instant since = failingSince.computeIfAbsent(service, _ -> cluster.now().minus(period));
+        Set<String> touched = new TreeSet<>();
+        open.forEach(excuse -> touched.addAll(excuse.services()));
+        // An alert names only the cause. If the outage outlasts that, the next cause needs its own time.
+        Instant since = failingSince.get(service) instanceof Outage known && touched.containsAll(known.touched())
+                ? known.since()
+                : cluster.now().minus(period);
+        failingSince.put(service, new Outage(since, touched));
         if (!cluster.now().isBefore(since.plus(LASTING))) {
-            Set<String> touched = new TreeSet<>();
-            open.forEach(excuse -> touched.addAll(excuse.services()));
             Rules.require(touched.stream().anyMatch(one -> wasNamed(one, since)),
                     "the alert of a lasting outage names one of " + touched, why);
         }

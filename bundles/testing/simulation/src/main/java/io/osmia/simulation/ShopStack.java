@@ -60,6 +60,7 @@ final class ShopStack {
                 labels: *probe
                 deploy:
                   replicas: 2
+                  labels: {osmia.route: "jobs.example.org:80"}
                   ${tuned} {order: start-first, monitor: "${monitor}"}
                   resources: {reservations: {memory: "${worker_memory}"}}
               gallery:

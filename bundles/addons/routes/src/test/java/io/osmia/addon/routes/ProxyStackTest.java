@@ -18,6 +18,6 @@ class ProxyStackTest {
 
         assertThat(stack).contains("routes.revision: \"" + ProxyStack.REVISION + "\"");
         assertThat(ProxyStack.REVISION + " " + checksum.getValue())
-                .as("raise the revision, so that clusters learn of the change").isEqualTo("2 2442956541");
+                .as("raise the revision, so that clusters learn of the change").isEqualTo("3 2963805103");
     }
 }

@@ -71,7 +71,12 @@ record ErrorRise(RequestCounts before, List<RequestCounts> readings) {
         return counts.getRequests() - counts.getErrors();
     }
 
-    static double share(RequestCounts counts) {
+    /** Whether half of the requests or more have failed. */
+    static boolean areMostly(RequestCounts counts) {
+        return share(counts) >= 0.5;
+    }
+
+    private static double share(RequestCounts counts) {
         return (double) counts.getErrors() / Math.max(1, counts.getRequests());
     }
 }

@@ -27,7 +27,7 @@ record RouteTrials(DeploymentParts parts, View view) {
     /** In readings. The long ones are for routes with few requests. */
     private static final List<Integer> WINDOWS = List.of(6, 12, 24);
     private static final int BEFORE = 30;
-    /** The shorter times before a change in which errors may have begun. */
+    /** The shorter times before a change in which errors may have begun, or an outage may have ended. */
     private static final List<Integer> JUST_BEFORE = List.of(12, 6, 3, 1);
     private static final int FEWEST_NEW_ERRORS = 3;
     /** How long after a crash the clients of a service may still fail. */
@@ -56,8 +56,14 @@ record RouteTrials(DeploymentParts parts, View view) {
         if (routes.isEmpty() || routes(next).isEmpty()) {
             return Optional.empty();
         }
-        return unfinished(former).or(() -> measure(parts.traffic().readings(routes))
-                .map(trial -> trial.addAllTroubledBefore(troubled(next)).build()));
+        return unfinished(former).or(() -> {
+            List<RequestCounts> readings = parts.traffic().readings(routes);
+            List<String> troubled = troubled(next);
+            // The errors of an outage that has a known cause say nothing about the former version.
+            return !troubled.isEmpty() && ErrorRise.areMostly(RouteTraffic.sum(readings, 1))
+                    ? Optional.of(RouteTrial.getDefaultInstance())
+                    : measure(readings).map(trial -> trial.addAllTroubledBefore(troubled).build());
+        });
     }
 
     private Optional<RouteTrial> unfinished(ServiceSpec spec) {
@@ -78,8 +84,11 @@ record RouteTrials(DeploymentParts parts, View view) {
         int length = Math.min(BEFORE, readings.size());
         for (int shorter : JUST_BEFORE) {
             RequestCounts recent = RouteTraffic.sum(readings, shorter);
-            if (recent.getErrors() >= FEWEST_NEW_ERRORS
-                    && new ErrorRise(RouteTraffic.sum(readings, length), readings).isHigher(recent)) {
+            RequestCounts longer = RouteTraffic.sum(readings, length);
+            boolean haveBegun =
+                    recent.getErrors() >= FEWEST_NEW_ERRORS && new ErrorRise(longer, readings).isHigher(recent);
+            if (haveBegun
+                    || (ErrorRise.areMostly(longer) && recent.getRequests() > 0 && !ErrorRise.areMostly(recent))) {
                 length = shorter;
             }
         }

@@ -25,19 +25,24 @@ import org.jspecify.annotations.Nullable;
 /** Follows the errors of all routes: it fails a canary that raises them, and reports a lasting rise (rule 3.18.12). For one thread. */
 final class RouteWatch {
 
-    /** Problem: the routes of a service have answered far more requests with 5xx for three minutes than before. */
+    /** Problem: the routes of a service have answered far more requests with 5xx than before, or half of them, for three minutes. */
     private static final String ROUTE_ERRORS = "route-errors";
     /** In readings. A deployment gets its verdict sooner, so that a bad version sends one alert. */
     private static final List<Integer> WINDOWS = List.of(18, 30);
-    /** The share of errors that is a problem if there were too few requests before. */
-    private static final double UNKNOWN_SHARE = 0.5;
     private static final int FEWEST_BEFORE = 20;
 
     /** A spec of a service, and since when neither a change nor another failure has explained its errors. */
     private record Version(long spec, Instant since) {}
 
     /** It keeps the counts from before its errors, which would otherwise become the measure. */
-    private record Alarm(RequestCounts before, Problem problem) {}
+    private record Alarm(RequestCounts before, Problem problem) {
+
+        boolean lasts(List<RequestCounts> readings) {
+            RequestCounts recent = RouteTraffic.sum(readings, WINDOWS.getFirst());
+            return ErrorRise.areMostly(recent)
+                    || (before.getRequests() >= FEWEST_BEFORE && new ErrorRise(before, readings).isHigher(recent));
+        }
+    }
 
     private final DeploymentParts parts;
     // All three by the id of a service.
@@ -91,7 +96,7 @@ final class RouteWatch {
         judgeCanary(view, service);
         List<RequestCounts> readings = parts.traffic().readings(RouteTrials.routes(service.getSpec()));
         if (alarms.get(service.getId()) instanceof Alarm raised) {
-            if (!new ErrorRise(raised.before(), readings).isHigher(RouteTraffic.sum(readings, WINDOWS.getFirst()))) {
+            if (!raised.lasts(readings)) {
                 alarms.remove(service.getId());
             }
         } else if (new ErrorRise(RequestCounts.getDefaultInstance(), readings)
@@ -119,8 +124,10 @@ final class RouteWatch {
             RequestCounts before =
                     RouteTraffic.sum(readings.subList(0, Math.max(0, readings.size() - length)), readings.size());
             ErrorRise rise = new ErrorRise(before, readings);
-            if (length <= age && rise.lasts(length) && (before.getRequests() >= FEWEST_BEFORE
-                    || ErrorRise.share(RouteTraffic.sum(readings, length)) >= UNKNOWN_SHARE)) {
+            boolean hasRisen = before.getRequests() >= FEWEST_BEFORE && rise.lasts(length);
+            boolean isOutage = ErrorRise.areMostly(RouteTraffic.sum(readings, length))
+                    && new ErrorRise(RequestCounts.getDefaultInstance(), readings).lasts(length);
+            if (length <= age && (hasRisen || isOutage)) {
                 return Optional.of(new Alarm(before, problem(service, rise.text(length))));
             }
         }

@@ -24,6 +24,8 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +50,8 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
         int running = tasks.tally.counts().getRunning()
                 - facts.index().lost(service).values().stream().mapToInt(Integer::intValue).sum();
         boolean down = unready.size() >= running;
-        Task task = unready.getFirst();
+        // A new leader has not seen in which order they turned unready.
+        Task task = Collections.min(unready, Comparator.comparing(one -> Times.of(one.getMeta().getUpdatedAt())));
         long wanted = service.getSpec().hasReplicated() ? service.getSpec().getReplicated().getReplicas() : running;
         boolean isUrgent =
                 2L * (running - unready.size()) <= wanted && hasLasted(down ? OUTAGE : SHORTAGE, task.getMeta());

@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.HttpRoute;
+import io.osmia.wire.osmia.ProxyCounters;
 import io.osmia.wire.osmia.RequestCounts;
 import java.util.List;
 import java.util.Map;
