@@ -5,10 +5,11 @@ import { useCall } from './live.js';
 
 const PERIOD_MILLIS = 10_000;
 
-/** @param {{requests: string, errors: string, latency: string}} traffic requests is empty if the proxy has no counters */
-export function trafficText({ requests, errors, latency }) {
-  if (!number(requests)) return html`<span class="muted">${requests ? 'no requests' : '–'}</span>`;
-  return `${counted(requests, 'request')}, ${count(errors)} with 5xx, ${latency} on average`;
+/** @param {Wire.RequestCounts} counts */
+function text({ requests, errors, seconds }) {
+  if (!number(requests)) return 'no requests';
+  const latency = Math.round((1000 * seconds) / number(requests));
+  return `${counted(requests, 'request')}, ${count(errors)} with 5xx, ${count(latency)} ms on average`;
 }
 
 /** One line for each route. @param {{service: Wire.ServiceSummary}} props */
@@ -16,8 +17,7 @@ export function Traffic({ service }) {
   const { data } = useCall('Statistics/ListRouteTraffic', { serviceId: service.id }, service.version, PERIOD_MILLIS);
   const routes = Object.entries(data?.routes ?? {}).sort();
   if (!routes.length) return html`<span class="muted">–</span>`;
-  return routes.map(([route, { requests, errors, seconds }]) => {
-    const latency = `${count((1000 * seconds) / number(requests))} ms`;
-    return html`<div key=${route}>${routes.length > 1 && `${route}: `}${trafficText({ requests, errors, latency })}</div>`;
-  });
+  return routes.map(
+    ([route, counts]) => html`<div key=${route}>${routes.length > 1 && `${route}: `}${text(counts)}</div>`,
+  );
 }

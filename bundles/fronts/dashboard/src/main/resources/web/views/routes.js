@@ -9,7 +9,6 @@ import { routeLink } from '../ui/service-uses.js';
 import { Failures, Notice, State } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 import { Text, Time } from '../ui/text.js';
-import { trafficText } from '../ui/traffic.js';
 
 /** @typedef {{route: string, service: string, ready: string, requests: string, errors: string, latency: string, ends: string, problem: string}} Route */
 
@@ -28,7 +27,21 @@ const COLUMNS = [
   { name: 'Route', cell: ({ route }) => routeLink(route) },
   { name: 'Service', from: 'medium', cell: ({ service }) => link('service', service.split(/[: ]/)[0], service) },
   { name: 'Tasks', from: 'medium', width: '8rem', cell: ({ ready }) => ready.replace('/', ' of ') },
-  { name: 'Last 5 minutes', from: 'medium', key: ({ requests }) => Number(requests), cell: trafficText },
+  {
+    name: 'Requests, 5 min',
+    from: 'medium',
+    width: '9rem',
+    key: (row) => Number(row.requests),
+    cell: (row) => row.requests,
+  },
+  { name: '5xx', from: 'medium', width: '5rem', key: (row) => Number(row.errors), cell: (row) => row.errors },
+  {
+    name: 'Latency',
+    from: 'wide',
+    width: '7rem',
+    key: (row) => Number.parseInt(row.latency, 10) || 0,
+    cell: (row) => row.latency,
+  },
   { name: 'Certificate', width: '11rem', key: ({ ends }) => ends, cell: certificate },
 ];
 

@@ -74,7 +74,7 @@ class RouteErrorsIT {
             assertThat(get(cluster, "/")).isEqualTo("broken");
             Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(5))
                     .until(() -> get(cluster, "/").equals("first"));
-            osmia.awaits("status", "requests in \\S+ got a 5xx.*deployment-failed");
+            osmia.awaits("status", "requests for shop.localhost in \\S+ got a 5xx.*deployment-failed");
 
             deploy(osmia, 200, "good");
             clients.scheduleAtFixedRate(() -> get(cluster, "/bug"), 0, 1, TimeUnit.SECONDS);

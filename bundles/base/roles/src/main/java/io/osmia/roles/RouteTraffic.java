@@ -1,6 +1,5 @@
 package io.osmia.roles;
 
-import io.osmia.wire.HttpRoute;
 import io.osmia.wire.osmia.RequestCounts;
 import java.time.Duration;
 import java.util.List;
@@ -14,15 +13,16 @@ public interface RouteTraffic {
 
     int KEPT_READINGS = 60;
 
-    /** For each of the last readings, the oldest first, the new requests of these routes together. Empty if no proxy has counters. */
-    List<RequestCounts> readings(List<HttpRoute> routes);
+    /** For each of the last readings, the oldest first, the new requests of the route with this address. Empty if no proxy has counters. */
+    List<RequestCounts> readings(String address);
 
     /** All requests of each route, by its address. */
     Map<String, RequestCounts> totals();
 
     static RequestCounts add(RequestCounts one, RequestCounts other) {
         return RequestCounts.newBuilder().setRequests(one.getRequests() + other.getRequests())
-                .setErrors(one.getErrors() + other.getErrors()).setSeconds(one.getSeconds() + other.getSeconds())
+                .setErrors(one.getErrors() + other.getErrors()).setAbandoned(one.getAbandoned() + other.getAbandoned())
+                .setSeconds(one.getSeconds() + other.getSeconds())
                 .build();
     }
 

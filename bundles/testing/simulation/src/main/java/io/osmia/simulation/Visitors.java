@@ -4,7 +4,6 @@ import io.osmia.roles.RouteTraffic;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
-import io.osmia.wire.HttpRoute;
 import io.osmia.wire.osmia.RequestCounts;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayDeque;
@@ -13,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Sends requests to the routes of services, and counts them as the proxy does. A task whose image is called {@code erring} answers 500.
+ * Sends requests to the routes of services, and counts them as the proxy does. A task whose image is called {@code erring} answers 500, and one called {@code hanging} never answers.
  * It sees only the machines.
  */
 final class Visitors implements RouteTraffic {
@@ -70,11 +69,12 @@ final class Visitors implements RouteTraffic {
     private RequestCounts send(String service, Demand demand) {
         List<Task> backends = answering(service);
         boolean isDown = backends.isEmpty() || (!demand.needed().isEmpty() && answering(demand.needed()).isEmpty());
-        long errors = IntStream.range(0, demand.visitors()).filter(_ -> isDown
-                || Release.name(cluster.chance().of(backends).getSpec().getContainer().getImage()).startsWith("erring"))
-                .count();
+        List<String> images = Stream.generate(() -> isDown ? "erring"
+                : Release.name(cluster.chance().of(backends).getSpec().getContainer().getImage()))
+                .limit(demand.visitors()).toList();
         return RequestCounts.newBuilder().setRequests((long) demand.visitors() + demand.crawlers())
-                .setErrors(errors + demand.crawlers()).build();
+                .setErrors(images.stream().filter(image -> image.startsWith("erring")).count() + demand.crawlers())
+                .setAbandoned(images.stream().filter(image -> image.startsWith("hanging")).count()).build();
     }
 
     private List<Task> answering(String service) {
@@ -85,10 +85,10 @@ final class Visitors implements RouteTraffic {
     }
 
     @Override
-    public List<RequestCounts> readings(List<HttpRoute> routes) {
+    public List<RequestCounts> readings(String address) {
         return term != cluster.term() ? List.of()
                 : readings.stream()
-                        .map(reading -> reading.getOrDefault(routes.getFirst().address(),
+                        .map(reading -> reading.getOrDefault(address,
                                 RequestCounts.getDefaultInstance()))
                         .toList();
     }

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Compares the share of errors in the newest readings of some routes with an earlier one (rule 3.18.11).
+ * Compares the share of errors in the newest readings of a route with an earlier one (rule 3.18.11). A request whose
+ * client has given up is an error too, since a version may hang.
  *
  * @param readings the oldest first
  */
@@ -55,28 +56,33 @@ record ErrorRise(RequestCounts before, List<RequestCounts> readings) {
     }
 
     private double extraErrors(RequestCounts now) {
-        return now.getErrors() - share(before) * now.getRequests();
+        return failed(now) - share(before) * now.getRequests();
     }
 
     /** For people. */
-    String text(int length) {
+    String text(String address, int length) {
         RequestCounts now = RouteTraffic.sum(readings, length);
-        return now.getErrors() + " of " + now.getRequests() + " requests in "
+        return failed(now) + " of " + now.getRequests() + " requests for " + address + " in "
                 + Lines.of(RouteTraffic.PERIOD.multipliedBy(length))
-                + " got a 5xx answer" + (before.getRequests() == 0 ? ""
-                        : ", against " + before.getErrors() + " of " + before.getRequests() + " before");
+                + (now.getAbandoned() > 0 ? " got a 5xx answer or none" : " got a 5xx answer")
+                + (before.getRequests() == 0 ? ""
+                        : ", against " + failed(before) + " of " + before.getRequests() + " before");
+    }
+
+    static long failed(RequestCounts counts) {
+        return counts.getErrors() + counts.getAbandoned();
     }
 
     private static long answered(RequestCounts counts) {
-        return counts.getRequests() - counts.getErrors();
+        return counts.getRequests() - failed(counts);
     }
 
-    /** Whether half of the requests or more have failed. */
+    /** Whether half of the requests got a 5xx answer, or none a good one. Clients of long polls often leave on purpose. */
     static boolean areMostly(RequestCounts counts) {
-        return share(counts) >= 0.5;
+        return counts.getRequests() > 0 && (2 * counts.getErrors() >= counts.getRequests() || answered(counts) == 0);
     }
 
     private static double share(RequestCounts counts) {
-        return (double) counts.getErrors() / Math.max(1, counts.getRequests());
+        return (double) failed(counts) / Math.max(1, counts.getRequests());
     }
 }

@@ -12,6 +12,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.HttpRoute;
 import io.osmia.wire.osmia.RequestCounts;
+import io.osmia.wire.osmia.RouteMeasure;
 import io.osmia.wire.osmia.RouteTrial;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -52,18 +53,25 @@ record RouteTrials(DeploymentParts parts, View view) {
      * @return empty if errors will say nothing about the change
      */
     Optional<RouteTrial> begin(ServiceSpec former, ServiceSpec next) {
-        List<HttpRoute> routes = routes(former);
-        if (routes.isEmpty() || routes(next).isEmpty()) {
-            return Optional.empty();
+        return routes(former).isEmpty() || routes(next).isEmpty() ? Optional.empty()
+                : unfinished(former).or(() -> Optional.of(measure(former, next)));
+    }
+
+    private RouteTrial measure(ServiceSpec former, ServiceSpec next) {
+        // The errors of an outage that has a known cause say nothing about the former version.
+        boolean isOutage = routes(former).stream()
+                .anyMatch(route -> ErrorRise.areMostly(RouteTraffic.sum(readings(route), 1)))
+                && !troubled(next).isEmpty();
+        RouteTrial.Builder trial = RouteTrial.newBuilder();
+        for (HttpRoute route : routes(next)) {
+            measure(isOutage ? List.of() : readings(route))
+                    .ifPresent(one -> trial.addRoutes(one.setAddress(route.address())));
         }
-        return unfinished(former).or(() -> {
-            List<RequestCounts> readings = parts.traffic().readings(routes);
-            List<String> troubled = troubled(next);
-            // The errors of an outage that has a known cause say nothing about the former version.
-            return !troubled.isEmpty() && ErrorRise.areMostly(RouteTraffic.sum(readings, 1))
-                    ? Optional.of(RouteTrial.getDefaultInstance())
-                    : measure(readings).map(trial -> trial.addAllTroubledBefore(troubled).build());
-        });
+        return trial.addAllTroubledBefore(isOutage ? List.of() : troubled(next)).build();
+    }
+
+    private List<RequestCounts> readings(HttpRoute route) {
+        return parts.traffic().readings(route.address());
     }
 
     private Optional<RouteTrial> unfinished(ServiceSpec spec) {
@@ -75,10 +83,10 @@ record RouteTrials(DeploymentParts parts, View view) {
     }
 
     /** Empty if errors have begun in the last reading, so that their share is still unknown. */
-    private static Optional<RouteTrial.Builder> measure(List<RequestCounts> all) {
+    private static Optional<RouteMeasure.Builder> measure(List<RequestCounts> all) {
         List<RequestCounts> readings = all.stream().dropWhile(reading -> reading.getRequests() == 0).toList();
-        long mostEarlier = readings.reversed().stream().skip(1).mapToLong(RequestCounts::getErrors).max().orElse(0);
-        if (RouteTraffic.sum(readings, 1).getErrors() >= Math.max(FEWEST_NEW_ERRORS, 2 * mostEarlier + 1)) {
+        long mostEarlier = readings.reversed().stream().skip(1).mapToLong(ErrorRise::failed).max().orElse(0);
+        if (ErrorRise.failed(RouteTraffic.sum(readings, 1)) >= Math.max(FEWEST_NEW_ERRORS, 2 * mostEarlier + 1)) {
             return Optional.empty();
         }
         int length = Math.min(BEFORE, readings.size());
@@ -86,13 +94,13 @@ record RouteTrials(DeploymentParts parts, View view) {
             RequestCounts recent = RouteTraffic.sum(readings, shorter);
             RequestCounts longer = RouteTraffic.sum(readings, length);
             boolean haveBegun =
-                    recent.getErrors() >= FEWEST_NEW_ERRORS && new ErrorRise(longer, readings).isHigher(recent);
+                    ErrorRise.failed(recent) >= FEWEST_NEW_ERRORS && new ErrorRise(longer, readings).isHigher(recent);
             if (haveBegun
                     || (ErrorRise.areMostly(longer) && recent.getRequests() > 0 && !ErrorRise.areMostly(recent))) {
                 length = shorter;
             }
         }
-        return Optional.of(RouteTrial.newBuilder().setBefore(RouteTraffic.sum(readings, length)).setReadings(length));
+        return Optional.of(RouteMeasure.newBuilder().setBefore(RouteTraffic.sum(readings, length)).setReadings(length));
     }
 
     /**
@@ -101,19 +109,29 @@ record RouteTrials(DeploymentParts parts, View view) {
      * @param passed milliseconds since the last call
      */
     Verdict judge(ServiceSpec spec, RouteTrial.Builder trial, long passed) {
-        List<RequestCounts> readings = parts.traffic().readings(routes(spec));
-        ErrorRise rise = new ErrorRise(trial.getBefore(), readings);
-        boolean isHigher = rise.isHigher(RouteTraffic.sum(readings, WINDOWS.getFirst()));
-        boolean isExplained = isHigher && !trial.getTroubledBeforeList().containsAll(troubled(spec));
+        List<RouteMeasure> risen = trial.getRoutesList().stream()
+                .filter(route -> rise(route).isHigher(RouteTraffic.sum(rise(route).readings(), WINDOWS.getFirst())))
+                .toList();
+        boolean isExplained = !risen.isEmpty() && !trial.getTroubledBeforeList().containsAll(troubled(spec));
         trial.setUnexplained(isExplained ? 0 : trial.getUnexplained() + passed);
-        // The oldest reading may have requests from before that time.
-        long counted = Math.min(readings.size(), trial.getUnexplained() / RouteTraffic.PERIOD.toMillis() - 1);
-        for (int length : WINDOWS) {
-            if (length <= counted && rise.lasts(length) && rise.costsAnswers(length, trial.getReadings())) {
-                return new Risen(rise.text(length));
+        boolean isOpen = false;
+        for (RouteMeasure route : risen) {
+            ErrorRise rise = rise(route);
+            // The oldest reading may have requests from before that time.
+            long counted =
+                    Math.min(rise.readings().size(), trial.getUnexplained() / RouteTraffic.PERIOD.toMillis() - 1);
+            for (int length : WINDOWS) {
+                if (length <= counted && rise.lasts(length) && rise.costsAnswers(length, route.getReadings())) {
+                    return new Risen(rise.text(route.getAddress(), length));
+                }
             }
+            isOpen |= counted < WINDOWS.getLast();
         }
-        return new None(isHigher && counted < WINDOWS.getLast());
+        return new None(isOpen);
+    }
+
+    private ErrorRise rise(RouteMeasure route) {
+        return new ErrorRise(route.getBefore(), parts.traffic().readings(route.getAddress()));
     }
 
     /** The names of those that are down or crash, among the service and all that it may need. */

@@ -6,6 +6,7 @@ import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.HttpRoute;
 import io.osmia.wire.osmia.RequestCounts;
 import io.osmia.wire.osmia.RouteTrial;
 import io.osmia.wire.osmia.UpdateCode;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Follows the errors of all routes: it fails a canary that raises them, and reports a lasting rise (rule 3.18.12). For one thread. */
 final class RouteWatch {
 
-    /** Problem: the routes of a service have answered far more requests with 5xx than before, or half of them, for three minutes. */
+    /** Problem: for three minutes, far more requests for a route have failed than before, or half of them. */
     private static final String ROUTE_ERRORS = "route-errors";
     /** In readings. A deployment gets its verdict sooner, so that a bad version sends one alert. */
     private static final List<Integer> WINDOWS = List.of(18, 30);
@@ -35,7 +36,7 @@ final class RouteWatch {
     private record Version(long spec, Instant since) {}
 
     /** It keeps the counts from before its errors, which would otherwise become the measure. */
-    private record Alarm(RequestCounts before, Problem problem) {
+    private record Alarm(String address, RequestCounts before, Problem problem) {
 
         boolean lasts(List<RequestCounts> readings) {
             RequestCounts recent = RouteTraffic.sum(readings, WINDOWS.getFirst());
@@ -94,20 +95,25 @@ final class RouteWatch {
 
     private Version follow(View view, Service service, Version version, Instant now) {
         judgeCanary(view, service);
-        List<RequestCounts> readings = parts.traffic().readings(RouteTrials.routes(service.getSpec()));
-        if (alarms.get(service.getId()) instanceof Alarm raised) {
-            if (!raised.lasts(readings)) {
-                alarms.remove(service.getId());
-            }
-        } else if (new ErrorRise(RequestCounts.getDefaultInstance(), readings)
-                .isHigher(RouteTraffic.sum(readings, 1))) {
-            if (!new RouteTrials(parts, view).troubled(service.getSpec()).isEmpty()) {
-                return new Version(version.spec(), now); // the problem of that service tells more
-            }
-            alarm(service, readings, Duration.between(version.since(), now).dividedBy(RouteTraffic.PERIOD))
-                    .ifPresent(alarm -> alarms.put(service.getId(), alarm));
+        if (alarms.get(service.getId()) instanceof Alarm raised
+                && raised.lasts(parts.traffic().readings(raised.address()))) {
+            return version;
         }
+        alarms.remove(service.getId());
+        List<String> failing =
+                RouteTrials.routes(service.getSpec()).stream().map(HttpRoute::address).filter(this::hasErrors).toList();
+        if (!failing.isEmpty() && !new RouteTrials(parts, view).troubled(service.getSpec()).isEmpty()) {
+            return new Version(version.spec(), now); // the problem of that service tells more
+        }
+        long age = Duration.between(version.since(), now).dividedBy(RouteTraffic.PERIOD);
+        failing.stream().flatMap(address -> alarm(service, address, age).stream()).findFirst()
+                .ifPresent(alarm -> alarms.put(service.getId(), alarm));
         return version;
+    }
+
+    private boolean hasErrors(String address) {
+        List<RequestCounts> readings = parts.traffic().readings(address);
+        return new ErrorRise(RequestCounts.getDefaultInstance(), readings).isHigher(RouteTraffic.sum(readings, 1));
     }
 
     private void judgeCanary(View view, Service service) {
@@ -119,7 +125,8 @@ final class RouteWatch {
     }
 
     /** @param age the number of readings whose errors count */
-    private static Optional<Alarm> alarm(Service service, List<RequestCounts> readings, long age) {
+    private Optional<Alarm> alarm(Service service, String address, long age) {
+        List<RequestCounts> readings = parts.traffic().readings(address);
         for (int length : WINDOWS) {
             RequestCounts before =
                     RouteTraffic.sum(readings.subList(0, Math.max(0, readings.size() - length)), readings.size());
@@ -128,7 +135,7 @@ final class RouteWatch {
             boolean isOutage = ErrorRise.areMostly(RouteTraffic.sum(readings, length))
                     && new ErrorRise(RequestCounts.getDefaultInstance(), readings).lasts(length);
             if (length <= age && (hasRisen || isOutage)) {
-                return Optional.of(new Alarm(before, problem(service, rise.text(length))));
+                return Optional.of(new Alarm(address, before, problem(service, rise.text(address, length))));
             }
         }
         return Optional.empty();
@@ -136,8 +143,9 @@ final class RouteWatch {
 
     private static Problem problem(Service service, String counts) {
         String name = service.getSpec().getAnnotations().getName();
-        return Problem.warning(ROUTE_ERRORS, "service", service.getId(), name, "Its routes fail: " + counts + ".")
-                .afterFailureOf(name).next("Look for the cause in its logs.", "osmia service logs " + name);
+        return Problem.warning(ROUTE_ERRORS, "service", service.getId(), name, counts + ".")
+                .afterFailureOf(name).next("Look for the cause in its logs. If it is a new version, roll that back.",
+                        "osmia service logs " + name);
     }
 
     Stream<Problem> problems() {

@@ -55,6 +55,10 @@ final class LeaderVerdict {
                     + verdict.getReason() + "; see 'osmia status'");
         } else if (rollout.waits().waitsForAll() && submitted.getNotAwaitedCount() > 0) {
             rollout.awaitServices(true);
+        } else if (verdict.getState() == State.OBSERVING) {
+            rollout.progress().printf(
+                    "the leader observes the deployment for crashes and errors; see 'osmia stack history %s'%n",
+                    steps.name());
         }
     }
 

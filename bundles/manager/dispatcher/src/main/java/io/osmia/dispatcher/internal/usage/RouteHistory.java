@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Turns the counters of the proxies into the requests of each route between two readings. Thread-safe. */
 final class RouteHistory implements RouteTraffic {
@@ -62,16 +61,15 @@ final class RouteHistory implements RouteTraffic {
     private static RequestCounts since(RequestCounts before, RequestCounts now) {
         long requests = now.getRequests() - before.getRequests();
         long errors = now.getErrors() - before.getErrors();
-        return errors < 0 || errors > requests ? now
-                : RequestCounts.newBuilder().setRequests(requests).setErrors(errors)
+        long abandoned = now.getAbandoned() - before.getAbandoned();
+        return errors < 0 || abandoned < 0 || errors + abandoned > requests ? now
+                : RequestCounts.newBuilder().setRequests(requests).setErrors(errors).setAbandoned(abandoned)
                         .setSeconds(Math.max(0, now.getSeconds() - before.getSeconds())).build();
     }
 
     @Override
-    public synchronized List<RequestCounts> readings(List<HttpRoute> routes) {
-        return readings.stream()
-                .map(reading -> routes.stream().flatMap(route -> Stream.ofNullable(reading.get(route.address())))
-                        .reduce(RequestCounts.getDefaultInstance(), RouteTraffic::add))
+    public synchronized List<RequestCounts> readings(String address) {
+        return readings.stream().map(reading -> reading.getOrDefault(address, RequestCounts.getDefaultInstance()))
                 .toList();
     }
 

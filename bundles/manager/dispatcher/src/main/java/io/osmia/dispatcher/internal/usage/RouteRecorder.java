@@ -66,7 +66,7 @@ record RouteRecorder(Store store, RouteHistory history,
         Stream<Service> services = serviceId.isEmpty() ? visible.find(Table.SERVICES, By.ALL).stream()
                 : Stream.ofNullable(visible.get(Table.SERVICES, serviceId));
         services.flatMap(RouteRecorder::routes).forEach(route -> {
-            List<RequestCounts> readings = history.readings(List.of(route));
+            List<RequestCounts> readings = history.readings(route.address());
             if (!readings.isEmpty()) {
                 listed.putRoutes(route.address(), RouteTraffic.sum(readings, LISTED_READINGS));
             }

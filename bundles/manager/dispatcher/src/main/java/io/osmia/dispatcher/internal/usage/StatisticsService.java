@@ -18,7 +18,6 @@ import io.osmia.transport.Caller;
 import io.osmia.transport.NodeCallRegistry;
 import io.osmia.transport.QueriedNode;
 import io.osmia.transport.memory.Unary;
-import io.osmia.wire.HttpRoute;
 import io.osmia.wire.osmia.ListMachineLoadsRequest;
 import io.osmia.wire.osmia.ListMachineLoadsResponse;
 import io.osmia.wire.osmia.ListRouteTrafficRequest;
@@ -130,8 +129,8 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     }
 
     @Override
-    public List<RequestCounts> readings(List<HttpRoute> wanted) {
-        return routes.history().readings(wanted);
+    public List<RequestCounts> readings(String address) {
+        return routes.history().readings(address);
     }
 
     @Override

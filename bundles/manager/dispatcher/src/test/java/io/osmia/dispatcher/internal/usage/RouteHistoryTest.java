@@ -22,7 +22,8 @@ class RouteHistoryTest {
         read(Map.of("a", counters(1011), "b", counters(520)));
         read(Map.of("a", counters(4), "b", counters(520)));
 
-        assertThat(history.readings(ROUTES)).map(RequestCounts::getRequests).containsExactly(0L, 10L, 21L, 4L);
+        assertThat(history.readings("shop.example.org")).map(RequestCounts::getRequests).containsExactly(0L, 10L, 21L,
+                4L);
         assertThat(history.totals().values()).map(RequestCounts::getRequests).containsExactly(35L);
     }
 
@@ -30,7 +31,7 @@ class RouteHistoryTest {
     void knowsNothingWithoutCounters() {
         read(Map.of());
 
-        assertThat(history.readings(ROUTES)).isEmpty();
+        assertThat(history.readings("shop.example.org")).isEmpty();
     }
 
     private void read(Map<String, ProxyCounters> answers) {

@@ -78,7 +78,8 @@ public final class ProxyMeter {
         double value = Double.parseDouble(line.group(5));
         if (line.group(1).equals("requests_total")) {
             return RequestCounts.newBuilder().setRequests((long) value)
-                    .setErrors(line.group(2).matches("5..") ? (long) value : 0).build();
+                    .setErrors(line.group(2).matches("5..") ? (long) value : 0)
+                    .setAbandoned(line.group(2).equals("499") ? (long) value : 0).build();
         }
         return RequestCounts.newBuilder().setSeconds(line.group(3).equals("http") ? value : 0).build();
     }

@@ -21,7 +21,8 @@ class ProxyMeterTest {
                 """;
 
         assertThat(ProxyMeter.parse(response).orElseThrow().getRoutersMap()).containsExactly(
-                Map.entry("a", RequestCounts.newBuilder().setRequests(1_200_005).setErrors(3).setSeconds(1.5).build()));
+                Map.entry("a", RequestCounts.newBuilder().setRequests(1_200_005).setErrors(3).setAbandoned(2)
+                        .setSeconds(1.5).build()));
     }
 
     @Test
