@@ -23,7 +23,7 @@ services:
       interval: 1s
     deploy:
       replicas: 4
-      update_config: {parallelism: 1, delay: "${STEP:-10s}", order: start-first, failure_action: rollback}
+      update_config: {parallelism: 1, delay: "${STEP:-10s}", order: start-first}
 
 configs:
   application: {file: application.conf, template_driver: golang}

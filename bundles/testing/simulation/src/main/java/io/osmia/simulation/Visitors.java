@@ -4,6 +4,7 @@ import io.osmia.roles.RouteTraffic;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
+import io.osmia.wire.HttpRoute;
 import io.osmia.wire.osmia.RequestCounts;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayDeque;
@@ -15,13 +16,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Sends requests to the routes of services, and counts them as the proxy does. A task whose image is called {@code erring} answers 500, and one called {@code hanging} never answers.
+ * Sends requests to the routes of services, and counts them as the proxy does. A task whose image is called {@code erring} answers 500, and one called {@code hanging} never answers. One called {@code partial} answers 500 on routes with a path.
  * It sees only the machines.
  */
 final class Visitors implements RouteTraffic {
 
     /**
-     * The requests in each reading.
+     * The requests for each route in each reading.
      *
      * @param crawlers those that always cause an error
      * @param needed the name of a service without which all requests fail; may be empty
@@ -55,7 +56,7 @@ final class Visitors implements RouteTraffic {
         Map<String, RequestCounts> reading = new TreeMap<>();
         demands.forEach((name, demand) -> cluster.view().find(Table.SERVICES, By.name(name)).stream()
                 .flatMap(service -> ServiceSettings.ROUTE.find(service.getSpec()).stream())
-                .forEach(routes -> reading.put(routes.getFirst().address(), send(name, demand))));
+                .flatMap(List::stream).forEach(route -> reading.put(route.address(), send(name, route, demand))));
         if (term != cluster.term()) {
             term = cluster.term();
             readings.clear();
@@ -66,14 +67,16 @@ final class Visitors implements RouteTraffic {
         }
     }
 
-    private RequestCounts send(String service, Demand demand) {
+    private RequestCounts send(String service, HttpRoute route, Demand demand) {
         List<Task> backends = answering(service);
         boolean isDown = backends.isEmpty() || (!demand.needed().isEmpty() && answering(demand.needed()).isEmpty());
         List<String> images = Stream.generate(() -> isDown ? "erring"
                 : Release.name(cluster.chance().of(backends).getSpec().getContainer().getImage()))
                 .limit(demand.visitors()).toList();
         return RequestCounts.newBuilder().setRequests((long) demand.visitors() + demand.crawlers())
-                .setErrors(images.stream().filter(image -> image.startsWith("erring")).count() + demand.crawlers())
+                .setErrors(images.stream().filter(
+                        image -> image.startsWith("erring") || (image.startsWith("partial") && !route.path().isEmpty()))
+                        .count() + demand.crawlers())
                 .setAbandoned(images.stream().filter(image -> image.startsWith("hanging")).count()).build();
     }
 

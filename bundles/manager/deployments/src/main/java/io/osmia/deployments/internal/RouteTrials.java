@@ -100,7 +100,9 @@ record RouteTrials(DeploymentParts parts, View view) {
                 length = shorter;
             }
         }
-        return Optional.of(RouteMeasure.newBuilder().setBefore(RouteTraffic.sum(readings, length)).setReadings(length));
+        RequestCounts before = RouteTraffic.sum(readings, length);
+        return Optional.of(RouteMeasure.newBuilder().setRequests(before.getRequests())
+                .setFailed(ErrorRise.failed(before)).setReadings(length));
     }
 
     /**
@@ -131,7 +133,9 @@ record RouteTrials(DeploymentParts parts, View view) {
     }
 
     private ErrorRise rise(RouteMeasure route) {
-        return new ErrorRise(route.getBefore(), parts.traffic().readings(route.getAddress()));
+        return new ErrorRise(
+                RequestCounts.newBuilder().setRequests(route.getRequests()).setErrors(route.getFailed()).build(),
+                parts.traffic().readings(route.getAddress()));
     }
 
     /** The names of those that are down or crash, among the service and all that it may need. */
