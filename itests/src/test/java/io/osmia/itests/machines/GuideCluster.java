@@ -93,7 +93,9 @@ final class GuideCluster {
     }
 
     private void setUp(Machine terminal) throws Exception {
-        new Transcript(Guide.PRODUCTION.file(), terminal::atTerminal).play(site.dir);
+        if (version == Version.THIS_BUILD) { // the last release prints other texts
+            new Transcript(Guide.PRODUCTION.file(), terminal::atTerminal).play(site.dir);
+        }
         Guide.CLUSTER.follow("Try a failover", machines);
         terminal.sh("cat >stack.yml <<'END'\n" + Guide.PRODUCTION.yaml("Deploy") + "END");
         for (String section : List.of("Deploy", "HTTPS", "Alerts", "Security patches", "Backups")) {

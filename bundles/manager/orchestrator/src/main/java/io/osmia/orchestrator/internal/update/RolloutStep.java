@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.ServiceStops;
 import io.osmia.orchestrator.internal.slot.SetPolicy;
 import io.osmia.orchestrator.internal.slot.SlotFacts;
@@ -22,13 +23,18 @@ import io.osmia.wire.osmia.Rollout;
 import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One step of a rolling update: its verdict, or the next slots (rules 3.6.5 to 3.6.7). */
 final class RolloutStep {
+
+    /** How long a task of a limited service may be unready during an update, before that makes it the next to be replaced. */
+    private static final Duration LAPSE = Duration.ofSeconds(15);
 
     private final View view;
     private final Service service;
@@ -41,6 +47,8 @@ final class RolloutStep {
 
     final List<Edit> edits = new ArrayList<>();
     final List<SlotKey> admitted = new ArrayList<>();
+
+    private Optional<Instant> lapseEnds = Optional.empty();
 
     RolloutStep(SetPolicy policy, RolloutSlots slots, SlotWriter writer) {
         this.view = policy.view;
@@ -70,7 +78,7 @@ final class RolloutStep {
             edits.add(RolloutEdits.change(service, rollout, Rollout.Builder::clearWatchedSince));
         }
         admit(order);
-        return free;
+        return Stream.concat(free.stream(), lapseEnds.stream()).min(Instant::compareTo);
     }
 
     /** Takes as many slots as the parallelism, the dependencies and the gate allow, and shows in the status what the update waits for. */
@@ -127,6 +135,10 @@ final class RolloutStep {
             slots.admitted(key); // it has changed, and its commit follows
             return Optional.empty();
         }
+        lapseEnds = endOfLapse(facts);
+        if (lapseEnds.isPresent()) {
+            return Optional.of("a task has just turned unready");
+        }
         if (!policy.startsFirst() && facts.wanted().size() == 1
                 && writer.stops().veto(view, policy.causeOfUpdate(), facts.wanted().getFirst())
                         .orElse(null) instanceof String veto) {
@@ -136,6 +148,17 @@ final class RolloutStep {
         slots.admitted(key);
         admitted.add(key);
         return Optional.of(plan.reason()).filter(_ -> plan.actions().isEmpty());
+    }
+
+    /** The gate lets each unready task stop. One missed probe must not hand a working member to a version that does not get ready. */
+    private Optional<Instant> endOfLapse(SlotFacts facts) {
+        Instant begun = Times.of(service.getUpdateStatus().getStartedAt());
+        return facts.wanted().stream()
+                .filter(task -> !rules.rollback() && MaxUnavailable.find(service.getSpec()).isPresent()
+                        && !ConditionRules.reported(task).isUp() && TaskFacts.isRunning(task))
+                .map(task -> Times.of(task.getMeta().getUpdatedAt()))
+                .filter(changed -> changed.isAfter(begun) && !changed.isAfter(now)).map(changed -> changed.plus(LAPSE))
+                .filter(now::isBefore).findFirst();
     }
 
     /** Completes the update when the monitor period after the last slot has passed. */
