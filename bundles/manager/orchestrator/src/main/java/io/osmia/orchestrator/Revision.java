@@ -96,7 +96,10 @@ public final class Revision {
         // After a completed update, ended tasks are mere history if the new ones may have run and been stopped too.
         boolean unstarted = state != UpdateState.ROLLBACK_COMPLETED && !own.isEmpty()
                 && own.stream().noneMatch(Revision::mayHaveRun);
-        return own.stream().anyMatch(Dependencies::isHeld) || outdated.stream()
+        // The history may have lost the task that ran, while its replacement waits for a node.
+        boolean isReturning = state == UpdateState.UPDATING && service.hasPreviousSpec()
+                && outdated.stream().anyMatch(TaskStates::runnable);
+        return isReturning || own.stream().anyMatch(Dependencies::isHeld) || outdated.stream()
                 .anyMatch(task -> TaskFacts.isRunning(task) || (unfinished && Rejections.byNode(task))
                         || ((unfinished || unstarted) && mayHaveRun(task)));
     }

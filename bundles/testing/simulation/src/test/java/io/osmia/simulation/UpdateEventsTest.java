@@ -29,6 +29,16 @@ class UpdateEventsTest {
     private static final String SELECTED = System.getProperty("osmia.case", "");
     private static final int LISTED_FAILURES = 10;
 
+    /** These are played at each run, whatever their time. */
+    private static final Set<String> ONCE_FAILED = Set.of(
+            "CANARY,START_FIRST,GOOD,RESTART_OF_SLOT,GOOD_UPDATE,DECIDED,LONG",
+            "CANARY,STOP_FIRST,GOOD,RESTART_OF_SLOT,NEW_LEADER,DECIDED,LONG",
+            "GLOBAL,START_FIRST,BROKEN,REBOOT,REBOOT,STARTING,LONG",
+            "GLOBAL,STOP_FIRST,BROKEN,REBOOT,REBOOT,PREPARING,LONG",
+            "GLOBAL,STOP_FIRST,WITHOUT_IMAGE,REBOOT,REBOOT,PREPARING,LONG",
+            "ONE_REPLICA,STOP_FIRST,WITHOUT_IMAGE,RESTART_OF_SLOT,DRAIN,PREPARING,SHORT",
+            "VOLUME,START_FIRST,BROKEN_WITH_ROLLBACK,DRAIN,BROKEN_UPDATE,PREPARING,LONG");
+
     @TestFactory
     List<DynamicTest> anUpdateWithAnyTwoEventsKeepsItsPromises() {
         List<DynamicTest> tests = new ArrayList<>();
@@ -47,7 +57,8 @@ class UpdateEventsTest {
 
     private static List<UpdateCase> select(List<List<UpdateCase>> pairs) {
         if (SELECTED.isEmpty()) {
-            return pairs.stream().map(UpdateEventsTest::inTurn).toList();
+            return pairs.stream().flatMap(times -> times.stream()
+                    .filter(one -> one.equals(inTurn(times)) || ONCE_FAILED.contains(one.toString()))).toList();
         }
         Predicate<String> matches = Pattern.compile(SELECTED).asPredicate();
         return pairs.stream().flatMap(List::stream).filter(one -> matches.test(one.toString())).toList();

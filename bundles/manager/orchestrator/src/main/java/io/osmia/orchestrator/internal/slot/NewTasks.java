@@ -36,6 +36,7 @@ record NewTasks(SlotFacts facts) {
         TaskOrigin.Builder origin =
                 heir(old, version).setCause(former.getCause()).setReplacedTaskId(slot.current().getId())
                         .setRetry(former.getRetry() || TaskStates.spendsAttempt(old))
+                        .setProven(former.getProven() && hasWorked(old))
                         .setUpdateDisplaced(former.getUpdateDisplaced()).setMoveDisplaced(former.getMoveDisplaced());
         List<Task> after = slot.stopsFirst() ? facts.alive() : formerTasks(old, Cause.RESTART);
         return new Create(version, waiting(origin, after, slot.stopsFirst()), old, slot.stopsFirst());

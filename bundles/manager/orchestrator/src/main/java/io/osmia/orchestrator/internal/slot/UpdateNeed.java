@@ -29,7 +29,10 @@ public sealed interface UpdateNeed {
     /** The slot is outdated, and another replacement comes first. */
     record Later() implements UpdateNeed {}
 
-    /** The slot is down for a moment, and its outdated task gets a node before the update takes this slot or another. */
+    /**
+     * The slot changes in a moment, before the update takes this slot or another: its outdated task gets a node, or its candidate is
+     * linked to the current task or cancelled.
+     */
     record Returning() implements UpdateNeed {}
 
     /**
@@ -92,7 +95,8 @@ public sealed interface UpdateNeed {
             return facts.isOutdated(candidate) ? new Skipped() : taken(facts, candidate, List.of());
         }
         if (!slot.isLinked() || replacement.isNeedless()) {
-            return new Later();
+            boolean changesNow = slot.surplus().isEmpty() && (!slot.isLinked() || !facts.isUp(candidate));
+            return changesNow ? new Returning() : new Later();
         }
         if (slot.isMove()) { // the new spec may be the one that can run
             boolean isTried = Origins.of(candidate).getUpdateDisplaced().equals(facts.set().version());

@@ -4,6 +4,7 @@ import io.osmia.availability.TaskConditions;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
+import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
 import io.osmia.orchestrator.internal.task.Origins;
@@ -24,6 +25,7 @@ import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
 
@@ -81,7 +83,19 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, StartOrder order) {
         if (stopping.isEmpty()) {
             return tasks.make(view, service, key, Jobs.goal(service));
         }
-        return Origins.with(tasks.make(view, service, key, TaskState.READY), Origins.first(stopping));
+        Optional<Task> lost = outdatedOnLostNode(view, service, stopping);
+        Service version = lost.map(task -> NewTaskSpecs.as(service, task)).orElse(service);
+        return Origins.with(tasks.make(view, version, key, TaskState.READY),
+                Origins.first(stopping).toBuilder().setProven(lost.isPresent()).build());
+    }
+
+    /** A node that returns during the update of a global service gets the version that it ran, until the update takes it (rule 3.6.6). */
+    private Optional<Task> outdatedOnLostNode(View view, Service service, List<Task> stopping) {
+        if (!service.getSpec().hasGlobal() || service.getUpdateStatus().getState() != UpdateState.UPDATING) {
+            return Optional.empty();
+        }
+        return stopping.stream().filter(task -> task.getStatus().getState() == TaskState.RUNNING)
+                .max(TaskStates.BY_CREATION).filter(task -> check.dirty(view, service, task));
     }
 
     /** The edits that release the held tasks of a service, or renew their reason. Outdated ones never start. */
