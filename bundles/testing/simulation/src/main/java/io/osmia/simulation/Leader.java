@@ -37,6 +37,7 @@ import io.osmia.store.loop.SteppedLoop;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -190,9 +191,11 @@ final class Leader implements AutoCloseable {
 
     private void addOrchestrator(String name, Function<Ids, Reconciler> orchestrator) {
         Reconciler running = orchestrator.apply(cluster.ids());
+        AtomicLong count = new AtomicLong();
+        Ids later = () -> "z%024d".formatted(count.incrementAndGet());
         add(name, mortal,
                 cluster.rebuildsOrchestrators()
-                        ? new RebuiltOrchestrator(running, () -> orchestrator.apply(() -> "rebuilt"), cluster.clock())
+                        ? new RebuiltOrchestrator(running, () -> orchestrator.apply(later), cluster.clock())
                         : running);
     }
 

@@ -13,6 +13,7 @@ import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.Result;
 import io.osmia.store.machine.ForkedStore;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that an orchestrator's memory decides nothing (rule 3.8). After each commit to which it has no more answer, another one is built
- * from the store. That one must have nothing to do either, and no earlier deadline.
+ * Checks that an orchestrator's memory decides nothing (rule 3.8). Whenever it has answered a state of the store in full, and nobody else has
+ * written meanwhile, an orchestrator that is rebuilt after each commit answers the same state. Both must come to the same result. One that
+ * is rebuilt from that result must have nothing to do, and no earlier deadline.
  */
 final class RebuiltOrchestrator implements Reconciler {
 
@@ -33,6 +35,10 @@ final class RebuiltOrchestrator implements Reconciler {
     private long delivered;
     private long checked = -1;
     private boolean wrote;
+    /** The state after the last write of others, and when the running orchestrator began to answer it. */
+    private @Nullable View question;
+    private Instant asked = Instant.MIN;
+    private long ownVersion = -1;
 
     /** @param rebuilt makes an orchestrator with ids of its own */
     RebuiltOrchestrator(Reconciler running, Supplier<Reconciler> rebuilt, Clock clock) {
@@ -49,6 +55,7 @@ final class RebuiltOrchestrator implements Reconciler {
     @Override
     public void start(View view, Instant now) {
         delivered = view.version();
+        question = null;
         running.start(view, now);
     }
 
@@ -60,19 +67,75 @@ final class RebuiltOrchestrator implements Reconciler {
 
     @Override
     public Result decide(View view, Instant now) {
+        if (view.version() != ownVersion || !now.equals(asked)) {
+            // Before it has got all commits, the running orchestrator knows less than one that reads the store.
+            question = view.version() == delivered ? view : null;
+            asked = now;
+            ownVersion = view.version();
+        }
         Result result = running.decide(view, now);
         wrote |= !result.edits().isEmpty();
         if (!result.more()) {
             if (!wrote && view.version() == delivered && checked != delivered && due(running).isAfter(now)) {
                 checked = delivered;
-                compare(view, now);
+                requireSameAnswer(view, now);
+                requireNothingMore(view, now);
             }
             wrote = false;
         }
         return result;
     }
 
-    private void compare(View view, Instant now) {
+    @Override
+    public void written(View view, Instant now) {
+        ownVersion = view.version();
+        running.written(view, now);
+    }
+
+    private void requireSameAnswer(View answer, Instant now) {
+        if (!(question instanceof View before) || before.version() == answer.version()) {
+            return;
+        }
+        ForkedStore fork = new ForkedStore(before, clock);
+        long version;
+        do {
+            version = fork.view().version();
+            writeFirstDecision(fork, now);
+        } while (fork.view().version() != version);
+        List<String> own = outline(answer, before);
+        List<String> other = outline(fork.view(), before);
+        Rules.require(own.equals(other), "an orchestrator that is rebuilt after each commit decides the same",
+                other + " in place of " + own);
+    }
+
+    private void writeFirstDecision(ForkedStore fork, Instant now) {
+        View view = fork.view();
+        Reconciler other = rebuilt.get();
+        other.start(view, now);
+        Result result;
+        do {
+            result = other.decide(view, now);
+            Reconciliation.write(fork, 0, result.edits());
+        } while (fork.view().version() == view.version() && (result.more() || !due(other).isAfter(now)));
+    }
+
+    /** The states of updates and the wanted tasks. It leaves out the ids of new tasks, which differ between orchestrators. */
+    private static List<String> outline(View view, View before) {
+        List<String> lines = new ArrayList<>();
+        for (Service service : view.find(Table.SERVICES, By.ALL)) {
+            lines.add(service.getId() + " " + service.getUpdateStatus().getState());
+            for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
+                if (Rules.wanted(task)) {
+                    lines.add(String.join(" ", Rules.slot(task), task.getDesiredState().name(),
+                            before.get(Table.TASKS, task.getId()) == null ? "new" : task.getId(),
+                            "spec " + task.getSpec().hashCode()));
+                }
+            }
+        }
+        return lines.stream().sorted().toList();
+    }
+
+    private void requireNothingMore(View view, Instant now) {
         ForkedStore fork = new ForkedStore(view, clock);
         Reconciler other = rebuilt.get();
         other.start(view, now);
