@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Repeats the {@link Probes} of each route in the background. One thread calls it. */
@@ -31,8 +32,12 @@ final class RouteChecks implements AutoCloseable {
     private final ExecutorService threads =
             Executors.newFixedThreadPool(4, Thread.ofVirtual().name("routes-check").factory());
 
-    /** The last finding; starts the check if it is due. After a change of the input, the check waits until the proxy can know it. */
-    String finding(HttpRoute route, Object input, Supplier<Optional<String>> check) {
+    /**
+     * The last finding; starts the check if it is due. After a change of the input, the check waits until the proxy can know it.
+     *
+     * @param isStarting asked after a failed check, which then gives no new finding
+     */
+    String finding(HttpRoute route, Object input, Supplier<Optional<String>> check, BooleanSupplier isStarting) {
         Result last = results.merge(route, new Result(input, "", AFTER_CHANGE),
                 (known, _) -> known.input().equals(input) ? known : new Result(input, known.finding(), AFTER_CHANGE));
         if (System.nanoTime() - last.next() > 0) {
@@ -40,8 +45,11 @@ final class RouteChecks implements AutoCloseable {
             results.put(route, started);
             threads.execute(() -> {
                 String finding = check.get().orElse("");
-                results.replace(route, started,
-                        new Result(input, finding, finding.isEmpty() ? INTERVAL : AFTER_FAILURE));
+                Result failed = new Result(input, last.finding(), AFTER_FAILURE);
+                results.replace(route, started, finding.isEmpty() ? new Result(input, "", INTERVAL) : failed);
+                if (!finding.isEmpty() && !isStarting.getAsBoolean()) {
+                    results.replace(route, failed, new Result(input, finding, AFTER_FAILURE));
+                }
             });
         }
         return last.finding();

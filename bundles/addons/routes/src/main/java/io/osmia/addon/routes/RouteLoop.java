@@ -2,8 +2,12 @@ package io.osmia.addon.routes;
 
 import io.grpc.StatusRuntimeException;
 import io.osmia.api.notification.Problem;
+import io.osmia.client.TaskWithCondition;
 import io.osmia.client.plugin.ControllerContext;
 import io.osmia.client.plugin.Records;
+import io.osmia.wire.TaskCondition;
+import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.Service;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -193,9 +197,17 @@ final class RouteLoop {
                     return (byHttp ? probes.ofName(host, false) : Optional.<String>empty())
                             .or(() -> issued.filter(_ -> each.source() == ServiceRoute.Source.ROUTE && !stopped)
                                     .flatMap(certificate -> probes.ofProxy(each.route(), routers, certificate)));
-                });
+                }, () -> isStarting(each.service()));
         String error = served.error(host);
         return error.contains(finding) ? error : error.isEmpty() ? finding : finding + "; " + error;
+    }
+
+    /** Whether no task gets traffic yet, and none has ended. The service's own problems report a start that takes too long. */
+    private boolean isStarting(Service service) {
+        List<TaskWithCondition> tasks = context.client()
+                .tasksWithConditions(ListTasksRequest.Filters.newBuilder().addServiceIds(service.getId()).build());
+        return !tasks.isEmpty() && tasks.stream().map(TaskWithCondition::condition)
+                .allMatch(condition -> condition == TaskCondition.WAITING || condition == TaskCondition.STARTING);
     }
 
     private boolean isNode(String address) {
