@@ -20,7 +20,9 @@ enum Event {
             leader.sh("osmia service create --name sleeper --mode global --wait osmia/host sleep 987654");
             String listProcesses = "pgrep -fx '(.*/)?sleep 987654'";
             List<String> processes = cluster.onAll(listProcesses);
-            List<String> containers = cluster.onAll("docker ps -q");
+            // The upgrade adds a container that keeps volumes from being pruned.
+            String listContainers = "docker ps --format '{{.ID}} {{.Names}}' | grep -v osmia-volumes-";
+            List<String> containers = cluster.onAll(listContainers);
             cluster.laptop
                     .sh("osmia context set prod ssh://root@n1 ssh://admin@n2 ssh://root@n3; osmia context use prod");
             String output = cluster.laptop.sh(cluster.commands("Upgrade", 0));
@@ -36,7 +38,7 @@ enum Event {
             cluster.awaitWhole();
             cluster.clients.assertNoRequestFailed(cluster.machines);
             assertThat(cluster.onAll(listProcesses)).hasSize(3).isEqualTo(processes);
-            assertThat(cluster.onAll("docker ps -q")).isEqualTo(containers);
+            assertThat(cluster.onAll(listContainers)).isEqualTo(containers);
         }
     },
 

@@ -30,6 +30,7 @@ class AlertsIT extends AlertScenario {
             operator = new Operator(cluster.joinManager("m2"));
             Node third = cluster.joinManager("m3", "--availability", "drain");
             cluster.leadBy(first);
+            operator.runs("cluster update --label-add osmia.name=prod");
             addAlerts();
             breakReceivers();
             provoke("retire-incomplete retire", "plugin set retire managers=3");
@@ -37,6 +38,7 @@ class AlertsIT extends AlertScenario {
             breakServices();
             awaitAll("+");
             awaitRecords();
+            assertThat(receivers.webhook.received("hook").getLast().get("cluster").getAsString()).isEqualTo("prod");
 
             cluster.leadBy(first).kill();
             provoked.addAll(List.of("manager-unreachable m1", "node-down m1", "quorum-at-risk managers"));
