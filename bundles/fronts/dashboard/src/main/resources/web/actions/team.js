@@ -28,6 +28,9 @@ function save(form) {
       ports: entries(values.ports).map(range),
       folders: values.folders.split('\n').filter(Boolean),
       networks: entries(values.networks),
+      secrets: entries(values.secrets),
+      configs: entries(values.configs),
+      maxPriority: Number(values.maxPriority),
       quota: {
         nanoCpus: Math.round(Number(values.cpu) * CORE),
         memoryBytes: Math.round(Number(values.memory) * GIB),
@@ -62,6 +65,7 @@ function TeamFields({ status }) {
   });
   return html`
     <input type="hidden" name="version" value=${version} />
+    <input type="hidden" name="maxPriority" value=${team?.maxPriority ?? 0} />
     <div class="fields">
       <${Field} label="Name" name="name" required readonly=${Boolean(team)} defaultValue=${team?.name} />
       <${Field} label="Stacks" name="stacks" placeholder="shop*" defaultValue=${team?.stacks.join(', ')} />
@@ -74,7 +78,11 @@ function TeamFields({ status }) {
     <div class="fields">
       <${Field} label="Hosts" name="hosts" placeholder="*.shop.example.org" defaultValue=${team?.hosts.join(', ')} />
       <${Field} label="Ports" name="ports" placeholder="8000-8099" defaultValue=${team?.ports.map(rangeText).join(', ')} />
+    </div>
+    <div class="fields">
       <${Field} label="Shared networks" name="networks" defaultValue=${team?.networks.join(', ')} />
+      <${Field} label="Shared secrets" name="secrets" defaultValue=${team?.secrets.join(', ')} />
+      <${Field} label="Shared configs" name="configs" defaultValue=${team?.configs.join(', ')} />
     </div>
     <${Field} label="Folders" name="folders" rows=${2} hint="For bind mounts, one in each line." defaultValue=${team?.folders.join('\n')} />`;
 }

@@ -63,7 +63,8 @@ public final class Stack {
         this.keys = files.keys();
         this.variables = files.variables();
         this.namespace = new Namespace(document.get("name").text(name));
-        this.translated = input.compose() ? Translation.of(document, namespace, input, findings) : document;
+        this.translated = input.compose() ? Translation.of(document, namespace, input, findings)
+                : Translation.ofProtections(document, namespace, input, findings);
         this.specs = StackSpecs.of(namespace, Builds.unbuilt(translated), variables, input, findings);
         this.chosen = ChosenServices.of(choice, namespace, keys, translated.get("services"));
         this.builds =

@@ -2,6 +2,7 @@ package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.stack.internal.yaml.YamlNumbers;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -67,11 +68,11 @@ class BadInputTest {
     @CsvSource({"1.10, 1.1", "022, 18", "0x10, 16", "1_000, 1000", "1.0, 1", "1e3, 1000", "+5, 5", "08, 8",
         "10000000.0, 1e+07",
         "12345678901234567890123, 1.2345678901234568e+22"})
-    void aNumberThatDockerRewritesIsRewrittenWithAWarning(String written, String read) {
+    void aNumberThatDockerRewritesKeepsItsText(String written, String read) {
         assertThat(folder.container("labels: {a: " + written + ", b: '" + written + "'}").getLabelsMap())
-                .containsEntry("a", read).containsEntry("b", written);
-        assertThat(folder.warnings).singleElement().asString()
-                .startsWith("a.yml, line 4: the value of a is read as a number");
+                .containsEntry("a", written).containsEntry("b", written);
+        assertThat(folder.warnings).isEmpty();
+        assertThat(YamlNumbers.reprinted(written)).isEqualTo(read);
     }
 
     @ParameterizedTest
@@ -176,11 +177,11 @@ class BadInputTest {
     }
 
     @Test
-    void aMistypedLabelIsRefusedAndAMisplacedOneGetsAWarning() {
+    void aMistypedOrMisplacedLabelIsRefused() {
         assertThat(folder.problems(StackFolder.service("deploy:\n  labels:\n    - osmia.update.canry=1")))
                 .startsWith("a.yml, line 6").endsWith("did you mean 'osmia.update.canary'?");
 
-        folder.spec("labels:\n  osmia.update.canary: 1");
-        assertThat(folder.warnings).singleElement().asString().startsWith("a.yml, line 5").contains("deploy.labels");
+        assertThat(folder.problems(StackFolder.service("labels:\n  osmia.update.canary: 1")))
+                .startsWith("a.yml, line 5").contains("deploy.labels");
     }
 }

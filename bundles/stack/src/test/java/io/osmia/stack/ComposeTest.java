@@ -69,7 +69,7 @@ class ComposeTest {
 
     @Test
     void anUnsetVariableIsEmptyAndNamedIfItIsInBraces() {
-        assertThat(folder.container("user: a${NONE}\nhostname: ${NONE}$OTHER").getUser()).isEqualTo("a");
+        assertThat(folder.container("working_dir: a${NONE}\nhostname: ${NONE}$OTHER").getDir()).isEqualTo("a");
         assertThat(folder.warnings).containsExactly(
                 "a.yml, line 5: a '$' names a variable that is not set and counts as empty; write $$ for a dollar sign",
                 "a.yml, line 4: unset variables count as empty: NONE (line 4); write $$ for a dollar sign");
@@ -166,7 +166,7 @@ class ComposeTest {
 
     @Test
     void aPasswordHashInADefaultStays() {
-        assertThat(folder.container("user: ${NONE:-$2y$05$abc.D/e}${NONE:-$NONE}").getUser())
+        assertThat(folder.container("working_dir: ${NONE:-$2y$05$abc.D/e}${NONE:-$NONE}").getDir())
                 .isEqualTo("$2y$05$abc.D/e");
         assertThat(folder.warnings).hasSize(2).noneMatch(warning -> warning.contains("abc"));
     }

@@ -241,7 +241,8 @@ class ProjectDeploymentTest {
         pull(16);
         String second = "b".repeat(64);
         options = options.withRunning(Map.of("web",
-                new RunningService("n1", "id16", Map.of(1, Map.of("/data", ANONYMOUS), 3, Map.of("/data", second)))));
+                new RunningService("n1", "id16", Map.of(1, Map.of("/data", ANONYMOUS), 3, Map.of("/data", second)),
+                        List.of())));
         ServiceSpec moved = deploy("pull_policy: always");
         assertThat(moved.getTask().getContainer().getImage()).endsWith(digest(16));
         assertThat(Stream.of(1, 2, 3).map(slot -> volumes(moved, slot).getFirst()))

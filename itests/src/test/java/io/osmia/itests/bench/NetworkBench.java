@@ -96,7 +96,7 @@ public final class NetworkBench {
         Path dir = Files.createTempDirectory(Files.createDirectories(Path.of("target", "bench").toAbsolutePath()), "");
         Figures.machine();
         try (HostCluster cluster = new HostCluster(dir, 3)) {
-            cluster.start(JoinTokens::getWorker);
+            cluster.withoutWireGuard().start(JoinTokens::getWorker);
             NetworkBench bench = new NetworkBench(cluster);
             for (String part : parts.length == 0 ? PARTS : List.of(parts)) {
                 switch (part) {

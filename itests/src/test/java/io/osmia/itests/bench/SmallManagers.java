@@ -61,6 +61,9 @@ final class SmallManagers {
                             "host = " + engines.getLast().host() + "\npull = never\n")
                     .by(host, List.of("sh", "-ec", "pid=$$; " + enter + "; exec \"$@\"", "sh"));
         }
+        // Cached files count for the group that has read them first, and a machine can only lose its own.
+        cluster.hosts().sh(1,
+                "sync; find '" + Distribution.HOME + "' -type f -exec dd if={} iflag=nocache count=0 status=none \\;");
         cluster.start(JoinTokens::getManager);
         for (int host = 1; host <= HOSTS; host++) {
             nodes.add(cluster.on(host));

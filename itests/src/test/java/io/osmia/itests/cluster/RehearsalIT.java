@@ -41,7 +41,7 @@ class RehearsalIT {
             osmia(real, "plugin set routes dns.zones=shop.test directory=" + url + "/ca");
             osmia(real, "route enable --no-proxy --email ops@shop.test");
             osmia(real, "alert add alive " + url + "/ping --preset ping");
-            osmia(real, "cluster backup " + dir.resolve("backup"));
+            osmia(real, "cluster backup --plain " + dir.resolve("backup"));
             real.terminate();
             assertThat(Distribution
                     .osmia("cluster", "restore", "--rehearsal", "--state-dir", dir.resolve("drill").toString(),

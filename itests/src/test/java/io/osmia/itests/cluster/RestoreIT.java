@@ -50,7 +50,7 @@ class RestoreIT {
             String clusterId = clusterId(first);
             String former = first.id().orElseThrow();
             Path backup = dir.resolve("backup");
-            run(first, "cluster", "backup", backup.toString());
+            run(first, "cluster", "backup", "--plain", backup.toString());
             AskingAgain.create(() -> Services.create(first, "too-late", 0, "true"));
 
             lose(first);

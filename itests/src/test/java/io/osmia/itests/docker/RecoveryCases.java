@@ -55,7 +55,7 @@ abstract class RecoveryCases {
         run("early", "-e constraint:node==n1");
         run("gone", "-e constraint:node==n1");
         Path backup = host.dir().resolve("backup");
-        cluster.osmia("cluster", "backup", backup.toString());
+        cluster.osmia("cluster", "backup", "--plain", backup.toString());
         run("late", "-e constraint:node==n2 --memory-reservation 77m");
         String starts = starts();
 

@@ -42,7 +42,7 @@ public final class Prepared {
 
     /** A system with systemd and the packages of the production guide. */
     public static Path debian13() {
-        return folder("machines", "debian-13-ssh");
+        return folder("machines", "debian-13-machine");
     }
 
     /** The files of a base image with the packages that the examples install. */

@@ -37,6 +37,7 @@ final class Site implements AutoCloseable {
                 + "' node --state-dir \"$PWD/manager\" --listen-remote-api 10.0.5.254:4242 --allow-host-processes");
         sh("sh '%s/media' '%s'".formatted(SCRIPTS, PostgresImage.files(dir)));
         await("the manager", () -> osmia("cluster join-token --quiet worker >token"));
+        osmia("cluster update --wireguard=false"); // a case turns it on, after it has installed the programs
     }
 
     /** Runs a command at the manager. A shell reads the line. */

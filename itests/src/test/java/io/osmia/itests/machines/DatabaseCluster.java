@@ -51,7 +51,7 @@ final class DatabaseCluster {
         machine.boot();
         machine.sh(
                 "cp /media/site.crt /usr/local/share/ca-certificates; update-ca-certificates");
-        machine.sh(Guide.firewallRules());
+        machine.sh(Guide.firewallRules() + "\nufw allow from 10.0.5.0/24 to any port 5432,5433 proto tcp");
         laptop.getLogin(machine);
     }
 

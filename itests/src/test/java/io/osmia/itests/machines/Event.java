@@ -19,6 +19,7 @@ enum Event {
             cluster.onAll("echo 'enabled = true' >/etc/osmia/io.osmia.executor.process.cfg");
             leader.sh("osmia service create --name sleeper --mode global --wait osmia/host sleep 987654");
             String listProcesses = "pgrep -fx '(.*/)?sleep 987654'";
+            MarkedPasswords passwords = new MarkedPasswords(cluster, leader);
             List<String> processes = cluster.onAll(listProcesses);
             // The upgrade adds a container that keeps volumes from being pruned.
             String listContainers = "docker ps --format '{{.ID}} {{.Names}}' | grep -v osmia-volumes-";
@@ -29,8 +30,9 @@ enum Event {
             Site.progress(output);
             assertThat(output.lines().filter(line -> line.endsWith(": upgraded"))).hasSize(3)
                     .endsWith(leader + ": upgraded");
-            assertThat(cluster.laptop.sh("osmia cluster backup verify .local/state/osmia-backups/prod-*"))
-                    .endsWith("whole");
+            assertThat(cluster.onAll("osmia cluster backup verify /var/lib/osmia/backups/before-upgrade-from-1.*"))
+                    .allMatch(result -> result.endsWith("whole"));
+            assertThat(cluster.laptop.sh("find . -name '*backup*'")).isEmpty();
             assertThat(cluster.laptop.sh("osmia node ls").lines().skip(2)).hasSize(3)
                     .allMatch(node -> node.contains(" " + FeatureLevel.RELEASE + "."));
             assertThat(cluster.laptop.sh(cluster.commands("Upgrade", 0))).contains("had this build")
@@ -39,6 +41,30 @@ enum Event {
             cluster.clients.assertNoRequestFailed(cluster.machines);
             assertThat(cluster.onAll(listProcesses)).hasSize(3).isEqualTo(processes);
             assertThat(cluster.onAll(listContainers)).isEqualTo(containers);
+            // The step of the changelog.
+            cluster.laptop.sh("osmia cluster update --wireguard");
+            cluster.awaitWhole();
+            passwords.assertNoneLeaks();
+        }
+    },
+
+    /** Somebody looks for passwords on the disks and the wire, and for open ports. */
+    SEARCH_FOR_LEAKS(Target.ANY) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            new MarkedPasswords(cluster, machine).assertNoneLeaks();
+            cluster.afterEvent(() -> machine.sh("osmia service rm forgotten"));
+            assertThat(machine.sh("osmia service create --name forgotten -p 8099:80 --wait nginx:alpine 2>&1"))
+                    .contains("ufw allow 8099/tcp");
+            cluster.awaitProblem(machine, "port-closed", "forgotten", "8099/tcp");
+            machine.sh("curl -fsS 127.0.0.1:8099");
+            for (Machine each : cluster.machines) {
+                assertThat(
+                        cluster.site.sh("nmap -n -Pn -p- --min-rate 10000 --max-retries 1 --open " + each.publicAddress
+                                + " | grep -o '^[0-9]*/tcp'").lines())
+                        .as("open ports of %s", each)
+                        .containsExactly("22/tcp", "80/tcp", "443/tcp", "5432/tcp", "8088/tcp");
+            }
         }
     },
 

@@ -59,7 +59,7 @@ final class GuideCluster {
             administrator.getLogin(machine);
             machine.sh(IMAGES
                     + "cp /media/*.crt /usr/local/share/ca-certificates; update-ca-certificates; ln -s /media/first.deb osmia.deb");
-            machine.sh(Guide.firewallRules());
+            machine.sh(Guide.firewallRules() + "\nufw allow 5432,8088/tcp"); // for the database and the uploads
         }
         Machine first = machines.getFirst();
         if (version == Version.THIS_BUILD) {

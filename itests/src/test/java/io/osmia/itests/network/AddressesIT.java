@@ -86,6 +86,7 @@ class AddressesIT {
         machines(3);
         behindNat(3);
         cluster.addNode().start();
+        cluster.osmia("cluster", "update", "--wireguard=false");
         join("10.0.5.1:4242", "worker");
         awaitAddresses("10.0.5.1", "10.0.5.2");
         Node home = join("203.0.113.1:4242", "worker");
@@ -130,6 +131,7 @@ class AddressesIT {
         }
         cluster.addNode().start();
         awaitAddresses("2001:db8:0:0:0:0:0:1");
+        cluster.osmia("cluster", "update", "--wireguard=false");
         cluster.task("web", 1, Perl.GREETER, "--publish", "8080:80");
         HostCluster.await("a single node has networks", () -> !hosts.ask(1, "127.0.0.1:8080").isEmpty());
         join("[2001:db8::1]:4242", "manager");

@@ -104,7 +104,6 @@ class DistanceIT {
         Wanted.command("wg", "wireguard-tools");
         start(150, 2);
         joinManagersAndAWorkerBehindNat();
-        cluster.osmia("cluster", "update", "--wireguard");
         Task home = cluster.task("home", 4, SERVER, "--publish", "8080:80");
         awaitAnswersThroughEachManager();
 

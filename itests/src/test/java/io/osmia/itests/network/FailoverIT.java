@@ -81,7 +81,7 @@ class FailoverIT {
         try (DefaultManagers cluster = new DefaultManagers(dir)) {
             Node first = cluster.on(1).start();
             String backup = dir.resolve("backup").toString();
-            AskingAgain.cli(first, "cluster", "backup", backup);
+            AskingAgain.cli(first, "cluster", "backup", "--plain", backup);
             first.kill();
             Files.move(first.stateDir(), dir.resolve("lost"));
             assertThat(

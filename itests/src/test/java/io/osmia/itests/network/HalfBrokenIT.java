@@ -51,7 +51,7 @@ class HalfBrokenIT {
     static void threeMachines() throws Exception {
         Wanted.command("wg", "wireguard-tools");
         cluster = new HostCluster(dir, 3);
-        hosts = cluster.start(JoinTokens::getWorker).hosts();
+        hosts = cluster.withoutWireGuard().start(JoinTokens::getWorker).hosts();
         cluster.osmia("network", "create", "back");
         cluster.osmia("network", "create", "--opt", "encrypted", "safe");
         cluster.service("web", Perl.GREETER, "--mode", "global", "--network", "back");

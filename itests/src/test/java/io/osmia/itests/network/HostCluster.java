@@ -50,6 +50,7 @@ public final class HostCluster implements AutoCloseable {
     private final Map<Integer, List<String>> wrappers = new TreeMap<>();
     private boolean everywhere;
     private boolean dockerPort;
+    private boolean plain;
     private Path launcher = Path.of(Distribution.launcher());
 
     public HostCluster(Path dir, int machines) throws IOException, InterruptedException {
@@ -108,6 +109,12 @@ public final class HostCluster implements AutoCloseable {
         return this;
     }
 
+    /** Turns WireGuard off before the second node joins. */
+    public HostCluster withoutWireGuard() {
+        plain = true;
+        return this;
+    }
+
     /** Sets the installation from which the nodes start. */
     public HostCluster of(Path command) {
         launcher = command;
@@ -127,6 +134,9 @@ public final class HostCluster implements AutoCloseable {
             }
             node.launch();
             awaitJoined(host);
+            if (host == 1 && plain) {
+                assertThat(node.cli("cluster", "update", "--wireguard=false").code()).isZero();
+            }
         }
         return this;
     }

@@ -58,7 +58,7 @@ class NetworkIT {
         workerDocker = docker(2);
         podman = cluster.own(PrivatePodman.startOn(hosts.node(3)));
         cluster.with(3, "io.osmia.executor.podman.cfg", "socket = " + podman.socket() + "\n")
-                .start(JoinTokens::getWorker);
+                .withoutWireGuard().start(JoinTokens::getWorker);
         // A node that a test stops or freezes must not become DOWN, however slow the machine is.
         cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
     }

@@ -7,6 +7,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -62,7 +63,7 @@ class PublishedPortsIT {
         hosts.addIpv6();
         hosts.installUfw(2);
         program(8081, true);
-        cluster.start(JoinTokens::getWorker);
+        cluster.withoutWireGuard().start(JoinTokens::getWorker);
         cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
         web = cluster.task("web", 1, "if (!fork) {" + Perl.ECHO + "} if (!fork) {" + MIRROR + "} " + Perl.GREETER,
                 "-p", "8080-8081:80", "-p", "8082:82", "-p", "53:53/udp", "-p", "[::]:7011:80", "-p",
@@ -272,21 +273,49 @@ class PublishedPortsIT {
 
     @Test
     @Order(10)
+    void theZonesOfFirewalldDecide() throws Exception {
+        Wanted.command("firewalld", "firewalld");
+        String bus = "export DBUS_SYSTEM_BUS_ADDRESS=unix:path=" + dir.resolve("bus") + "; ";
+        hosts.sh(2, bus
+                + "dbus-daemon --system --nopidfile --address $DBUS_SYSTEM_BUS_ADDRESS; firewalld --nofork --nopid --log-file /dev/null >/dev/null 2>&1 &");
+        try {
+            await("firewalld runs", () -> hosts.sh(2, bus + "firewall-cmd --state 2>&1 || true").equals("running"));
+            hosts.sh(2, bus
+                    + "firewall-cmd --add-rich-rule='rule family=ipv4 source address=10.0.5.1 port port=4789 protocol=udp accept';"
+                    + " firewall-cmd --zone=trusted --add-interface=osm0; firewall-cmd --add-port=7013/tcp");
+
+            eventually(() -> assertThat(hosts.sh(2, "nft list ruleset")).contains("osm_firewall"));
+            awaitServed("10.0.5.2:7013");
+            assertThat(ask("10.0.5.2:8080")).isEmpty();
+            eventually(() -> assertThat(cluster.osmia("node", "inspect", "--format", "json", "n2"))
+                    .contains("firewalld:22/tcp,7013/tcp,4789/udp"));
+        } finally {
+            hosts.sh(2, "pkill --ns $$ --nslist net firewalld");
+        }
+        awaitServed("10.0.5.2:8080");
+    }
+
+    @Test
+    @Order(11)
     void ufwDecidesAlthoughItIsEnabledAfterTheNode() throws Exception {
         awaitServed("10.0.5.2:8080");
 
         hosts.sh(2, ofTheManual("ufw "));
 
         eventually(() -> assertThat(ask("10.0.5.2:8080")).isEmpty());
+        assertThat(ask("10.0.5.2:7013") + ask("[2001:db8::2]:7013") + send("10.0.5.2:53")).isEmpty();
+        assertThat(hosts.ask(2, "127.0.0.1:7012")).startsWith(web.getId());
+        hosts.sh(2, "ufw allow 7013/tcp; ufw allow from 10.0.5.1 to any port 8080 proto tcp; ufw limit 8081/tcp");
         awaitServed("10.0.5.2:7013");
-        assertThat(ask("[2001:db8::2]:7013")).isEmpty();
-        hosts.sh(2, "ufw allow 7013/tcp");
         awaitServed("[2001:db8::2]:7013");
+        awaitServed("10.0.5.2:8081");
+        assertThat(hosts.ask(1, "10.0.5.2:8080")).startsWith(web.getId());
+        assertThat(ask("10.0.5.2:8080")).isEmpty();
         assertThat(cluster.doctor(2).out()).containsPattern("firewall +ok");
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void turningIpv6OffAndLeavingEndTheRelay() throws Exception {
         cluster.osmia("cluster", "update", "--publish-ipv6=false");
         eventually(() -> assertThat(hosts.sh(2, "ss -Hltn sport 7013")).isEmpty());

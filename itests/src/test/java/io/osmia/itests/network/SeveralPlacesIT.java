@@ -78,7 +78,6 @@ class SeveralPlacesIT {
         join(2, cluster.tokens().getManager());
         join(3, cluster.tokens().getWorker());
 
-        cluster.osmia("cluster", "update", "--wireguard");
         cluster.task("files", 3, Perl.DOWNLOAD, "--publish", "8080:80", "--route", "files.localhost:80");
         cluster.awaitRunning("routes_proxy", 3);
         Files.writeString(dir.resolve("root.crt"), AskingAgain.cli(cluster.manager(), "route", "ca").out());

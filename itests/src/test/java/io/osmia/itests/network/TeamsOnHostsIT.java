@@ -11,6 +11,7 @@ import io.osmia.itests.harness.Wanted;
 import io.osmia.model.Ownership;
 import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.JoinTokens;
+import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +83,8 @@ class TeamsOnHostsIT {
             staysApart("shop", "blog");
             staysApart("blog", "shop");
             meetInASharedNetwork();
+            reachesNoMetadata();
+            adoptsItsExternalSecret();
             as("shop", "docker stack deploy --prune --resolve-image never -c stack.yml shop; docker stack rm shop");
             as("blog", "osmia stack rm blog");
             cluster.osmia("team", "rm", "shop");
@@ -121,10 +124,30 @@ class TeamsOnHostsIT {
         Stream<String> others = Stream.of("_web", "_db").flatMap(service -> cluster.running(other + service).stream())
                 .flatMap(task -> task.getNetworksList().stream())
                 .map(network -> Subnet.withoutBits(network.getAddresses(0)) + ":80");
-        List<String> inside = List.of("nsenter", "--net", "--target",
-                "" + cluster.running(team + "_web").getFirst().getStatus().getContainer().getPid());
-        assertThat(Perl.reachable(inside, Stream.concat(Stream.of(own), others).toArray(String[]::new)))
+        assertThat(
+                Perl.reachable(networkOf(team + "_web"), Stream.concat(Stream.of(own), others).toArray(String[]::new)))
                 .containsExactly(own);
+    }
+
+    private void adoptsItsExternalSecret() throws Exception {
+        for (String secret : List.of("own", "common")) {
+            cluster.osmia("secret", "create", secret, dir.resolve("serve").toString());
+        }
+        Path file = Files.writeString(dir.resolve("wiki.yml"), """
+                services:
+                  web: {image: "%s", secrets: [own, common], deploy: {replicas: 0}}
+                secrets: {own: {external: true}, common: {external: true}}
+                """.formatted(image));
+        cluster.osmia("stack", "deploy", "--resolve-image", "never", "--detach", "-c", file.toString(), "wiki");
+        cluster.service("other", "sleep", "--secret", "common", "--replicas", "0");
+
+        Distribution.Result adopted = cluster.manager().cli("team", "update", "blog", "--stacks", "blog,wiki");
+
+        assertThat(adopted.out() + adopted.err()).contains("secret common");
+        assertThat(as("blog", "osmia secret ls")).contains("own").doesNotContain("common");
+        cluster.manager().cli("team", "update", "blog", "--secrets", "own,common");
+        as("blog", "osmia stack deploy --resolve-image never --detach -c wiki.yml wiki; osmia stack rm wiki");
+        assertThat(cluster.osmia("secret", "ls")).contains("own", "common");
     }
 
     private void meetInASharedNetwork() throws Exception {
@@ -135,6 +158,39 @@ class TeamsOnHostsIT {
         HostCluster.await("the guest reaches the shop",
                 () -> as("blog", "osmia task exec blog_guest.1 wget -q -O - shop_db || true").equals("shop"));
         as("blog", "docker service rm blog_guest");
+    }
+
+    /** The router stands in for a cloud's metadata service and name server, at another link-local address. */
+    private void reachesNoMetadata() throws Exception {
+        Hosts hosts = cluster.hosts();
+        hosts.sh(hosts.client(), "ip addr add 169.254.77.7/32 dev eth0");
+        List<Process> servers = new ArrayList<>();
+        try {
+            for (String port : List.of("80", "53")) {
+                servers.add(Perl.start(hosts.node(hosts.client()),
+                        "$| = 1; $s = IO::Socket::INET->new(LocalAddr => qq(169.254.77.7:$ARGV[0]),"
+                                + " Listen => 9) or die; print qq(up\\n); while ($c = $s->accept) { print $c 'role'; close $c }",
+                        port));
+                assertThat(servers.getLast().inputReader().readLine()).isEqualTo("up");
+            }
+            cluster.osmia("network", "create", "operators");
+            Task ofOperator = cluster.task("agent", 1, "sleep", "--network", "operators");
+            String[] targets = {"169.254.77.7:80", "169.254.77.7:53"};
+
+            assertThat(Perl.reachable(HostCluster.inside(ofOperator), targets)).containsExactlyInAnyOrder(targets);
+            assertThat(Perl.reachable(networkOf("shop_web"), targets)).containsExactly("169.254.77.7:53");
+        } finally {
+            servers.forEach(Process::destroyForcibly);
+        }
+        assertThat(as("shop",
+                "docker service create -d --no-resolve-image --name shop_bare --label " + Ownership.STACK_LABEL
+                        + "=shop $IMAGE sleep 1000 2>&1 || true"))
+                .contains("default-bridge");
+    }
+
+    private List<String> networkOf(String service) {
+        return List.of("nsenter", "--net", "--target",
+                "" + cluster.running(service).getFirst().getStatus().getContainer().getPid());
     }
 
     /** Runs a script on the client's machine, with the certificate of a team's deployer. */

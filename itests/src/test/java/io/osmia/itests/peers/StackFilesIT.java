@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The files in {@code src/test/resources/stacks} give the same specs by {@code osmia stack deploy} and by {@code docker stack deploy}.
@@ -120,6 +121,48 @@ class StackFilesIT {
 
         assertThat(specs().values()).extracting(spec -> spec.getReplicated().getReplicas()).containsExactly(5L);
         assertThat(manager.succeed("stack export s").out()).doesNotContain("replicas");
+    }
+
+    @Test
+    void aMissingVariableEmptiesNoDeployedValueAndAConvertedNumberStays() throws Exception {
+        Path file = Files.writeString(dir.resolve("values.yml"), """
+                services:
+                  db: {image: app, environment: {PIN: '42798', URL: 'db://app:old@db', TOKEN: old}}
+                """);
+        manager.succeed(deploy("--detach -c " + file));
+
+        Files.writeString(file, """
+                services:
+                  db: {image: app, environment: {PIN: 0123456, URL: 'db://app:${NO_PASSWORD}@db', TOKEN: }}
+                """);
+        assertThat(manager.node.cli(deploy("--detach -c " + file).split(" ")).err())
+                .contains("the variable NO_PASSWORD is not set", "the variable TOKEN is not set")
+                .doesNotContain("old@");
+
+        Files.writeString(file, """
+                services:
+                  db: {image: app, environment: {PIN: 0123456, URL: 'db://app:${NO_PASSWORD:-}@db', V: 1.10}}
+                """);
+        assertThat(manager.succeed(deploy("--detach -c " + file)).err()).contains("PIN keeps the value");
+        assertThat(specs().get("s_db").getTask().getContainer().getEnvList())
+                .containsExactly("PIN=42798", "URL=db://app:@db", "V=1.10");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"internal: true", "driver_opts: {encrypted: ''}"})
+    void anExistingNetworkCannotPretendToBeProtected(String protection) throws Exception {
+        String services = "services: {web: {image: app}}\n";
+        Path file = Files.writeString(dir.resolve("network.yml"), services);
+        manager.succeed(deploy("--detach -c " + file));
+
+        Files.writeString(file, services + "networks: {default: {" + protection + "}}");
+        Result refused = manager.node.cli(deploy("--detach -c " + file).split(" "));
+        assertThat(refused.code()).isNotZero();
+        assertThat(refused.err()).contains("network s_default exists and is not", "another 'name'");
+
+        Files.writeString(file, services + "networks: {default: {name: closed, " + protection + "}}");
+        assertThat(manager.succeed(deploy("--detach -c " + file)).out()).contains("network closed created",
+                "s_web updated");
     }
 
     private static String deploy(String files) {

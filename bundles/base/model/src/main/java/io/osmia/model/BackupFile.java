@@ -16,6 +16,9 @@ public final class BackupFile {
     /** The scheduled backups, within a state directory. */
     public static final String FOLDER = "backups";
 
+    /** Begins the name of a backup in that folder that is kept for a downgrade. The former version follows. */
+    public static final String BEFORE_UPGRADE = "before-upgrade-from-";
+
     /** The identity that seals them while the managers are not locked. It lies beside the keys of the log. */
     public static final String KEY = "certificates/backup.key";
 

@@ -3,39 +3,90 @@ package io.osmia.model;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 
-/** The credentials for a registry in the spec of a task, and the environment of a container of {@code docker run}. */
+/** The parts of a task's spec that may have passwords (rule 1.7.8). */
 public final class TaskCredentials {
 
     private TaskCredentials() {}
 
+    /** Without the credentials for a registry, and without the environment of a container of {@code docker run}. */
     public static TaskSpec removed(TaskSpec spec) {
-        if (ContainerTasks.is(spec)) {
-            return ContainerTasks.withoutBody(spec);
-        }
-        if (spec.getContainer().hasPullOptions()) {
-            return spec.toBuilder().setContainer(container(spec.getContainer())).build();
-        }
-        return spec.getGeneric().getPayload().getTypeUrl().endsWith(ContainerSpec.getDescriptor().getFullName())
-                ? generic(spec)
-                : spec;
+        return ContainerTasks.is(spec) ? ContainerTasks.withoutBody(spec)
+                : changed(spec, TaskCredentials::withoutLogin);
     }
 
-    private static TaskSpec generic(TaskSpec spec) {
+    /** As {@link #removed}, and with only the names of environment variables. */
+    public static TaskSpec forViewers(TaskSpec spec) {
+        return changed(removed(spec), container -> container.getEnvCount() == 0 ? container
+                : container.toBuilder().clearEnv().addAllEnv(variableNames(container)).build());
+    }
+
+    /** Of the workload, a proxy gets only the image, the labels and the host name. */
+    public static TaskSpec forProxies(TaskSpec spec) {
+        return changed(removed(spec).toBuilder().clearLogDriver().build(),
+                container -> ContainerSpec.newBuilder().setImage(container.getImage())
+                        .putAllLabels(container.getLabelsMap()).setHostname(container.getHostname()).build());
+    }
+
+    /**
+     * The spec that a viewer means with its change of {@link #forViewers}. A variable that it gives a value always differs from the
+     * stored one, so that no plan tells whether a guess is right.
+     */
+    public static TaskSpec restored(TaskSpec changed, TaskSpec stored) {
+        if (removed(changed).equals(forViewers(stored))) {
+            return stored;
+        }
+        Map<String, String> entries = new HashMap<>();
+        SpecReferences.container(stored).getEnvList().forEach(entry -> entries.put(name(entry), entry));
+        return changed(removed(changed), container -> container.toBuilder().clearEnv()
+                .addAllEnv(container.getEnvList().stream()
+                        .map(entry -> entry.contains("=") ? other(entry, entries) : entries.getOrDefault(entry, entry))
+                        .toList())
+                .build());
+    }
+
+    private static String other(String entry, Map<String, String> stored) {
+        return entry.equals(stored.get(name(entry))) ? entry + " " : entry;
+    }
+
+    private static List<String> variableNames(ContainerSpec container) {
+        return container.getEnvList().stream().map(TaskCredentials::name).toList();
+    }
+
+    private static String name(String variable) {
+        return variable.split("=", 2)[0];
+    }
+
+    /** Changes the container, which a generic task may have as its payload. */
+    private static TaskSpec changed(TaskSpec spec, UnaryOperator<ContainerSpec> change) {
+        if (spec.hasContainer()) {
+            ContainerSpec container = change.apply(spec.getContainer());
+            return container.equals(spec.getContainer()) ? spec : spec.toBuilder().setContainer(container).build();
+        }
+        if (!spec.getGeneric().getPayload().getTypeUrl().endsWith(ContainerSpec.getDescriptor().getFullName())) {
+            return spec;
+        }
         try {
             ContainerSpec payload = ContainerSpec.parseFrom(spec.getGeneric().getPayload().getValue());
-            if (!payload.hasPullOptions()) {
+            ContainerSpec container = change.apply(payload);
+            if (container.equals(payload)) {
                 return spec;
             }
             TaskSpec.Builder shown = spec.toBuilder();
-            shown.getGenericBuilder().getPayloadBuilder().setValue(container(payload).toByteString());
+            shown.getGenericBuilder().getPayloadBuilder().setValue(container.toByteString());
             return shown.build();
         } catch (InvalidProtocolBufferException notAContainerSpec) {
             return spec;
         }
     }
 
-    private static ContainerSpec container(ContainerSpec container) {
-        return container.toBuilder().setPullOptions(ContainerSpec.PullOptions.getDefaultInstance()).build();
+    private static ContainerSpec withoutLogin(ContainerSpec container) {
+        return container.hasPullOptions()
+                ? container.toBuilder().setPullOptions(ContainerSpec.PullOptions.getDefaultInstance()).build()
+                : container;
     }
 }

@@ -1,6 +1,5 @@
 package io.osmia.settings;
 
-import static io.osmia.settings.ServiceSettings.DOCKER_SOCKET;
 import static io.osmia.settings.ServiceSettings.SCHEDULE;
 import io.osmia.text.Nearest;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -52,14 +51,14 @@ public record SettingsTable(List<Setting<?>> settings) {
     }
 
     private static Optional<Fault> fault(Setting<?> setting, ServiceSpec spec) {
-        return setting.problem(spec).or(() -> misplacedRight(setting, spec))
+        return setting.problem(spec).or(() -> misplaced(setting, spec))
                 .map(text -> Fault.of(spec, setting.key(), text));
     }
 
-    /** Labels that decide the rights of a task are refused in the wrong place. The others get a warning there. */
-    private static Optional<String> misplacedRight(Setting<?> setting, ServiceSpec spec) {
+    /** Nobody reads a label in the wrong place, so a port would be public, or nothing would be saved. */
+    private static Optional<String> misplaced(Setting<?> setting, ServiceSpec spec) {
         boolean misplaced = setting.ofContainer() ? spec.getAnnotations().containsLabels(setting.key())
-                : spec.getTask().getContainer().containsLabels(setting.key()) && setting.equals(DOCKER_SOCKET);
+                : spec.getTask().getContainer().containsLabels(setting.key());
         return misplaced ? Optional.of("label " + UnknownLabel.shortened(setting.key()) + " " + place(setting))
                 : Optional.empty();
     }
@@ -104,7 +103,7 @@ public record SettingsTable(List<Setting<?>> settings) {
         Optional<Setting<?>> known = named(key);
         if (known.isPresent()) {
             return known.filter(setting -> setting.ofContainer() != ofContainer)
-                    .map(setting -> new UnknownLabel(key, ofContainer, false, "it " + place(setting)));
+                    .map(setting -> new UnknownLabel(key, ofContainer, true, "it " + place(setting)));
         }
         return nearest(UnknownLabel.shortened(key))
                 .map(meant -> new UnknownLabel(key, ofContainer, true, "did you mean '" + meant + "'?"))

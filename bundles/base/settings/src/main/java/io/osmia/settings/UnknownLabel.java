@@ -1,9 +1,9 @@
 package io.osmia.settings;
 
 /**
- * A label that looks like a setting and has no effect. Managers accept it, so that stored specs stay valid.
+ * A label that looks like a setting and has no effect.
  *
- * @param nearMiss whether it resembles a setting; Osmia's own commands then refuse to add it
+ * @param nearMiss whether it resembles a setting, or is one in the wrong place; Osmia's own commands then refuse to add it
  * @param advice the end of {@link #text}
  */
 public record UnknownLabel(String key, boolean ofContainer, boolean nearMiss, String advice) {

@@ -48,12 +48,14 @@ class SettingsTableTest {
     }
 
     @Test
-    void aLabelInTheWrongPlaceIsRefusedOnlyIfItDecidesRights() {
+    void aLabelInTheWrongPlaceIsRefusedUnlessItIsStoredSo() {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
-        spec.getTaskBuilder().getContainerBuilder().putLabels("osmia.update.canary", "1");
-        assertThat(TABLE.problem(spec.build())).isEmpty();
-        assertThat(TABLE.unknown(spec.build()).getFirst().text()).contains("deploy.labels");
+        spec.getTaskBuilder().getContainerBuilder().putLabels("osmia.port-addresses", "127.0.0.1");
+        assertThat(TABLE.problem(spec.build()).orElseThrow()).contains("deploy.labels");
+        assertThat(TABLE.newProblem(spec.build(), List.of(spec.build()))).isEmpty();
+        assertThat(TABLE.unknown(spec.build()).getFirst().nearMiss()).isTrue();
 
+        spec.clear();
         spec.getAnnotationsBuilder().putLabels("osmia.privileged", "true");
         assertThat(TABLE.problem(spec.build()).orElseThrow()).contains("--container-label");
     }

@@ -41,6 +41,14 @@ public record Caller(
     /** The header of a call that a node makes for a task: the id of the task. */
     public static final Metadata.Key<String> TASK = Metadata.Key.of("osmia-task", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** Begins the name under which a node calls for its tasks. Names in certificates have no colon. */
+    public static final String TASKS_OF = "tasks:";
+
+    /** Whether the call comes from the viewer's socket of a task. */
+    public boolean isTask() {
+        return nodeId.startsWith(TASKS_OF);
+    }
+
     /** Whether the caller is a person or a program, and not a node. */
     public boolean isClient() {
         return ClientRole.ofCertificate(role).isPresent();

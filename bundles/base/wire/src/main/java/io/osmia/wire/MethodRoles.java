@@ -64,8 +64,10 @@ import java.util.stream.Stream;
  * @param insecure whether callers without a certificate may call the method
  * @param lowestClient the lowest role of a person or program that may call the method
  * @param forTeams whether callers who are limited to teams may call the method
+ * @param forProxies whether the viewer's socket of a task may call the method
  */
-public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Role lowestClient, boolean forTeams) {
+public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Role lowestClient, boolean forTeams,
+        boolean forProxies) {
 
     private static final List<FileDescriptor> FILES = List.of(
             CaProto.getDescriptor(),
@@ -172,6 +174,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
         TeamAccess.Kind teams = method.getOptions().getExtension(OptionsProto.teamAccess);
         return new MethodRoles(
                 nodes.getRolesList(), nodes.getInsecure(), method.getOptions().getExtension(OptionsProto.clientRole),
-                teams == TeamAccess.Kind.COMMON || teams == TeamAccess.Kind.OWN);
+                teams == TeamAccess.Kind.COMMON || teams == TeamAccess.Kind.OWN,
+                method.getOptions().getExtension(OptionsProto.forProxies));
     }
 }

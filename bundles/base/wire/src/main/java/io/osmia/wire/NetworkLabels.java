@@ -24,6 +24,15 @@ public final class NetworkLabels {
     /** Engine label: the machine's IPv4 addresses as ADDRESS:MTU, separated by commas. That of the default route is first. */
     public static final String INTERFACES = "osmia.networks.interfaces";
 
+    /** Engine label: the firewall of the machine, a colon, and the ports that it admits for any client at all. */
+    public static final String FIREWALL = "osmia.networks.firewall";
+
+    /** Cluster label: the published ports that stay open whatever the firewalls of the machines say. */
+    public static final String BYPASS = "osmia.firewall.bypass";
+
+    /** Cluster label: the services of teams that may reach link-local addresses and the bridges of engines, separated by commas. */
+    public static final String UNCONFINED = "osmia.teams.unconfined";
+
     /** Cluster label: {@code true} sends the packets of all networks through WireGuard. */
     public static final String WIREGUARD = "osmia.wireguard";
 

@@ -325,31 +325,41 @@ class ClusterTest {
         Path file = cli.folder().resolve("backup");
         cli.manager.backup.add(ByteString.copyFromUtf8("half "));
         cli.manager.backup.add(ByteString.copyFromUtf8("and half"));
-        cli.prints(file + ": 13 bytes\n", "cluster", "backup", file.toString());
+        cli.prints(file + ": 13 bytes\n", "cluster", "backup", "--plain", file.toString());
         assertThat(file).hasContent("half and half");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
-        fails(1, file + " already exists", "cluster", "backup", file.toString());
+        fails(1, file + " already exists", "cluster", "backup", "--plain", file.toString());
         cli.manager.backup.removeLast();
-        cli.prints(file + ": 5 bytes\n", "cluster", "backup", "--force", file.toString());
+        cli.prints(file + ": 5 bytes\n", "cluster", "backup", "--plain", "--force", file.toString());
         assertThat(cli.folder().resolve(".backup.part")).doesNotExist();
     }
 
     @Test
     void aBackupGoesToStandardOutputAndReplacesOnlyFiles() {
         cli.manager.backup.add(ByteString.copyFromUtf8("state"));
-        cli.prints("state", "cluster", "backup", "-");
-        fails(1, cli.folder() + " is not a regular file", "cluster", "backup", "--force", cli.folder().toString());
-        fails(2, "--age and --force only apply when you write a backup to a file, such as ./now", "cluster", "backup",
+        cli.prints("state", "cluster", "backup", "--plain", "-");
+        fails(1, cli.folder() + " is not a regular file", "cluster", "backup", "--plain", "--force",
+                cli.folder().toString());
+        fails(2, "--age, --plain and --force only apply when you write a backup to a file, such as ./now", "cluster",
+                "backup",
                 "--force", "now");
+    }
+
+    @Test
+    void aBackupNeedsAKeyUnlessItIsMeantToBeInClear() {
+        Path file = cli.folder().resolve("backup");
+        cli.manager.backup.add(ByteString.copyFromUtf8("state"));
+        fails(1, "a backup has all secrets, and the cluster has no key", "cluster", "backup", file.toString());
+        assertThat(file).doesNotExist();
     }
 
     @Test
     void anEmptyBackupLeavesNothingBehind() {
         Path file = cli.folder().resolve("backup");
-        fails(1, "the manager sent an empty backup", "cluster", "backup", file.toString());
+        fails(1, "the manager sent an empty backup", "cluster", "backup", "--plain", file.toString());
         assertThat(file).doesNotExist();
         assertThat(cli.folder().resolve(".backup.part")).doesNotExist();
-        fails(1, "there is no folder", "cluster", "backup", cli.folder().resolve("none/backup").toString());
+        fails(1, "there is no folder", "cluster", "backup", "--plain", cli.folder().resolve("none/backup").toString());
     }
 
     @Test

@@ -54,9 +54,10 @@ public final class Redaction {
 
     /** The redaction of responses for the caller of the current call (rule 1.7.8). */
     public static <T> UnaryOperator<T> forCaller() {
-        return Caller.isViewer()
-                ? ViewerRedaction::of
-                : UnaryOperator.identity();
+        if (!Caller.isViewer()) {
+            return UnaryOperator.identity();
+        }
+        return (Caller.current().isTask() ? ViewerRedaction.PROXY : ViewerRedaction.VIEWER)::of;
     }
 
     /** Rule 1.7.3. */

@@ -31,7 +31,8 @@ public final class Migrations {
             new Migration(9, "secrets of git and restic", TextSecrets::edits),
             new Migration(9, "messages of git stacks", GitMessages::edits),
             new Migration(9, "unfinished commits of git stacks", GitRollbacks::edits),
-            new Migration(9, "copies that tasks have left", PastFailovers::edits));
+            new Migration(9, "copies that tasks have left", PastFailovers::edits),
+            new Migration(9, "defaults of networks", NetworkDefaults::edits));
 
     private Migrations() {}
 

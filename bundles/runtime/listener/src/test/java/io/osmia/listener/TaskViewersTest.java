@@ -11,6 +11,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.transport.Caller;
+import io.osmia.wire.swarmkit.ListConfigsRequest;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.WatchMessage;
@@ -74,6 +75,13 @@ class TaskViewersTest extends TwoManagers {
             }
         }
         assertThat(names).isEmpty();
+    }
+
+    @Test
+    void aTaskReadsNoConfigs() throws Exception {
+        Channel channel = forTask(leader, Credentials.WORKER_NAME);
+        assertThatThrownBy(() -> control(channel).listConfigs(ListConfigsRequest.getDefaultInstance()))
+                .hasMessageContaining("is closed to the socket of a task");
     }
 
     @Test

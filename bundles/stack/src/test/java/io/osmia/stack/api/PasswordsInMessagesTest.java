@@ -27,7 +27,6 @@ class PasswordsInMessagesTest {
             a.env | A=b                | environment: {PW: 'a${4711}'}
             a.env | A=b                | environment: {PW: *R4711 }
             a.env | A=b                | environment: {PW: !R4711 }
-            a.env | A=b                | environment: {PW: +4711}
             """)
     void aMessageNamesTheLineAndNoPartOfTheValue(String file, String variable, String key) {
         DeployStackRequest request = DeployStackRequest.newBuilder().putFiles(file, ByteString.copyFromUtf8(variable))

@@ -103,7 +103,7 @@ class RequestLimitsTest {
     @Test
     void warningsAreLimited() {
         file("compose.yaml",
-                service("user: '" + times(5000, "${V#}") + "', labels: {" + times(5000, "a#: 1.0,") + "}"));
+                service("hostname: '" + times(5000, "${V#}") + "', labels: {" + times(5000, "a#: $V,\n") + "}"));
 
         read();
 

@@ -59,13 +59,9 @@ public final class NetworkUse {
         return network.getSpec().getDriverConfig().containsOptions(ENCRYPTED);
     }
 
-    /** Whether the cluster encrypts every network, whatever its options (rule 5.13). */
-    public static boolean allEncrypted(ClusterSpec spec) {
+    /** Whether the cluster's setting sends every network through WireGuard, whatever its options (rule 5.13). */
+    public static boolean asksForWireGuard(ClusterSpec spec) {
         return spec.getAnnotations().getLabelsOrDefault(NetworkLabels.WIREGUARD, "").equals("true");
-    }
-
-    public static boolean allEncrypted(View view) {
-        return view.find(Table.CLUSTERS, By.ALL).stream().anyMatch(cluster -> allEncrypted(cluster.getSpec()));
     }
 
     public static Optional<Network> ingress(View view) {

@@ -41,6 +41,15 @@ public final class Teams {
         return By.or(team.getStacksList().stream().<By>map(By.Stack::new).toList());
     }
 
+    /** The names of the networks, secrets or configs outside of its stacks that a team may use. */
+    public static List<String> shared(Team team, Table<?> table) {
+        if (table.equals(Table.NETWORKS)) {
+            return team.getNetworksList();
+        }
+        return table.equals(Table.SECRETS) ? team.getSecretsList()
+                : table.equals(Table.CONFIGS) ? team.getConfigsList() : List.of();
+    }
+
     /** Selects the resource of a team. */
     public static By byName(String name) {
         return By.name(KIND + "." + name);

@@ -2,6 +2,7 @@ package io.osmia.store;
 
 import io.osmia.model.Subnet;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,10 +17,17 @@ public enum Underlay {
     WIREGUARD;
 
     public static Underlay of(View view) {
-        if (NetworkUse.allEncrypted(view)) {
-            return WIREGUARD;
+        boolean isAsked = view.find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getSpec)
+                .anyMatch(NetworkUse::asksForWireGuard);
+        if (view.count(Table.NODES) > 1) {
+            return isAsked ? WIREGUARD : PLAIN;
         }
-        return view.count(Table.NODES) > 1 ? PLAIN : NONE;
+        // A single node needs no tunnel, but its VXLAN needs an address of its machine.
+        return isAsked && view.find(Table.NODES, By.ALL).stream().anyMatch(Underlay::needsTunnel) ? WIREGUARD : NONE;
+    }
+
+    private static boolean needsTunnel(Node node) {
+        return !isDirect(node) && node.getDescription().getEngine().containsLabels(NetworkLabels.KEY);
     }
 
     /** Whether the cluster knows the node by an IPv4 address of its machine, as plain VXLAN requires. True in case of doubt. */

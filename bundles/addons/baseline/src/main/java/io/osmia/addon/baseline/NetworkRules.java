@@ -1,10 +1,12 @@
 package io.osmia.addon.baseline;
 
 import io.osmia.api.admission.ReviewedNetwork;
+import io.osmia.api.admission.ReviewedObject;
 import io.osmia.api.admission.ReviewedService;
 import io.osmia.api.admission.ReviewedService.Use;
 import io.osmia.api.admission.TeamFacts;
 import io.osmia.api.executor.Port;
+import io.osmia.wire.HttpRoute;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +34,19 @@ final class NetworkRules {
             service.uses().stream()
                     .filter(use -> use.kind().equals("network") && !Set.of("host", "bridge").contains(use.name()))
                     .forEach(use -> names(review, service, use));
+            if (isOnBridge(service) && review.former().filter(NetworkRules::isOnBridge).isEmpty()) {
+                review.refuse("default-bridge", "without a network it would share the engine's bridge with other teams;"
+                        + " create a network in the stack, and add it with --network", "networks");
+            }
         }
+    }
+
+    /** A route puts it into the ingress network. So may a port, but a policy does not see its mode. */
+    private static boolean isOnBridge(ReviewedObject object) {
+        return object instanceof ReviewedService service && !WorkloadRules.isProcess(service)
+                && !service.labels().containsKey(HttpRoute.LABEL)
+                && service.uses().stream()
+                        .noneMatch(use -> use.kind().equals("network") && !use.name().equals("bridge"));
     }
 
     private static void ports(Review review, List<Integer> ports) {

@@ -9,6 +9,7 @@ import io.osmia.api.admission.ReviewedObject;
 import io.osmia.api.admission.TeamFacts;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,6 +45,11 @@ final class Review {
 
     ReviewedObject object() {
         return request.after();
+    }
+
+    /** The object before an update. */
+    Optional<ReviewedObject> former() {
+        return request.before();
     }
 
     ClusterView cluster() {

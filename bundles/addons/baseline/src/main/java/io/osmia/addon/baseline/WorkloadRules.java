@@ -65,7 +65,7 @@ final class WorkloadRules {
         return paths.stream().anyMatch(path -> (repository + "/").startsWith(path.endsWith("/") ? path : path + "/"));
     }
 
-    private static boolean isProcess(ReviewedService service) {
+    static boolean isProcess(ReviewedService service) {
         return !service.kind().equals(ReviewedService.CONTAINER)
                 && (service.repository().equals(HOST_IMAGE) || !service.workload().genericKind().isEmpty());
     }

@@ -56,7 +56,7 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
 
     private final Map<String, Object> settings = new HashMap<>();
     private final List<Port> ports = new ArrayList<>();
-    private final List<Use> uses = new ArrayList<>();
+    private final List<Use> uses = new ArrayList<>(List.of(new Use("network", "shop_default", List.of())));
     private String hostname = "";
 
     @Override
@@ -182,8 +182,16 @@ class BaselinePolicyTest extends AdmissionPolicyTck {
         "proxy,a.shop.org,ok",
         "shop_default,pay.blog.org,ok", "shop_default,pay.blog.test,aliases", "shop_default,blog_db,aliases"})
     void hostNames(String network, String name, String rule) {
-        uses.add(new Use("network", network, List.of()));
+        uses.set(0, new Use("network", network, List.of()));
         hostname = name;
         assertThat(rules(allowed())).isEqualTo(rule);
+    }
+
+    @Test
+    void aServiceNeedsANetworkOrARoute() {
+        uses.clear();
+
+        assertThat(rules(request(Map.of()))).isEqualTo("default-bridge");
+        assertThat(rules(allowed())).isEqualTo("ok");
     }
 }

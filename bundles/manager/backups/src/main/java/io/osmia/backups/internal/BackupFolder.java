@@ -69,6 +69,12 @@ record BackupFolder(Path path, String clusterId, Clock clock) {
                 .toList();
     }
 
+    /** The backups from before upgrades, which {@link #trim} leaves alone. */
+    Stream<StoredBackup> keptForDowngrades() {
+        return Stream.ofNullable(path.toFile().listFiles((_, name) -> name.startsWith(BackupFile.BEFORE_UPGRADE)))
+                .flatMap(Stream::of).map(file -> StoredBackup.newBuilder().setPath(file.getPath()).build());
+    }
+
     /** The file gets its name only after it was read back with the key. */
     void write(String name, AgeKey key, Content content) throws IOException {
         if (!Files.isDirectory(path)) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
@@ -77,7 +78,7 @@ record BackupKeys(Path file, Cluster cluster) {
             return;
         }
         List<AgeKey> former = List.of(stored());
-        for (StoredBackup backup : folder.list()) {
+        for (StoredBackup backup : Stream.concat(folder.list().stream(), folder.keptForDowngrades()).toList()) {
             Path path = Path.of(backup.getPath());
             if (verified(backup, former).equals(backup)) {
                 try (InputStream clear = AgeFile.open(path, former)) {

@@ -25,6 +25,7 @@ import io.osmia.settings.Autoscale;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.store.By;
+import io.osmia.store.Exemptions;
 import io.osmia.store.Names;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
@@ -179,7 +180,7 @@ public final class ServiceCalls {
                 : List.of();
     }
 
-    /** Warns of writers of local data (rule 4.9.6), too few ready replicas (rule 3.19.3) and missing strategies. */
+    /** Warns of writers of local data (rule 4.9.6), too few ready replicas (rule 3.19.3), missing strategies and closed ports. */
     private void warn(ServiceSpec before, ServiceSpec after, List<String> ofReplicas) {
         VolumeWriters writers = DataScheduling.writers(store.store().view(), after);
         writers.sharingNote(DataScheduling.writers(store.store().view(), before))
@@ -189,6 +190,8 @@ public final class ServiceCalls {
         ofReplicas.forEach(text -> admission.note(after, "availability", "ready-replicas", text));
         StrategyRules.missing(after.getAnnotations(), before.getAnnotations(), placement)
                 .forEach(text -> admission.note(after, "placement", "unknown-strategy", text));
+        ServiceNetworks.closedPorts(store.store().view(), before, after)
+                .ifPresent(text -> admission.note(after, "firewall", "port-closed", text));
     }
 
     private static UpdateServiceRequest withoutPromotion(UpdateServiceRequest request) {
@@ -303,6 +306,7 @@ public final class ServiceCalls {
             SpecHistory.remove(tx, stored.getId());
             STAGED_UPDATE.remove(tx, stored.getId());
             StopAllowances.TERMS.remove(tx, stored.getId());
+            Exemptions.end(TeamTx.whole(tx), stored);
             withEachWrite.accept(tx);
             return stored;
         });

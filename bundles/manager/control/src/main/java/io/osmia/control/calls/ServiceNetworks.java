@@ -3,11 +3,14 @@ package io.osmia.control.calls;
 import io.grpc.Status;
 import io.osmia.control.Refusal;
 import io.osmia.control.internal.rules.ClusterRules;
+import io.osmia.model.PortList;
 import io.osmia.model.PortNumber;
 import io.osmia.roles.Ids;
 import io.osmia.settings.ClusterLimit;
+import io.osmia.settings.NodeFirewalls;
 import io.osmia.settings.RouteLabels;
 import io.osmia.store.By;
+import io.osmia.store.Exemptions;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -156,5 +159,17 @@ final class ServiceNetworks {
 
     private static boolean onAll(PortConfig port) {
         return port.getPublishMode() == PublishMode.INGRESS;
+    }
+
+    /** Names the new ports that the firewall of no machine admits (rule 5.19). */
+    static Optional<String> closedPorts(View view, ServiceSpec before, ServiceSpec after) {
+        if (after.getEndpoint().getPortsCount() == 0 || after.getEndpoint().equals(before.getEndpoint())) {
+            return Optional.empty();
+        }
+        NodeFirewalls firewalls = new NodeFirewalls(view.find(Table.NODES, By.ALL));
+        PortList closed = firewalls.closed(Service.newBuilder().setSpec(after).build(), Exemptions.bypassedPorts(view));
+        return closed.isEmpty() ? Optional.empty()
+                : Optional.of("the firewall of no machine admits the port " + closed + "; to open it, run on each: "
+                        + firewalls.rules(closed));
     }
 }

@@ -44,9 +44,10 @@ public final class TeamCalls {
     }
 
     public TeamStatus set(SetTeamRequest request) {
-        Team team = request.getTeam();
-        Refusal.raise(TeamRules.check(team));
+        Refusal.raise(TeamRules.check(request.getTeam()));
         return store.write(tx -> {
+            Team team = new Adoption(tx, request.getTeam())
+                    .complete(Teams.named(tx, request.getTeam().getName()).orElse(Team.getDefaultInstance()));
             Teams.all(tx).stream().filter(other -> !other.getName().equals(team.getName()))
                     .forEach(other -> Refusal.raise(TeamRules.overlap(team, other)));
             if (request.getVersion() == 0) {
@@ -58,7 +59,7 @@ public final class TeamCalls {
                 tx.update(Table.RESOURCES,
                         Teams.resource(team).setId(stored.getId()).setMeta(stored.getMeta()).build());
             }
-            return status(tx, team);
+            return status(tx, team).toBuilder().addAllUnshared(new Adoption(tx, team).unshared()).build();
         });
     }
 

@@ -7,6 +7,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.roles.RootKeyMaterial;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Certificate;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
@@ -79,7 +80,7 @@ final class InitialObjects {
     /** The defaults of rule 1.8.4. */
     private static ClusterSpec spec() {
         ClusterSpec.Builder spec = ClusterSpec.newBuilder();
-        spec.getAnnotationsBuilder().setName(ClusterRules.NAME);
+        spec.getAnnotationsBuilder().setName(ClusterRules.NAME).putLabels(NetworkLabels.WIREGUARD, "true");
         spec.getOrchestrationBuilder().setTaskHistoryRetentionLimit(5);
         spec.getDispatcherBuilder().setHeartbeatPeriod(Durations.fromSeconds(5));
         spec.getCaConfigBuilder().setNodeCertExpiry(Durations.fromHours(2160));

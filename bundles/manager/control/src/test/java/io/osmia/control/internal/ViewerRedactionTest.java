@@ -49,6 +49,12 @@ class ViewerRedactionTest {
     }
 
     @Test
+    void aViewerReadsOnlyTheNamesOfVariables() throws Exception {
+        assertThat(responses(Credentials.VIEWER_NAME)).allMatch(text -> text.contains("DB_PASSWORD"))
+                .noneMatch(text -> text.contains("sesame"));
+    }
+
+    @Test
     void anOperatorReadsThemBecauseAnUpdateSendsThemBack() throws Exception {
         assertThat(responses(Credentials.OPERATOR_NAME)).allMatch(text -> text.contains(AUTH));
     }
@@ -77,6 +83,7 @@ class ViewerRedactionTest {
     private static List<Message> responses(TestCluster cluster, ManagedChannel channel) {
         ServiceSpec.Builder spec = TestCluster.spec("web");
         spec.getTaskBuilder().getContainerBuilder().getPullOptionsBuilder().setRegistryAuth(AUTH);
+        spec.getTaskBuilder().getContainerBuilder().addEnv("DB_PASSWORD=sesame");
         Task.Builder generic = Task.newBuilder().setId("t2");
         generic.getSpecBuilder().getGenericBuilder().setKind("wasm")
                 .setPayload(Any.pack(spec.getTask().getContainer()));

@@ -78,7 +78,8 @@ final class DeploymentRun {
             }
         } else {
             changedByOthers().ifPresentOrElse(
-                    name -> end(State.SUPERSEDED, "a later change of service " + name + " has replaced it"), () -> step(passed));
+                    name -> end(State.SUPERSEDED, "a later change of service " + name + " has replaced it"),
+                    () -> step(passed));
         }
         ended.clear();
         save();

@@ -117,7 +117,8 @@ final class AddressProblems {
         return Problem.warning(NODE_WITHOUT_NETWORKS, "node", node.getId(), Texts.name(node),
                 "The node gets no tasks with networks or published ports, because it cannot use WireGuard: "
                         + labels(node).getOrDefault(NetworkLabels.KEY_OFF, "it has no key"))
-                .next("Install WireGuard on that machine, and restart its node.", "osmia node doctor");
+                .next("Install WireGuard on that machine. On a network that you trust, 'osmia cluster update"
+                        + " --wireguard=false' turns the encryption off.", "osmia node doctor");
     }
 
     private static boolean isPublic(Node node) {

@@ -107,6 +107,7 @@ public final class ProblemKeeper {
             reported.report("certificates", certificates.find(store.view(), clock.now()));
             reported.report("flapping", flapping.find(store.view(), clock.now()));
             reported.report("addresses", AddressProblems.find(store.view(), membership.members()));
+            reported.report("ports", PortProblems.find(store.view()));
             reported.report("roles", roles.find(store.view(), clock.now()));
             reported.report("labels", labels.find(store.view()));
             reported.report("bundles", BundleProblems.find(store.view()));

@@ -35,7 +35,7 @@ final class ObjectChanges {
      * In the order of the request. An update that leaves the spec as it is does not appear, and of equal new nodes only the first
      * has its fields.
      */
-    List<ObjectChange> between(View before, View after, boolean viewer) {
+    List<ObjectChange> between(View before, View after, boolean viewer, boolean showsValues) {
         List<ObjectChange> changes = new ArrayList<>();
         Set<Message> addedNodes = new HashSet<>();
         for (Key key : touched) {
@@ -47,7 +47,8 @@ final class ObjectChanges {
                 change.setAction(old == null ? ObjectChange.Action.CREATE : ObjectChange.Action.UPDATE)
                         .setName(name(next));
                 if (!(old == null && next instanceof Node added) || addedNodes.add(added.getSpec())) {
-                    change.addAllFields(SpecDifference.between(spec(former, viewer), spec(next, viewer)));
+                    change.addAllFields(SpecDifference.between(spec(former, viewer), spec(next, viewer),
+                            showsValues && !viewer));
                 }
                 if (old == null || change.getFieldsCount() > 0) {
                     changes.add(change.build());

@@ -86,21 +86,19 @@ public record PlanChanges(DryRunPlacement placement, Function<StoreAccess, NodeC
     }
 
     /**
-     * A viewer has read the spec without credentials. Their absence must not count as a change, and the plan must not tell whether
-     * a guess is right.
+     * A viewer has read the spec without credentials and values. Their absence must not count as a change, and the plan must not tell
+     * whether a guess is right.
      */
     private UpdateServiceRequest withStoredCredentials(StoreAccess fork, UpdateServiceRequest request) {
         if (!viewer || !request.getSpec().hasTask()) {
             return request;
         }
-        TaskSpec asked = TaskCredentials.removed(request.getSpec().getTask());
+        TaskSpec asked = request.getSpec().getTask();
         TaskSpec stored = fork.view().get(Table.SERVICES, request.getServiceId()) instanceof Service service
                 ? service.getSpec().getTask()
                 : asked;
         return request.toBuilder()
-                .setSpec(request.getSpec().toBuilder()
-                        .setTask(asked.equals(TaskCredentials.removed(stored)) ? stored : asked))
-                .build();
+                .setSpec(request.getSpec().toBuilder().setTask(TaskCredentials.restored(asked, stored))).build();
     }
 
     private List<PolicyFinding> other(StoreAccess fork, TrialRequest request) {

@@ -134,8 +134,8 @@ final class PlanRecorder implements Reactor {
         return null;
     }
 
-    List<ObjectChange> objectChanges(boolean viewer) {
-        return objects.between(origin, Objects.requireNonNull(applied), viewer);
+    List<ObjectChange> objectChanges(boolean viewer, boolean showsValues) {
+        return objects.between(origin, Objects.requireNonNull(applied), viewer, showsValues);
     }
 
     /** The changed services and those whose tasks have changed, by name; without those of other teams. */

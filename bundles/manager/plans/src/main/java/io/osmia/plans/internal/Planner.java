@@ -63,7 +63,7 @@ public final class Planner {
 
     private GetPlanResponse summary(View origin, DryRun run, GetPlanRequest request, MemoryLease memory) {
         GetPlanResponse.Builder plan = GetPlanResponse.newBuilder()
-                .addAllChanges(run.recorder().objectChanges(changes.viewer()));
+                .addAllChanges(run.recorder().objectChanges(changes.viewer(), request.getShowValues()));
         plan.addAllFindings(run.warnings()).addAllQuotas(quotas(origin, run.view(), plan.getChangesList()));
         int stepsLeft = MOST_STEPS;
         for (ServiceTrace trace : run.recorder().affected()) {

@@ -25,13 +25,18 @@ final class SpecDifference {
     /** Lists of words that only have a meaning as a whole. */
     private static final Set<String> COMMAND_LINES = Set.of("command", "args", "test");
     private static final String CREDENTIALS = "registry_auth";
+    private static final String HIDDEN = "(hidden)";
 
     private final List<FieldChange> changes = new ArrayList<>();
+    private final boolean showsValues;
 
-    private SpecDifference() {}
+    private SpecDifference(boolean showsValues) {
+        this.showsValues = showsValues;
+    }
 
-    static List<FieldChange> between(Message before, Message after) {
-        SpecDifference difference = new SpecDifference();
+    /** @param showsValues whether to show those that often have passwords: of variables, command lines and options of drivers */
+    static List<FieldChange> between(Message before, Message after, boolean showsValues) {
+        SpecDifference difference = new SpecDifference(showsValues);
         FieldDifference.between(before, after, each -> each.before().getField(each.field()) instanceof Duration)
                 .filter(each -> each.inValue() || !NonNullable.isNonNullable(each.field()))
                 .forEach(difference::describe);
@@ -43,7 +48,7 @@ final class SpecDifference {
         Object old = difference.before().getField(field);
         Object next = difference.after().getField(field);
         if (field.isMapField()) {
-            compareMaps(difference.path(), entries(old), entries(next));
+            compareMaps(difference.path(), field, entries(old), entries(next));
         } else if (field.isRepeated()) {
             compareLists(difference.path(), field, (List<?>) old, (List<?>) next);
         } else if (!(old instanceof Annotations)) {
@@ -52,10 +57,21 @@ final class SpecDifference {
         }
     }
 
-    private void compareMaps(String path, Map<String, String> before, Map<String, String> after) {
+    private void compareMaps(String path, FieldDescriptor field, Map<String, String> before,
+            Map<String, String> after) {
         Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
                 .filter(key -> !Objects.equals(before.get(key), after.get(key)))
-                .forEach(key -> add(path + "[" + key + "]", before.getOrDefault(key, ""), after.getOrDefault(key, "")));
+                .forEach(key -> add(path + "[" + key + "]", shown(field, before.getOrDefault(key, "")),
+                        shown(field, after.getOrDefault(key, ""))));
+    }
+
+    private String shown(FieldDescriptor field, String text) {
+        return hides(field) && !text.isEmpty() ? HIDDEN : text;
+    }
+
+    private boolean hides(FieldDescriptor field) {
+        return !showsValues && (COMMAND_LINES.contains(field.getName())
+                || (field.isMapField() && field.getName().equals("options")));
     }
 
     /** Shows the removed and the added elements, or both lists if only the order or the repetitions differ. */
@@ -70,7 +86,7 @@ final class SpecDifference {
         after.stream().filter(each -> !old.contains(each)).forEach(each -> add(path, "", text(field, each)));
     }
 
-    private static Map<String, String> entries(Object mapField) {
+    private Map<String, String> entries(Object mapField) {
         Map<String, String> entries = new HashMap<>();
         for (Object each : (List<?>) mapField) {
             Message entry = (Message) each;
@@ -81,15 +97,18 @@ final class SpecDifference {
     }
 
     /** Numbers, flags and enums always have a value, because their default is a setting too. */
-    private static String value(Message message, FieldDescriptor field) {
+    private String value(Message message, FieldDescriptor field) {
         Object value = message.getField(field);
         boolean optional = value instanceof Message || value instanceof String || value instanceof ByteString;
         return optional && !message.hasField(field) ? "" : text(field, value);
     }
 
-    private static String text(FieldDescriptor field, Object value) {
+    private String text(FieldDescriptor field, Object value) {
         return switch (value) {
-            case String _ when field.getName().equals(CREDENTIALS) -> "(hidden)";
+            case String _ when field.getName().equals(CREDENTIALS) -> HIDDEN;
+            case List<?> _ when hides(field) -> HIDDEN;
+            case String variable when !showsValues && field.getName().equals("env") ->
+                variable.replaceFirst("(?s)=.*", "=" + HIDDEN);
             case String text -> text.isEmpty() ? "\"\"" : text;
             case ByteString _ -> "(data)";
             case Duration time -> GoDuration.format(time);

@@ -16,7 +16,7 @@ class SpecDifferenceTest {
         ServiceSpec stored = spec.build();
         spec.getTaskBuilder().getRestartBuilder().getDelayBuilder();
 
-        assertThat(SpecDifference.between(stored, NonNullable.fill(spec.build()))).map(FieldChange::getPath)
+        assertThat(SpecDifference.between(stored, NonNullable.fill(spec.build()), true)).map(FieldChange::getPath)
                 .containsExactly("task.restart.delay");
     }
 }

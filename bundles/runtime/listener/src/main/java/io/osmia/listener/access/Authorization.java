@@ -42,7 +42,7 @@ public final class Authorization implements ServerInterceptor {
 
     private static final Status TEAM_CHANGED = Status.UNAVAILABLE.withDescription("your team has changed; try again");
     /** Methods without declared roles are refused to everybody. */
-    private static final MethodRoles NOBODY = new MethodRoles(List.of(), false, ClientAccess.Role.NONE, false);
+    private static final MethodRoles NOBODY = new MethodRoles(List.of(), false, ClientAccess.Role.NONE, false, false);
 
     /**
      * Third-party services, which cannot declare roles in their {@code .proto} file. Managers and all clients may
@@ -88,12 +88,14 @@ public final class Authorization implements ServerInterceptor {
                         .or(() -> Optional.of(TEAM_CHANGED).filter(_ -> !reach.equals(reach(caller, call)))));
     }
 
-    /** The stacks and networks of a stream's caller. Handlers read them once, so a stream has to end when they change. */
+    /** The stacks and shared objects of a stream's caller. Handlers read them once, so a stream has to end when they change. */
     private List<?> reach(Caller caller, ServerCall<?, ?> call) {
         return !caller.isLimited() || call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY
                 ? List.of()
                 : services.store().stream().flatMap(store -> TeamScope.of(store.view(), caller.role()).teams().stream())
-                        .map(team -> List.of(team.getStacksList(), team.getNetworksList())).toList();
+                        .map(team -> List.of(team.getStacksList(), team.getNetworksList(), team.getSecretsList(),
+                                team.getConfigsList()))
+                        .toList();
     }
 
     /**
@@ -200,6 +202,10 @@ public final class Authorization implements ServerInterceptor {
             return denied("Permission denied: " + KnownService.shortName(method)
                     + " cannot be limited to your teams; ask an operator");
         }
+        if (caller.caller().isTask() && !rule.forProxies() && !rule.insecure()) {
+            return denied("Permission denied: " + KnownService.shortName(method) + " is closed to the socket of a task,"
+                    + " which reads only nodes, networks, services and tasks; use the certificate of a viewer");
+        }
         List<String> roles = rule.allows(role) ? List.of(role) : rule.roles(); // a refusal lists the roles of nodes
         if (caller.caller().forwarded()) {
             return fault(peer, MANAGERS)
@@ -217,7 +223,7 @@ public final class Authorization implements ServerInterceptor {
 
     private static MethodRoles rule(MethodDescriptor<?, ?> method) {
         return isForeign(method)
-                ? new MethodRoles(MANAGERS, false, ClientAccess.Role.VIEWER, true)
+                ? new MethodRoles(MANAGERS, false, ClientAccess.Role.VIEWER, true, false)
                 : MethodRoles.of(method.getFullMethodName()).orElse(NOBODY);
     }
 

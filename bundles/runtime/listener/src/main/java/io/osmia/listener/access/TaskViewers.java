@@ -47,9 +47,10 @@ public final class TaskViewers implements ServerInterceptor {
         }
         headers.discardAll(Caller.TASK); // the leader gets the call as that of a viewer
         Caller node = Objects.requireNonNull(call.getAttributes().get(Callers.CALLER));
-        // One quota for all tasks of a node. Names in certificates have no colon.
-        Caller viewer = new Caller("tasks:" + node.nodeId(), ClientRole.VIEWER.inCertificate(), node.organization(),
-                node.remoteAddress(), false, node.expired(), false);
+        // One quota for all tasks of a node.
+        Caller viewer =
+                new Caller(Caller.TASKS_OF + node.nodeId(), ClientRole.VIEWER.inCertificate(), node.organization(),
+                        node.remoteAddress(), false, node.expired(), false);
         Attributes attributes = call.getAttributes().toBuilder()
                 .set(Callers.CALLER, viewer)
                 .set(Callers.AUDITED, AuditRecord.newBuilder().setName(taskId).setRole(ClientRole.VIEWER.word())

@@ -264,6 +264,7 @@ final class NodeLoop implements AutoCloseable {
         LOG.warn("node: was removed from the raft group, stops being a manager");
         endManager();
         start.wipeRaft();
+        start.wipeBackups();
         state = State.Demoted.waiting(false);
         certified();
     }

@@ -83,7 +83,10 @@ public final class ComposeFiles {
         if (input.compose()) {
             merged = merged.put("name", project);
             Keys.checkCompose(merged, findings);
+        } else {
+            Keys.checkProtections(merged, findings);
         }
+        UnsetVariables.check(merged, findings);
         findings.throwIfAny();
         if (merged.get("services").map().isEmpty()) {
             throw merged.problem("there are no services; a stack file has them below 'services:'");

@@ -83,9 +83,9 @@ public final class DotEnv {
                             : COMMENT.split(line.text().substring(start.end(1)).stripLeading().substring(1), 2)[0]
                                     .strip();
             if (all || !environment.containsKey(start.group(1))) {
-                String value = rest.startsWith("'") ? text : variables.expandSecret(at.with(text));
-                read.put(start.group(1), value);
-                variables.define(start.group(1), environment.getOrDefault(start.group(1), value));
+                Value value = rest.startsWith("'") ? at.with(text) : variables.expandSecret(at.with(text));
+                read.put(start.group(1), value.text());
+                variables.define(start.group(1), value.with(environment.getOrDefault(start.group(1), value.text())));
             }
         }
         return read;

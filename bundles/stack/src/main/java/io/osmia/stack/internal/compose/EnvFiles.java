@@ -20,7 +20,8 @@ record EnvFiles(FileSource source, StackBudget budget, Map<String, String> proje
         Variables variables = new Variables(known, findings, budget, true);
         return Merge.withEnvFiles(service.change("env_file", files -> files.changeEach(file -> {
             Map<String, Value> entries = new LinkedHashMap<>();
-            read(file, known, variables).forEach((name, value) -> entries.put(name, file.child(name, value)));
+            read(file, known, variables).forEach(
+                    (name, value) -> entries.put(name, file.child(name, value).withUnset(variables.unsetIn(name))));
             source.addedVariables(Path.of(file.get("path").text()))
                     .forEach((name, value) -> entries.put(name, file.child(name, value)));
             return file.put(budget.countFinished(file.child(LongForms.FILE_VARIABLES, entries)));

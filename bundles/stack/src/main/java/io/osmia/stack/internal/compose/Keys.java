@@ -97,6 +97,11 @@ final class Keys {
             "ipc", "pid", "security_opt", "volumes_from", "platform", "format", "create_host_path", "selinux",
             "pull_policy");
 
+    /** Those that confine a task. Without them it would be more open than its file says, so every mode applies or refuses them. */
+    private static final Set<String> PROTECTIONS =
+            Set.of("cpus", "mem_limit", "pids_limit", "network_mode", "security_opt",
+                    "runtime", "userns_mode", "cpu_quota");
+
     private static final String GPUS = "gpus";
 
     /** Those that Compose mode refuses, with the alternative. All others are harmless. */
@@ -127,6 +132,9 @@ final class Keys {
     /** The document without extensions ({@code x-...}) and without the keys that have no effect. */
     static Value effective(Value document, Findings findings) {
         return new Keys(findings, (path, entry) -> {
+            if (PROTECTIONS.contains(entry.key())) {
+                return true;
+            }
             if (entry.key().equals("include")) {
                 findings.add(entry.problem("'include' needs --compose; or give each file with its own -c"));
             } else if (OF_COMPOSE.contains(entry.key()) || alternative(path, entry).isPresent()) {
@@ -148,12 +156,23 @@ final class Keys {
         new Keys(findings, (path, entry) -> {
             Optional<String> alternative = alternative(path, entry).filter(_ -> entry.isSet());
             if (alternative.isPresent()) {
-                findings.add(entry.problem("a service cannot have '" + entry.key() + "': " + alternative.get()));
+                refuse(entry, alternative.get(), findings);
             } else if (!OF_COMPOSE.contains(entry.key())) {
                 findings.harmless(entry, entry.key());
             }
             return false;
         }).effective(document, "");
+    }
+
+    /** The same for a stack file, in which only the protections are left. */
+    static void checkProtections(Value document, Findings findings) {
+        document.get("services").map().values().stream()
+                .flatMap(service -> PROTECTIONS.stream().sorted().map(service::get)).filter(Value::isSet)
+                .forEach(entry -> alternative(SERVICE, entry).ifPresent(advice -> refuse(entry, advice, findings)));
+    }
+
+    private static void refuse(Value entry, String alternative, Findings findings) {
+        findings.add(entry.problem("a service cannot have '" + entry.key() + "': " + alternative));
     }
 
     private static Optional<String> alternative(String path, Value entry) {

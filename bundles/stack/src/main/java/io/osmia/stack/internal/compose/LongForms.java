@@ -194,7 +194,7 @@ public final class LongForms {
         if (value.isList()) {
             value.list().forEach(item -> put(entries, item, item.text()));
         } else {
-            value.map().forEach((key, entry) -> entries.put(key, reprinted(entry)));
+            value.map().forEach((key, entry) -> entries.put(key, asText(entry)));
         }
         return value.with(entries);
     }
@@ -204,18 +204,14 @@ public final class LongForms {
         if (parts[0].isEmpty()) {
             throw at.problem("an entry of '" + at.key() + "' has no name; write KEY=VALUE");
         }
-        entries.put(parts[0], at.child(parts[0], parts.length == 2 ? parts[1] : null));
+        entries.put(parts[0], at.child(parts[0], parts.length == 2 ? parts[1] : null).withUnset(at.unset()));
     }
 
-    private Value reprinted(Value value) {
+    private static Value asText(Value value) {
         String written = value.text("");
-        String read = value.style() == Style.PLAIN ? YamlNumbers.reprinted(written) : written;
-        if (read.equals(written)) {
-            return value;
-        }
-        findings.warn(value, "the value of " + value.key() + " is read as a number, which changes it;"
-                + " put it in quotes to keep it as written");
-        return value.with(read);
+        return value.style() == Style.PLAIN && !YamlNumbers.reprinted(written).equals(written)
+                ? new Value(value.file(), value.line(), value.key(), written, Style.NUMERAL)
+                : value;
     }
 
     /** The entry with the variables of its file, which {@link Merge#withEnvFiles} moves into the environment. */
@@ -252,6 +248,9 @@ public final class LongForms {
     /** Docker takes an empty variable from the environment too, not only one without a value. */
     private Value inherited(Value variable) {
         String own = variables.get(variable.key());
+        if (own == null && !variable.isSet()) {
+            return variable.withUnset(variable.key());
+        }
         if (own == null || !variable.text("").isEmpty() || variable.style() == Style.REPLACING
                 || (compose && variable.isSet())) {
             return variable;
@@ -259,7 +258,7 @@ public final class LongForms {
         if (variable.isSet() && !own.isEmpty()) {
             findings.warn(variable, variable.key() + " is empty, so it gets its value from your environment");
         }
-        return variable.with(own);
+        return variable.with(own).withUnset(null);
     }
 
     /** One entry for each port of a range. */
@@ -268,6 +267,9 @@ public final class LongForms {
             return Stream.of(port);
         }
         String text = port.isMap() ? port.get("published").text() + ":" + port.get("target").text() : port.text();
+        if (port.incomplete().isPresent()) {
+            return Stream.of(unreadable(port));
+        }
         List<Binding> range = port.with(text.replaceFirst("^::?", "")).parse(form -> PortText.parse(form).toList());
         ports += range.size();
         if (ports > MOST_PORTS) {
@@ -275,6 +277,11 @@ public final class LongForms {
                     "the file publishes more than " + MOST_PORTS + " ports; use the network 'host' for large ranges");
         }
         return range.stream().flatMap(one -> longPort(port, one)).map(budget::count);
+    }
+
+    /** Stands for a port or mount that lacks a part. {@link UnsetVariables} refuses it if it is still there after merging. */
+    private static Value unreadable(Value written) {
+        return written.isMap() ? written : written.with(null).put("target", written.text());
     }
 
     private static Stream<Value> longPort(Value written, Binding one) {
@@ -290,6 +297,9 @@ public final class LongForms {
     }
 
     private Value mount(Value written) {
+        if (written.incomplete().isPresent()) {
+            return unreadable(written);
+        }
         Value mount = (written.isMap() ? written : shortMount(written))
                 .change("volume", volume -> volume.change("labels", this::pairs))
                 .change("tmpfs", tmpfs -> tmpfs.change("mode", LongForms::mode));

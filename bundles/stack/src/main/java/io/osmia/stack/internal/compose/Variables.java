@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Expands {@code $NAME}, {@code ${NAME}} and the forms with {@code -}, {@code +} and {@code ?} in the values of a file. */
 public final class Variables {
@@ -22,9 +23,14 @@ public final class Variables {
     private record Place(Value at, boolean secret) {}
 
     private final Map<String, String> values;
+    /** For a variable of an env file, the unset one that its value uses. */
+    private final Map<String, String> incomplete = new HashMap<>();
     private final Findings findings;
     private final boolean compose;
     private final StackBudget budget;
+
+    /** See {@link Value#unset}; of the text that is being expanded. */
+    private @Nullable String unset;
 
     Variables(Map<String, String> environment, Findings findings, StackBudget budget, boolean compose) {
         this.budget = budget;
@@ -46,17 +52,35 @@ public final class Variables {
         values.put(name, value);
     }
 
+    /** Defines a variable of an env file. */
+    void define(String name, Value value) {
+        define(name, value.text());
+        incomplete.compute(name, (_, _) -> value.unset());
+    }
+
+    /** See {@link Value#unset}. */
+    @Nullable
+    String unsetIn(String name) {
+        return incomplete.get(name);
+    }
+
     /** The tree with all its texts expanded. Keys stay as they are. */
     Value expand(Value value) {
         if (!value.isText()) {
             return value.changeEach(this::expand);
         }
-        return value.text().contains("$") ? value.with(expand(value.text(), new Place(value, false), 0, false)) : value;
+        return value.text().contains("$") ? expand(new Place(value, false)) : value;
     }
 
     /** Expands a value of an env file. It may be a password with a dollar sign, so messages quote no part of it. */
-    String expandSecret(Value value) {
-        return expand(value.text(), new Place(value, true), 0, false);
+    Value expandSecret(Value value) {
+        return expand(new Place(value, true));
+    }
+
+    private Value expand(Place place) {
+        unset = null;
+        String text = expand(place.at().text(), place, 0, false);
+        return place.at().with(text).withUnset(unset);
     }
 
     /** @param keepsUnset whether {@code $NAME} stays as it is written if there is no such variable */
@@ -136,8 +160,10 @@ public final class Variables {
         if (value != null) {
             budget.countInserted(place.at(), value);
             findings.inserted(value);
+            unset = incomplete.getOrDefault(name, unset);
             return value;
         }
+        unset = place.secret() ? "" : name;
         if (place.secret()) {
             findings.unsetVariable(place.at());
         } else {

@@ -145,9 +145,7 @@ public final class StackDiff {
         String name = wanted.name();
         if (stored != null) {
             networkIds.put(name, stored.getId());
-            if (!wanted.external()) {
-                compare(wanted, stored.getSpec());
-            }
+            ExistingNetworks.check(wanted, stored.getSpec(), specs.namespace(), findings);
         } else if (PredefinedNetworks.is(name)) {
             networkIds.put(name, name);
         } else if (wanted.external()) {
@@ -161,28 +159,12 @@ public final class StackDiff {
         }
     }
 
-    private void compare(Declared<NetworkSpec> wanted, NetworkSpec stored) {
-        if (!specs.namespace().owns(stored.getAnnotations())) {
-            throw wanted.source().problem("network " + wanted.name()
-                    + " exists and does not belong to this stack; to use it, write 'external: true'");
-        }
-        List<String> differences = new ArrayList<>(NormalForm.differences(wanted.spec(), stored));
-        // Clients differ in whether they name the default driver.
-        differences.removeIf(path -> path.startsWith("ipam") && wanted.spec().getIpam().getConfigsList().equals(
-                stored.getIpam().getConfigsList().stream().map(config -> config.toBuilder().clearFamily().build())
-                        .toList()));
-        if (!differences.isEmpty()) {
-            findings.warn(wanted.source(),
-                    "network " + wanted.name() + " keeps its present " + String.join(", ", differences)
-                            + ": a network cannot be changed; give it another name, or remove the stack first");
-        }
-    }
-
     private void services(Completion completion, Map<String, Service> stored, OtherWriters writers) {
-        List<ServiceSpec.Builder> wanted =
-                specs.services().stream().map(service -> withReferences(service.spec())).toList();
         Function<String, ServiceSpec> storedSpec =
                 name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec();
+        List<ServiceSpec.Builder> wanted = specs.services().stream()
+                .map(service -> withDeployedValues(service, storedSpec.apply(service.name()))).toList();
+        findings.throwIfAny();
         completion.complete(wanted, storedSpec);
         wanted.forEach(
                 spec -> AutomaticPatches.note(spec, storedSpec.apply(spec.getAnnotations().getName()), findings::warn));
@@ -213,6 +195,15 @@ public final class StackDiff {
         }
         changes.addAll(releasing);
         changes.addAll(CreationOrder.of(others));
+    }
+
+    private ServiceSpec.Builder withDeployedValues(Declared<ServiceSpec> service, ServiceSpec stored) {
+        ServiceSpec.Builder spec = withReferences(service.spec());
+        List<String> underCompose = options.running().entrySet().stream()
+                .filter(running -> specs.namespace().serviceKey(running.getKey()).equals(service.source().key()))
+                .flatMap(running -> running.getValue().environment().stream()).toList();
+        new DeployedValues(service.source(), stored, underCompose, findings).keepIn(spec);
+        return spec;
     }
 
     private ServiceSpec.Builder withReferences(ServiceSpec named) {

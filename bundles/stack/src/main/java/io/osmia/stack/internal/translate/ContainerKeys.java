@@ -32,11 +32,9 @@ final class ContainerKeys {
     private ContainerKeys() {}
 
     static Value translate(Value service, Findings findings) {
-        Value result = service.change("environment", variables -> variables.changeEach(ContainerKeys::literal))
+        Value result = withLimits(service)
+                .change("environment", variables -> variables.changeEach(ContainerKeys::literal))
                 .append("volumes", service.get("tmpfs").list().stream().map(entry -> tmpfs(entry, findings)).toList());
-        for (Map.Entry<String, String> moved : MOVED.entrySet()) {
-            result = result.byDefault(moved.getValue(), service.get(moved.getKey()));
-        }
         if (service.has("platform") && !service.has("build")) {
             findings.harmless(service.get("platform"), "platform");
         }
@@ -50,6 +48,15 @@ final class ContainerKeys {
         result = label(result, "ipc", ServiceSettings.IPC, ContainerKeys::namespace);
         return label(result, "devices", ServiceSettings.DEVICES,
                 devices -> devices.list().stream().map(ContainerKeys::device).collect(Collectors.joining(",")));
+    }
+
+    /** Moves the limits below {@code deploy}. */
+    static Value withLimits(Value service) {
+        Value result = service;
+        for (Map.Entry<String, String> moved : MOVED.entrySet()) {
+            result = result.byDefault(moved.getValue(), service.get(moved.getKey()));
+        }
+        return result;
     }
 
     /** @param value gives an empty text for no label */
@@ -77,7 +84,7 @@ final class ContainerKeys {
         if (variable.isBoolean()) {
             return variable.with(variable.text().toLowerCase(Locale.ROOT));
         }
-        return !variable.isSet() || OWN_TEMPLATE.matcher(variable.text()).find() ? variable
+        return !variable.text("").contains("{{") || OWN_TEMPLATE.matcher(variable.text()).find() ? variable
                 : variable.with(variable.text().replace("{{", LITERAL_BRACES));
     }
 

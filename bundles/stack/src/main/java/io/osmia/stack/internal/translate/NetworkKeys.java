@@ -49,6 +49,18 @@ final class NetworkKeys {
         return document.put(services.with(renamed)).put(added.stream().reduce(networks, Value::put));
     }
 
+    /** For a stack file: applies a {@code network_mode} that takes networks away. Swarm mode ignores those that add some. */
+    Value confine(Value document) {
+        Value services = findings.changeEach(document.get("services"), service -> {
+            if (!service.get("network_mode").text("").matches("host|bridge|default")) {
+                return withMode(service);
+            }
+            findings.unlikeCompose(service.get("network_mode"), "network_mode");
+            return service;
+        });
+        return document.put(services).put(added.stream().reduce(document.get("networks"), Value::put));
+    }
+
     /** Makes the port keep its clients' addresses, as under Compose. A program may trust those of private networks. */
     private static Value withSource(Value port) {
         return port.get("mode").text("").equalsIgnoreCase("host") ? port

@@ -27,6 +27,14 @@ public final class Translation {
         return withoutUnused(withoutUnused(result, "secrets"), "configs");
     }
 
+    /** Translates only the keys that confine a task, which a stack file may have too. */
+    public static Value ofProtections(Value stack, Namespace namespace, StackInput input, Findings findings) {
+        Value result = new NetworkKeys(namespace, input, findings)
+                .confine(stack.change("services", services -> services.changeEach(ContainerKeys::withLimits)));
+        findings.throwIfAny();
+        return result;
+    }
+
     /** Sets the start period to 0 if the file asks for automatic rollbacks, which rely on the limits of its health check. */
     private static Value withStartPeriod(Value service) {
         return service.get("deploy").get("update_config").get("failure_action").text("").equals("rollback")

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -18,21 +19,37 @@ import org.jspecify.annotations.Nullable;
  * @param line from 1; for an entry of a mapping, the line of its key
  * @param key the key of this entry, or of the list that it is in
  * @param content null, a string, a list of values, or a map from keys to values
+ * @param unset the name of a variable that its text uses and that is not set; empty if the name may be part of a password
  */
-public record Value(String file, int line, String key, @Nullable Object content, Style style) {
+public record Value(String file, int line, String key, @Nullable Object content, Style style, @Nullable String unset) {
 
     /** How the node was written. */
     public enum Style {
         /** A scalar without quotes, which YAML may take for a number. */
         PLAIN,
+        /** A text without quotes that Docker takes for a number and prints in another way, such as {@code 1.10}. */
+        NUMERAL,
         /** With the tag {@code !override} or {@code !reset}: it replaces the value of an earlier file. */
         REPLACING,
         OTHER
     }
 
+    public Value(String file, int line, String key, @Nullable Object content, Style style) {
+        this(file, line, key, content, style, null);
+    }
+
     /** A value at the same position. */
     public Value with(@Nullable Object other) {
-        return new Value(file, line, key, other, style == Style.PLAIN ? Style.OTHER : style);
+        return new Value(file, line, key, other, style == Style.REPLACING ? style : Style.OTHER, unset);
+    }
+
+    public Value withUnset(@Nullable String variable) {
+        return new Value(file, line, key, content, style, variable);
+    }
+
+    /** The first part of this value that uses a variable that is not set. */
+    public Optional<Value> incomplete() {
+        return unset != null ? Optional.of(this) : children().flatMap(child -> child.incomplete().stream()).findFirst();
     }
 
     /** A value at the same position, for another key. */
@@ -68,7 +85,7 @@ public record Value(String file, int line, String key, @Nullable Object content,
 
     /** This value for another key. */
     public Value named(String name) {
-        return new Value(file, line, name, content, style);
+        return new Value(file, line, name, content, style, unset);
     }
 
     /** This mapping with further items in one of its lists. */

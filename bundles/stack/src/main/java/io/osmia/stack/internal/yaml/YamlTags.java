@@ -55,9 +55,12 @@ final class YamlTags {
         return switch (tag) {
             case "!!null" -> require(!plain.isSet(), tag, "null, ~ or no value", plain);
             case "!!bool" -> require(plain.isBoolean(), tag, "true or false", plain);
-            case "!!int" -> require(YamlNumbers.isInteger(text), tag, "a whole number", plain);
+            case "!!int" -> require(YamlNumbers.isInteger(text), tag, "a whole number",
+                    styled(written, YamlNumbers.reprinted(text), Style.PLAIN));
             case "!!float" -> styled(written,
-                    YamlNumbers.asFloat(text).orElseThrow(() -> misfit(tag, "a number", written)), Style.PLAIN);
+                    YamlNumbers.asFloat(text).map(YamlNumbers::reprinted)
+                            .orElseThrow(() -> misfit(tag, "a number", written)),
+                    Style.PLAIN);
             case "!!merge" -> require(text.equals(MERGE_KEY), tag, "the key " + MERGE_KEY, plain);
             case "!!timestamp" -> written.with(timestamp(written));
             case "!!binary" -> written.with(binary(written));

@@ -56,8 +56,9 @@ record ScopedView(View whole, TeamScope scope) implements View {
             return By.or(find(Table.SERVICES, By.ALL).stream().map(service -> By.service(service.getId())).toList());
         }
         List<By> terms = new ArrayList<>(scope.teams().stream().map(Teams::objectsOf).toList());
+        scope.shared(table).map(By::name).forEach(terms::add);
         if (table.equals(Table.NETWORKS)) {
-            Stream.concat(scope.sharedNetworks(), Stream.of("ingress")).map(By::name).forEach(terms::add);
+            terms.add(By.name("ingress"));
         }
         return By.or(terms);
     }

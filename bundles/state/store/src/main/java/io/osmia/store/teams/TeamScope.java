@@ -9,8 +9,10 @@ import io.osmia.store.View;
 import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.Team;
 import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Secret;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -51,12 +53,14 @@ public record TeamScope(boolean limited, List<Team> teams) {
         return !limited || hasStack(Ownership.stack(Ownership.annotations(object)));
     }
 
-    /** Besides its own objects a caller sees nodes, the cluster, the ingress network and the networks that are shared with it. */
+    /** Besides its own objects a caller sees nodes, the cluster, the ingress network and what is shared with it. */
     public boolean sees(Message object) {
         return owns(object) || switch (object) {
             case Node _,Cluster _ -> true;
             case Network network -> NetworkUse.isIngress(network)
-                    || sharedNetworks().anyMatch(network.getSpec().getAnnotations().getName()::equals);
+                    || isShared(Table.NETWORKS, network);
+            case Secret secret -> isShared(Table.SECRETS, secret);
+            case Config config -> isShared(Table.CONFIGS, config);
             default -> false;
         };
     }
@@ -71,7 +75,12 @@ public record TeamScope(boolean limited, List<Team> teams) {
         return limited ? node.toBuilder().clearAttachments().build() : node;
     }
 
-    Stream<String> sharedNetworks() {
-        return teams.stream().flatMap(team -> team.getNetworksList().stream());
+    private boolean isShared(Table<?> table, Message object) {
+        return shared(table).anyMatch(Ownership.annotations(object).getName()::equals);
+    }
+
+    /** The names of the objects of others that the caller may use. */
+    Stream<String> shared(Table<?> table) {
+        return teams.stream().flatMap(team -> Teams.shared(team, table).stream());
     }
 }

@@ -4,6 +4,7 @@ import io.osmia.network.internal.facts.KnownNetwork;
 import io.osmia.network.internal.facts.NetworkState;
 import io.osmia.network.internal.facts.PortPublication;
 import io.osmia.network.internal.facts.ResolverRoute;
+import io.osmia.network.internal.firewall.MachineFirewall;
 import io.osmia.network.internal.kernel.Conntrack;
 import io.osmia.network.internal.kernel.InstalledTable;
 import io.osmia.network.internal.kernel.Interfaces;
@@ -76,7 +77,7 @@ final class KernelSync {
 
     /** @param folder the node's folder for networks */
     KernelSync(Machine machine, NetworkState state, Tunnel tunnel, HostPortTable hostPorts, NetworkFailures problems,
-            Path folder) {
+            MachineFirewall firewall, Path folder) {
         Conntrack flows = new Conntrack();
         this.machine = machine;
         this.state = state;
@@ -85,7 +86,7 @@ final class KernelSync {
         this.problems = problems;
         this.gateway = new Gateway(machine);
         this.overlay = new OverlaySwitches(machine, interfaces);
-        this.publisher = new PortPublisher(machine, flows, folder);
+        this.publisher = new PortPublisher(machine, flows, firewall, folder);
         this.ipv6 = new Ipv6Publisher(machine, folder);
         this.spares = new InstalledTable(machine.in(Gateway.NAMESPACE));
         this.rules = new TaskRulesInstaller(machine, flows, KernelNames::exists);

@@ -7,6 +7,7 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
 import io.osmia.network.Finding;
 import io.osmia.network.internal.facts.NetworkLeaderCalls;
+import io.osmia.network.internal.firewall.MachineFirewall;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.LocalMachine;
 import io.osmia.network.internal.kernel.Machine;
@@ -75,6 +76,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
 
     private final Duration drainTimeout;
     private final Machine machine = new LocalMachine();
+    private final MachineFirewall firewall = new MachineFirewall(machine, Path.of("/"));
     private final Path stateDir;
     private final int wireguardPort;
     private final Tunnel tunnel;
@@ -99,7 +101,8 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
         tunnel = new Tunnel(machine, folder(stateDir), role.nodeId(), wireguardPort);
         drainTimeout = Duration.ofSeconds(config.drain_timeout());
         connector =
-                new TaskConnector(role.nodeId(), folder(stateDir), machine, tunnel, new PathReports(this::reportPaths));
+                new TaskConnector(role.nodeId(), folder(stateDir), machine, tunnel, firewall,
+                        new PathReports(this::reportPaths));
         startIfPossible();
         recheck.start();
     }
@@ -214,6 +217,13 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
         Map<String, String> labels = new HashMap<>(encryption);
         labels.put(NetworkLabels.INTERFACES, MachineInterfaces.label());
         labels.put(NetworkLabels.ROUTES, MachineFacts.routes());
+        try {
+            firewall.rules().ifPresent(rules -> labels.put(NetworkLabels.FIREWALL, rules.label()));
+        } catch (IOException e) {
+            LOG.debug("networks: the firewall cannot be read", e); // a node with published ports reports that
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         return labels;
     }
 

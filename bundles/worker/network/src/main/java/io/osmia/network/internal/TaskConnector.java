@@ -10,6 +10,7 @@ import io.osmia.network.internal.NetworkLoop.Step;
 import io.osmia.network.internal.facts.KnownNetwork;
 import io.osmia.network.internal.facts.NetworkState;
 import io.osmia.network.internal.facts.SavedFacts;
+import io.osmia.network.internal.firewall.MachineFirewall;
 import io.osmia.network.internal.kernel.KernelNames;
 import io.osmia.network.internal.kernel.ListeningPort;
 import io.osmia.network.internal.kernel.Machine;
@@ -62,12 +63,13 @@ final class TaskConnector implements AutoCloseable {
     private final NetworkLoop loop;
 
     /** @param folder the node's folder for networks */
-    TaskConnector(String nodeId, Path folder, Machine machine, Tunnel tunnel, PathReports paths) {
+    TaskConnector(String nodeId, Path folder, Machine machine, Tunnel tunnel, MachineFirewall firewall,
+            PathReports paths) {
         NetworkFailures problems = new NetworkFailures();
         this.folder = folder;
         this.state = new NetworkState(nodeId);
         this.hostPorts = new HostPortTable(folder, ListeningPort::isFree);
-        this.kernel = new KernelSync(machine, state, tunnel, hostPorts, problems, folder);
+        this.kernel = new KernelSync(machine, state, tunnel, hostPorts, problems, firewall, folder);
         this.loop = new NetworkLoop(state, kernel, problems, new SavedFacts(folder), paths);
     }
 

@@ -4,6 +4,7 @@ import io.osmia.model.AgeFile;
 import io.osmia.model.AgeKey;
 import io.osmia.model.BackupFile;
 import io.osmia.model.UnlockKey;
+import io.osmia.settings.BackupSettings;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
@@ -14,6 +15,7 @@ import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import io.osmia.wire.osmia.BackupChunk;
 import io.osmia.wire.osmia.BackupRequest;
+import io.osmia.wire.swarmkit.ClusterSpec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Parameters;
     "",
     "ls lists the backups that the managers keep, now makes them write one, and verify reads them, or the file BACKUP.",
     "Write a file with one of these names as ./NAME.",
-    "Without --age the file holds the cluster's root key and all secrets in clear: keep it as you would keep those."})
+    "The file has the cluster's root key and all secrets. It is encrypted to the keys of 'cluster update --backup-age' and to the unlock key."})
 final class ClusterBackup extends SessionCommand {
 
     @Parameters(index = "0", paramLabel = "FILE|ls|now|verify", description = "The file to write; only its owner may read it (mode 0600). - is standard output.")
@@ -43,8 +45,11 @@ final class ClusterBackup extends SessionCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "BACKUP", description = "The file to verify; this needs no cluster.")
     private @Nullable Path verified;
 
-    @Option(names = "--age", paramLabel = "KEY", split = ",", description = "Encrypt the file to this public key of age. Repeatable.")
+    @Option(names = "--age", paramLabel = "KEY", split = ",", description = "Encrypt the file to this public key of age, in place of the cluster's keys. Repeatable.")
     private List<String> recipients = new ArrayList<>();
+
+    @Option(names = "--plain", description = "Do not encrypt the file.")
+    private boolean plain;
 
     @Option(names = "--identity", paramLabel = "FILE", description = "Key file of age that opens BACKUP. Default: OSMIA_UNLOCK_KEY.")
     private @Nullable Path identity;
@@ -65,8 +70,9 @@ final class ClusterBackup extends SessionCommand {
         if (verified == null ? identity != null : !word.equals("verify")) {
             throw Failure.usage("only 'osmia cluster backup verify BACKUP' takes a second argument or --identity");
         }
-        if ((force || !recipients.isEmpty()) && Set.of("ls", "now", "verify").contains(word)) {
-            throw Failure.usage("--age and --force only apply when you write a backup to a file, such as ./" + word
+        if ((force || plain || !recipients.isEmpty()) && Set.of("ls", "now", "verify").contains(word)) {
+            throw Failure.usage("--age, --plain and --force only apply when you write a backup to a file, such as ./"
+                    + word
                     + "; to encrypt the backups that the managers keep, use 'osmia cluster update --backup-age'");
         }
         switch (word) {
@@ -78,8 +84,25 @@ final class ClusterBackup extends SessionCommand {
         }
     }
 
+    /** Empty for a file in clear. */
     private List<AgeKey> recipients() {
-        return Failure.parsing(() -> recipients.stream().map(AgeKey::recipient).toList());
+        if (plain && !recipients.isEmpty()) {
+            throw Failure.usage("give either --age or --plain");
+        }
+        if (plain || !recipients.isEmpty()) {
+            return Failure.parsing(() -> recipients.stream().map(AgeKey::recipient).toList());
+        }
+        ClusterSpec spec = session.client().linearizable().clusters().get(Clusters.NAME).getSpec();
+        List<AgeKey> keys = new ArrayList<>(Failure.parsing(() -> BackupSettings.of(spec)).recipients());
+        if (spec.getEncryptionConfig().getAutoLockManagers()) {
+            Clusters.unlockKey(session)
+                    .ifPresent(key -> keys.add(AgeKey.ofUnlockKey(UnlockKey.parse(key)).toRecipient()));
+        }
+        if (keys.isEmpty()) {
+            throw Failure.refused("a backup has all secrets, and the cluster has no key to encrypt it; give --age with"
+                    + " a public key of age-keygen, or --plain to write it in clear");
+        }
+        return keys;
     }
 
     private void print(List<AgeKey> keys) throws IOException {

@@ -47,7 +47,7 @@ final class ClusterUpdate extends SessionCommand {
     @Option(names = "--publish-ipv6", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether published ports are open on the IPv6 addresses of the nodes too.")
     private @Nullable Boolean publishIpv6;
 
-    @Option(names = "--wireguard", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether all traffic of tasks between nodes goes through WireGuard, which also works across NAT.")
+    @Option(names = "--wireguard", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether all traffic of tasks between nodes goes through WireGuard, which also works across NAT. New clusters have it on.")
     private @Nullable Boolean wireguard;
 
     @Option(names = "--default-addr-pool", paramLabel = "SUBNET", split = ",", description = "Range from which new networks get their subnets; replaces all. Repeatable. Empty: 10.0.0.0/8, then the other private ranges.")
@@ -124,7 +124,7 @@ final class ClusterUpdate extends SessionCommand {
                 spec::clearTaskDefaults); // the log driver is the only task default
         labels.mergeInto(spec.getAnnotationsBuilder());
         if (wireguard != null) {
-            label(spec, NetworkLabels.WIREGUARD, wireguard ? "true" : "");
+            label(spec, NetworkLabels.WIREGUARD, wireguard.toString());
         }
         label(spec, NetworkLabels.POOL, pools == null ? null : String.join(",", pools));
         label(spec, NetworkLabels.POOL_MASK_LENGTH, maskLength);

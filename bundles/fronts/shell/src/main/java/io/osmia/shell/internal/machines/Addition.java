@@ -4,11 +4,8 @@ import io.osmia.model.ClusterName;
 import io.osmia.shell.internal.cluster.Clusters;
 import io.osmia.shell.internal.command.NamedContext;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.ssh.SshTarget;
-import io.osmia.wire.NetworkLabels;
-import io.osmia.wire.osmia.NodeSpace;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.KeyRotation;
 import java.io.ByteArrayInputStream;
@@ -20,8 +17,6 @@ import java.util.Map;
 /** Carries an {@link AdditionPlan} out. Each step can be repeated. */
 record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
 
-    static final long EVICT_BYTES = 200_000_000;
-
     /** @param becomesCurrent whether later commands use the new cluster */
     void run(List<Installation> installations, boolean becomesCurrent) {
         Machines.inParallel(installations, installation -> {
@@ -30,9 +25,6 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
         });
         if (plan.initializes()) {
             initialize(plan.machines().getFirst(), becomesCurrent);
-        }
-        if (plan.network().wireGuard()) {
-            label(Map.of(NetworkLabels.WIREGUARD, "true"));
         }
         joinAll(plan.machines().stream().skip(plan.initializes() ? 1 : 0).toList());
     }
@@ -53,7 +45,7 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
             cluster.contexts().use(name);
         }
         logins.report(first, "initializing the cluster");
-        first.ssh().run("join", Long.toString(EVICT_BYTES), "--init");
+        first.ssh().run("join", "--init");
         label(Map.of(ClusterName.LABEL, name));
         cluster.contexts().put(new NamedContext(name, hosts, "", cluster.contexts().get(name).clusterId(), false));
         logins.report(first, "ready as a manager");
@@ -61,20 +53,16 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
 
     private void joinAll(List<Machine> machines) {
         JoinTokens tokens = cluster.client().linearizable().clusters().get(Clusters.NAME).getRootCa().getJoinTokens();
-        String evictBytes = Long.toString(plan.initializes() ? EVICT_BYTES
-                : OptionalQueries.space(cluster, AdditionPlan.leader(plan.members()).getId())
-                        .map(NodeSpace::getMemoryEvictBytes).orElse(0L));
         // Raft adds one member at a time.
-        machines.stream().filter(plan::isManager).forEach(manager -> join(manager, tokens.getManager(), evictBytes));
+        machines.stream().filter(plan::isManager).forEach(manager -> join(manager, tokens.getManager()));
         Machines.inParallel(machines.stream().filter(one -> !plan.isManager(one)).toList(),
-                worker -> join(worker, tokens.getWorker(), evictBytes));
+                worker -> join(worker, tokens.getWorker()));
     }
 
-    private void join(Machine machine, String token, String evictBytes) {
+    private void join(Machine machine, String token) {
         logins.report(machine, "joining");
         machine.ssh().run(new ByteArrayInputStream(token.getBytes(StandardCharsets.UTF_8)),
-                OutputStream.nullOutputStream(), "join",
-                evictBytes, "--token-file", "-", "--", plan.network().address());
+                OutputStream.nullOutputStream(), "join", "--token-file", "-", "--", plan.network().address());
         remember(machine.ssh().target());
         logins.report(machine, "ready as a " + plan.role(machine));
     }

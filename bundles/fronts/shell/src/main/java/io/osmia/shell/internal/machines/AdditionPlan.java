@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.machines;
 
 import io.osmia.client.NodeName;
-import io.osmia.model.Subnet;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NamedContext;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -49,7 +48,7 @@ record AdditionPlan(List<Machine> machines, boolean initializes, List<Node> memb
         List<Machine> ordered = listed.stream().sorted(Comparator.comparing(hasBegun.negate()::test)).toList();
         ordered.stream().filter(hasBegun.negate()).forEach(machine -> requireNoStranger(machine, List.of()));
         return new AdditionPlan(ordered, true, List.of(),
-                JoinNetwork.between(ordered.getFirst(), ordered.subList(1, ordered.size())));
+                new JoinNetwork(JoinNetwork.between(ordered.getFirst(), ordered.subList(1, ordered.size())), true));
     }
 
     private static AdditionPlan forCluster(NodeConnection cluster, Machines logins, List<Machine> listed) {
@@ -58,10 +57,10 @@ record AdditionPlan(List<Machine> machines, boolean initializes, List<Node> memb
         boolean wireGuard = Addition.labels(cluster).getOrDefault(NetworkLabels.WIREGUARD, "").equals("true");
         JoinNetwork network = new JoinNetwork(leader(members).getManagerStatus().getAddr(), wireGuard);
         // A single node has no network to others yet, and may advertise its public address.
-        Optional<SshTarget> only = SshConnector.machineOf(cluster).filter(_ -> members.size() == 1 && !wireGuard);
+        Optional<SshTarget> only = SshConnector.machineOf(cluster).filter(_ -> members.size() == 1);
         if (only.isPresent()) {
-            network = JoinNetwork.between(logins.survey(only.get()),
-                    listed.stream().filter(one -> one.identity().isEmpty()).toList());
+            network = new JoinNetwork(JoinNetwork.between(logins.survey(only.get()),
+                    listed.stream().filter(one -> one.identity().isEmpty()).toList()), wireGuard);
         }
         return new AdditionPlan(listed, false, members, network);
     }
@@ -95,9 +94,8 @@ record AdditionPlan(List<Machine> machines, boolean initializes, List<Node> memb
     }
 
     AdditionPlan joiningAt(HostPort address) {
-        boolean wireGuard = members.size() > 1 ? network.wireGuard()
-                : Subnet.isPublic(address.host()) || Subnet.address(address.host()).isEmpty();
-        return new AdditionPlan(machines, initializes, members, new JoinNetwork(address.toString(), wireGuard));
+        return new AdditionPlan(machines, initializes, members,
+                new JoinNetwork(address.toString(), network.wireGuard()));
     }
 
     List<Machine> newcomers() {

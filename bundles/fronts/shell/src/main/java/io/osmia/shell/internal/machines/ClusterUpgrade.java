@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.machines;
 
 import io.osmia.client.NodeName;
-import io.osmia.client.connect.SocketPath;
 import io.osmia.client.reboots.Reboots;
+import io.osmia.model.BackupFile;
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.NodeSoftware;
 import io.osmia.shell.internal.command.Failure;
@@ -18,7 +18,6 @@ import io.osmia.wire.swarmkit.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -68,7 +67,7 @@ final class ClusterUpgrade extends SessionCommand {
                 return;
             }
             consent.ask(session);
-            backUp(cluster);
+            backUp(cluster, nodes, byNode);
             upgrade(cluster, logins, left);
         }
     }
@@ -134,14 +133,20 @@ final class ClusterUpgrade extends SessionCommand {
         return plan;
     }
 
-    private void backUp(ManagerCommands cluster) {
-        Path file = SocketPath.state(session.surroundings().environment(), "osmia-backups")
-                .resolve(session.context().orElse("cluster") + "-" + session.now().truncatedTo(ChronoUnit.SECONDS)
-                        + ".backup");
-        cluster.backUp(file);
-        Words.print(session.out(), "",
-                "The backup " + file + " is the only way to downgrade. It has all secrets in clear: delete it"
-                        + " when the new version works.");
+    /** A repeated command keeps the first backup, since the former release cannot open a later one. */
+    private void backUp(ManagerCommands cluster, List<Node> nodes, Map<String, Machine> byNode) {
+        if (nodes.stream().filter(NodeSoftware::isOsmia).map(NodeSoftware::version).distinct().count() > 1) {
+            return;
+        }
+        Map<String, String> files = cluster.backUp();
+        if (files.isEmpty()) {
+            Warning.print(session, "the managers run without the bundle backups, so they keep none to downgrade with");
+            return;
+        }
+        String name = BackupFile.BEFORE_UPGRADE + NodeSoftware.version(AdditionPlan.leader(nodes)) + ".age";
+        files.forEach((id, file) -> Objects.requireNonNull(byNode.get(id)).ssh().run("keep-backup", file, name));
+        Words.print(session.out(), "", "The managers keep the encrypted backup " + name
+                + " beside their scheduled ones. It is the only way to downgrade.");
     }
 
     private void upgrade(ManagerCommands cluster, Machines logins, Map<String, Installation> left) {

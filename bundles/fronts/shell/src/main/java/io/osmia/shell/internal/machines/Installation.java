@@ -36,7 +36,7 @@ record Installation(Machine machine, @Nullable Path file, List<String> packages)
         if (apt) {
             byProgram.put("restic", "restic"); // RHEL has none
         }
-        if (wireGuard || apt) { // a later machine may share no private network with this one
+        if (wireGuard) {
             byProgram.put("wg", "wireguard-tools");
         }
         if (!machine.has("podman")) {

@@ -14,8 +14,8 @@ record JoinNetwork(String address, boolean wireGuard) {
 
     private static final int PORT = 4242;
 
-    /** For a cluster of one machine: a private address that all others reach, else a public one with WireGuard. */
-    static JoinNetwork between(Machine first, List<Machine> others) {
+    /** For a cluster of one machine: a private address that all others reach, else a public one. */
+    static String between(Machine first, List<Machine> others) {
         List<String> shared = first.addresses().stream().filter(address -> !Subnet.isPublic(address)).toList();
         String sshPort = first.ssh().target().port().isEmpty() ? "22" : first.ssh().target().port();
         // Subnets prove nothing: some providers route between them, and others give each machine the same one.
@@ -25,14 +25,14 @@ record JoinNetwork(String address, boolean wireGuard) {
                     .toList();
         }
         if (!shared.isEmpty()) {
-            return new JoinNetwork(new HostPort(shared.getFirst(), PORT).toString(), false);
+            return new HostPort(shared.getFirst(), PORT).toString();
         }
         String host = first.addresses().stream().filter(Subnet::isPublic).findFirst().orElseGet(first.ssh()::hostName);
-        return new JoinNetwork(new HostPort(host, PORT).toString(), !others.isEmpty());
+        return new HostPort(host, PORT).toString();
     }
 
     String text() {
-        return "Nodes join at " + address + (wireGuard ? ", and use WireGuard" : "")
+        return "Nodes join at " + address + (wireGuard ? ", and use WireGuard" : ", and do not encrypt their networks")
                 + ". Firewalls between them have to pass TCP "
                 + PORT + " and " + (PORT + 1) + ", and UDP " + (wireGuard ? "51820." : "4789.");
     }

@@ -6,22 +6,20 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.osmia.settings.node.OptionalBundle;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.OwnerOnlyFile;
-import io.osmia.text.FileErrors;
 import io.osmia.wire.osmia.Concern;
+import io.osmia.wire.osmia.ManagerBackups;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads a cluster with the command line of one of its managers, over the SSH login that the upgrade has. */
+/** Reaches a cluster with the command line of one of its managers, over the SSH login that the upgrade has. */
 record ManagerCommands(Machine manager) {
 
     List<Node> nodes() {
@@ -37,22 +35,42 @@ record ManagerCommands(Machine manager) {
                 .filter(problem -> problem.getSeverity() == Concern.Severity.CRITICAL).toList();
     }
 
-    /** Only its owner may read the file. */
-    void backUp(Path file) {
-        try {
-            Files.createDirectories(file.resolveSibling(""));
-            OwnerOnlyFile.write(file,
-                    out -> manager.ssh().run(InputStream.nullInputStream(), out, "osmia", "cluster", "backup", "-"));
-        } catch (IOException e) {
-            throw Failure.refused("the backup has failed, so nothing was changed: " + FileErrors.text(file, e));
+    /**
+     * Has the managers write their scheduled backup now.
+     *
+     * @return the new file by the id of each manager that has written one; empty if the managers run without the bundle for backups
+     */
+    Map<String, String> backUp() {
+        if (nodes().stream().filter(Node::hasManagerStatus).anyMatch(OptionalBundle.BACKUPS::isMissingOn)) {
+            return Map.of();
         }
+        Map<String, String> former = newestBackups();
+        String error = "no manager has written one";
+        try {
+            manager.ssh().run("osmia", "cluster", "backup", "now");
+        } catch (Failure e) {
+            error = String.valueOf(e.getMessage()); // it may concern only a copy, or one of the managers
+        }
+        Map<String, String> written = newestBackups();
+        written.entrySet().removeAll(former.entrySet());
+        if (written.isEmpty()) {
+            throw Failure.refused("the backup has failed, so nothing was changed: " + error);
+        }
+        return written;
+    }
+
+    private Map<String, String> newestBackups() {
+        Map<String, String> files = new HashMap<>();
+        list("cluster backup", ManagerBackups::newBuilder).filter(own -> own.getBackupsCount() > 0)
+                .forEach(own -> files.put(own.getNodeId(), own.getBackupsList().getLast().getPath()));
+        return files;
     }
 
     private <B extends Message.Builder> Stream<B> list(String kind, Supplier<B> builders) {
         List<B> objects = new ArrayList<>();
         try {
-            for (JsonElement json : JsonParser.parseString(manager.ssh().run("osmia", kind, "ls", "--format", "json"))
-                    .getAsJsonArray()) {
+            String output = manager.ssh().run("osmia", (kind + " ls --format json").split(" "));
+            for (JsonElement json : JsonParser.parseString(output).getAsJsonArray()) {
                 objects.add(builders.get());
                 JsonFormat.parser().ignoringUnknownFields().merge(json.toString(), objects.getLast());
             }

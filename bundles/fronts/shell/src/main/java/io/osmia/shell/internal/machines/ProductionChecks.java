@@ -15,6 +15,7 @@ import io.osmia.shell.internal.cluster.Clusters;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.text.QuotedWords;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.AlertStatus;
 import io.osmia.wire.osmia.Concern;
@@ -61,6 +62,7 @@ final class ProductionChecks {
         checks.put("room", this::room);
         checks.put("updates", this::updates);
         checks.put("https", this::https);
+        checks.put("networks", this::networks);
         checks.put("alerts", this::alerts);
         checks.put("patches", () -> gapIf(!label(ServiceSettings.AUTO_UPDATE.key()).matches("deploy|notify"),
                 "newer images are neither deployed nor reported",
@@ -118,6 +120,20 @@ final class ProductionChecks {
                 "osmia route enable --email ADDRESS");
     }
 
+    /** An upgrade has stored these settings, so that it cut nothing off. */
+    private Stream<Gap> networks() {
+        String bypassed = label(NetworkLabels.BYPASS);
+        String unconfined = label(NetworkLabels.UNCONFINED);
+        return Stream.of(
+                gapIf(label(NetworkLabels.WIREGUARD).isEmpty(), "the traffic between nodes is not encrypted",
+                        "osmia cluster update --wireguard"),
+                gapIf(!bypassed.isEmpty(), "ports that ufw and firewalld cannot close: " + bypassed,
+                        "osmia cluster update --label-rm " + NetworkLabels.BYPASS),
+                gapIf(!unconfined.isEmpty(), "services of teams that can reach the cloud's metadata: " + unconfined,
+                        "osmia cluster update --label-rm " + NetworkLabels.UNCONFINED))
+                .flatMap(gaps -> gaps);
+    }
+
     private Stream<Gap> alerts() {
         List<AlertStatus> alerts = session.alerts().listAlerts(ListAlertsRequest.getDefaultInstance()).getAlertsList();
         Predicate<AlertStatus> pings = status -> Times.of(status.getAlert().getPing()).isPositive();
@@ -147,7 +163,7 @@ final class ProductionChecks {
                 node -> OptionalQueries.space(session, node.getId()).filter(space -> space.getMemoryEvictBytes() == 0)
                         .isPresent(),
                 "a memory leak can stall these machines",
-                "on each: echo 'memory.evict.bytes = " + Addition.EVICT_BYTES + "' >>/etc/osmia/io.osmia.space.cfg");
+                "on each: remove memory.evict.bytes from /etc/osmia/io.osmia.space.cfg");
     }
 
     private Stream<Gap> reboots() {

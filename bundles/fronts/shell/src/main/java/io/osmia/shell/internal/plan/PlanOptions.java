@@ -19,6 +19,9 @@ public final class PlanOptions {
     @Option(names = "--plan", description = "Change nothing, and show what would happen; --format json prints each step. Exit code 0: no change, 6: a change, 7: it would not converge.")
     private boolean plan;
 
+    @Option(names = "--show-values", description = "Let the plan show the values of environment variables, command lines and options of drivers. They may have passwords.")
+    private boolean showsValues;
+
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
@@ -30,6 +33,9 @@ public final class PlanOptions {
     public boolean isAsked() {
         if (!plan && output.isJson()) {
             throw Failure.usage("--format only applies to --plan; add --plan, or leave out --format");
+        }
+        if (!plan && showsValues) {
+            throw Failure.usage("--show-values only applies to --plan; add --plan, or leave out --show-values");
         }
         return plan;
     }
@@ -48,7 +54,7 @@ public final class PlanOptions {
      * @param changes called again when one of its objects has changed meanwhile
      */
     public int show(NodeConnection session, Supplier<List<PlanChange>> changes) {
-        GetPlanRequest.Builder request = GetPlanRequest.newBuilder();
+        GetPlanRequest.Builder request = GetPlanRequest.newBuilder().setShowValues(showsValues);
         GetPlanResponse planned = ask(session, () -> request.clearChanges().addAllChanges(changes.get()).build());
         GetPlanResponse response = PlannedImages.checked(session, request.getChangesList(), planned);
         if (!output.printedJson(session.out(), response)) {

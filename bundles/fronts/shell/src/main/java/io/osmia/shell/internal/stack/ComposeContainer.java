@@ -83,6 +83,10 @@ record ComposeContainer(JsonElement inspection) {
         return GoJson.text(part("Config"), "Image");
     }
 
+    List<String> environment() {
+        return GoJson.list(part("Config"), "Env").stream().map(JsonElement::getAsString).toList();
+    }
+
     boolean runs() {
         return GoJson.flag(part("State"), "Running");
     }

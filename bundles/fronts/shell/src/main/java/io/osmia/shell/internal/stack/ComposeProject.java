@@ -168,7 +168,7 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
             replicas.forEach(replica -> volumes.put(replica.number(), replica.anonymousVolumes()));
             ComposeContainer first = replicas.getFirst();
             services.put(key, new RunningService(node(first).getId(),
-                    otherImage(first).isEmpty() ? first.imageId() : "", volumes));
+                    otherImage(first).isEmpty() ? first.imageId() : "", volumes, first.environment()));
         });
         return services;
     }

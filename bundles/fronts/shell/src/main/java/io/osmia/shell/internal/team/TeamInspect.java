@@ -42,6 +42,8 @@ final class TeamInspect extends SessionCommand {
                         ports -> ports.getFirst() + (ports.getFirst() == ports.getLast() ? "" : "-" + ports.getLast()))
                         .collect(Collectors.joining(", ")));
         table.row("networks", String.join(", ", team.getNetworksList()));
+        table.row("secrets", String.join(", ", team.getSecretsList()));
+        table.row("configs", String.join(", ", team.getConfigsList()));
         table.row("cpu", TeamLs.cpu(status));
         table.row("memory", TeamLs.memory(status));
         table.row("tasks", TeamLs.tasks(status));

@@ -4,6 +4,7 @@ import io.osmia.client.text.Amount;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.SetTeamRequest;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,6 +51,12 @@ final class TeamSet extends SessionCommand {
     @Option(names = "--networks", paramLabel = "NAME", split = ",", description = "Networks of others that it may join.")
     private @Nullable List<String> networks;
 
+    @Option(names = "--secrets", paramLabel = "NAME", split = ",", description = "Secrets outside of its stacks that it may use.")
+    private @Nullable List<String> secrets;
+
+    @Option(names = "--configs", paramLabel = "NAME", split = ",", description = "Configs outside of its stacks that it may use.")
+    private @Nullable List<String> configs;
+
     @Option(names = "--cpu", paramLabel = "CORES", description = "Quota of CPUs. 0: no limit.")
     private @Nullable String cpu;
 
@@ -77,6 +86,8 @@ final class TeamSet extends SessionCommand {
                 .ifPresent(all -> team.clearFolders().addAllFolders(all));
         given(ports, TeamSet::range).ifPresent(all -> team.clearPorts().addAllPorts(all));
         given(networks, Function.identity()).ifPresent(all -> team.clearNetworks().addAllNetworks(all));
+        given(secrets, Function.identity()).ifPresent(all -> team.clearSecrets().addAllSecrets(all));
+        given(configs, Function.identity()).ifPresent(all -> team.clearConfigs().addAllConfigs(all));
         amount("--cpu", cpu, Amount::nanoCpus).ifPresent(team.getQuotaBuilder()::setNanoCpus);
         amount("--memory", memory, Amount::bytes).ifPresent(team.getQuotaBuilder()::setMemoryBytes);
         Optional.ofNullable(tasks).ifPresent(team.getQuotaBuilder()::setTasks);
@@ -89,7 +100,22 @@ final class TeamSet extends SessionCommand {
             Words.print(session.err(), "", VisibleText.line("osmia: the team now owns the existing stacks "
                     + String.join(", ", gained) + ", with all that their tasks may do"));
         }
+        reportShared("secret", team.getSecretsList(), now.getTeam().getSecretsList(), now);
+        reportShared("config", team.getConfigsList(), now.getTeam().getConfigsList(), now);
+        reportShared("network", team.getNetworksList(), now.getTeam().getNetworksList(), now);
         session.out().println(name);
+    }
+
+    private void reportShared(String kind, List<String> asked, List<String> shared, TeamStatus now) {
+        shared.stream().filter(one -> !asked.contains(one)).forEach(one -> Words.print(session.err(), "",
+                VisibleText.line("osmia: the team may use the " + kind + " " + one + ", which only its stacks use")));
+        List<String> missing = now.getUnsharedList().stream().filter(one -> one.startsWith(kind + " "))
+                .map(one -> one.substring(kind.length() + 1)).toList();
+        if (!missing.isEmpty()) {
+            Warning.print(session, "its deployers cannot deploy with the " + kind + " " + String.join(", ", missing)
+                    + "; to share it, run 'osmia team update " + name + " --" + kind + "s "
+                    + Stream.concat(shared.stream(), missing.stream()).collect(Collectors.joining(",")) + "'");
+        }
     }
 
     private static <T> Optional<List<T>> given(@Nullable List<String> words, Function<String, T> parser) {

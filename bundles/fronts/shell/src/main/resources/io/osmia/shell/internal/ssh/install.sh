@@ -33,14 +33,23 @@ apt_install() {
         -o DPkg::Lock::Timeout=600 -o DPkg::Options::=--force-confold "$@"
 }
 
+# Osmia's package recommends wireguard-tools, which in turn recommends a kernel.
+apt_install_all() {
+    case $* in *wireguard-tools* | *.deb*)
+        command -v wg >/dev/null || apt_install --no-install-recommends wireguard-tools || return
+        ;;
+    esac
+    apt_install "$@"
+}
+
 # A new machine has no lists of packages, or is just fetching them; apt does not wait for that lock.
 with_apt() {
-    apt_install "$@" && return
+    apt_install_all "$@" && return
     for _ in $(seq 60); do
         apt-get update 2>&1 | grep 'Could not get lock' || break
         sleep 5
     done
-    apt_install "$@"
+    apt_install_all "$@"
 }
 
 unpack() {

@@ -3,6 +3,7 @@ package io.osmia.control.internal.rules;
 import com.google.protobuf.Duration;
 import com.google.protobuf.util.Durations;
 import io.osmia.control.Refusal;
+import io.osmia.model.PortList;
 import io.osmia.settings.BackupSettings;
 import io.osmia.settings.ClusterLimit;
 import io.osmia.settings.ServiceSettings;
@@ -12,6 +13,7 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Ipv6Visitors;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.AcceptancePolicy.RoleAdmissionPolicy;
 import io.osmia.wire.swarmkit.CAConfig;
 import io.osmia.wire.swarmkit.Cluster;
@@ -57,6 +59,9 @@ public final class ClusterRules {
                 () -> Refusal.when(
                         !spec.getAnnotations().getLabelsOrDefault(Ipv6Visitors.LABEL, "false").matches("true|false"),
                         "the label " + Ipv6Visitors.LABEL + " is true or false"),
+                () -> Refusal.when(
+                        !PortList.isValid(spec.getAnnotations().getLabelsOrDefault(NetworkLabels.BYPASS, "")),
+                        "the label " + NetworkLabels.BYPASS + " is a list of ports, such as 80/tcp,8000-8009/udp"),
                 () -> parses(() -> BackupSettings.of(spec)),
                 () -> VolumePolicy.problem(spec).map(Refusal::invalid),
                 () -> parses(() -> parseAutoUpdate(spec.getAnnotations().getLabelsMap())),

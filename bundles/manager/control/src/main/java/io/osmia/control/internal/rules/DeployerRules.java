@@ -113,7 +113,7 @@ public final class DeployerRules {
         List<? extends Message> found = whole.find(reference.table(), reference.query());
         // Others could add their volumes to a group with a foreign name later.
         boolean claimsName = found.isEmpty() || reference.query() instanceof By.VolumeGroup;
-        return found.stream().allMatch(scope::owns) && (!claimsName || ownsName(scope, reference.name()));
+        return found.stream().allMatch(scope::sees) && (!claimsName || ownsName(scope, reference.name()));
     }
 
     private static boolean ownsName(TeamScope scope, String name) {

@@ -20,7 +20,8 @@ import java.util.function.Function;
 /** Checks of teams. */
 public final class TeamRules {
 
-    private static final int MOST_ENTRIES = 100;
+    public static final int MOST_ENTRIES = 100;
+    private static final String PAYLOAD = "[A-Za-z0-9][\\w.-]{0,254}";
     private static final int HIGHEST_PORT = 65_535;
 
     private TeamRules() {}
@@ -39,6 +40,8 @@ public final class TeamRules {
                         "folder for a team; give an absolute path below /, without . and .."),
                 () -> each(team.getNetworksList(), "(?!(host|bridge)$)[A-Za-z0-9][\\w.-]{0,127}",
                         "name of an overlay network"),
+                () -> each(team.getSecretsList(), PAYLOAD, "name of a secret"),
+                () -> each(team.getConfigsList(), PAYLOAD, "name of a config"),
                 () -> Refusal.when(
                         team.getPortsCount() > MOST_ENTRIES || team.getPortsList().stream()
                                 .anyMatch(ports -> ports.getFirst() < 1 || ports.getFirst() > ports.getLast()

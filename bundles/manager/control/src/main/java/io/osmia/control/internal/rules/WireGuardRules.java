@@ -26,7 +26,7 @@ public final class WireGuardRules {
         if (value.equals(value(former)) || value.equals("false")) {
             return Optional.empty();
         }
-        if (!NetworkUse.allEncrypted(spec)) {
+        if (!NetworkUse.asksForWireGuard(spec)) {
             return Optional.of(
                     Refusal.invalid("label " + NetworkLabels.WIREGUARD + " is true or false, not '" + value + "'"));
         }

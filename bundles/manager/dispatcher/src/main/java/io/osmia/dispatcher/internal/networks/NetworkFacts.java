@@ -19,8 +19,10 @@ import io.osmia.settings.RouteLabels;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
+import io.osmia.store.Exemptions;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
+import io.osmia.store.Underlay;
 import io.osmia.store.View;
 import io.osmia.templates.TaskData;
 import io.osmia.templates.Template;
@@ -32,6 +34,7 @@ import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.RoleAddresses;
 import io.osmia.wire.TaskCondition;
+import io.osmia.wire.osmia.FirewallPolicy;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;
@@ -159,7 +162,7 @@ public final class NetworkFacts {
             case Network network -> network(view, network).map(it -> fact.setNetwork(it).build());
             case Node node -> peer(key.network(), node)
                     .map(it -> NodeInterfaces.complete(it, label(node, NetworkLabels.INTERFACES),
-                            NetworkUse.allEncrypted(view)))
+                            Underlay.of(view) == Underlay.WIREGUARD))
                     .map(it -> fact.setPeer(it).build());
             case Task task -> endpoint(view, key.network(), task).map(it -> fact.setEndpoint(it).build());
             case Service service -> service(view, key.network(), service).map(it -> fact.setService(it).build());
@@ -182,7 +185,8 @@ public final class NetworkFacts {
                 .setInternal(network.getSpec().getInternal())
                 .setIngress(NetworkUse.isIngress(network))
                 .setPublishIpv6(publishesIpv6(view))
-                .setEncrypted(NetworkUse.isEncrypted(network) || NetworkUse.allEncrypted(view))
+                .setEncrypted(NetworkUse.isEncrypted(network) || Underlay.of(view) == Underlay.WIREGUARD)
+                .setFirewall(FirewallPolicy.newBuilder().setBypassedPorts(Exemptions.bypassedPorts(view).toString()))
                 .build());
     }
 
@@ -244,6 +248,7 @@ public final class NetworkFacts {
                         .setFallback(isFallback(task) || ConditionRules.isBusy(task, condition))
                         .addAllRoles(RoleHolders.rolesOf(view, task))
                         .setLeaving(condition.yieldsName())
+                        .setConfined(Exemptions.isConfined(view, task.getServiceAnnotations()))
                         .setName(task.getServiceId().isEmpty() ? task.getAnnotations().getName()
                                 : data(task, Node.getDefaultInstance()).task().name())
                         .setHostname(node == null ? "" : hostname(task, node))

@@ -13,6 +13,8 @@ import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
+import io.osmia.store.Teams;
+import io.osmia.store.Underlay;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
 import io.osmia.volumerecords.PinnedTasks;
@@ -113,7 +115,12 @@ public final class NetworkFeed implements Reactor {
 
     @Override
     public void commit(Commit commit, Instant now) {
+        View before = view;
         view = commit.after();
+        if (commit.changes().stream().anyMatch(change -> change.object() instanceof Node)
+                && (Underlay.of(before) == Underlay.WIREGUARD) != (Underlay.of(view) == Underlay.WIREGUARD)) {
+            start(view, now);
+        }
         for (Change<?> change : commit.changes()) {
             switch (change.object()) {
                 case Network network -> changed(new Key(network.getId(), Table.NETWORKS, network.getId()));
@@ -136,6 +143,7 @@ public final class NetworkFeed implements Reactor {
                 case Cluster cluster when change.former() instanceof Cluster former
                         && !former.getSpec().getAnnotations().equals(cluster.getSpec().getAnnotations()) ->
                     start(view, now);
+                case Resource resource when resource.getKind().equals(Teams.KIND) -> start(view, now);
                 case Resource resource -> {
                     STAGED_UPDATE.key(resource).ifPresent(this::rolesChanged);
                     SlotNames.serviceOf(view, resource).ifPresent(this::slotsChanged);

@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.pressure;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -39,9 +40,14 @@ record KernelCounters(long uptime, long idle, long cpuWait, long memoryWait, lon
     }
 
     private static Optional<String> text(Path root, String name) {
-        Path file = root.resolve(name);
+        return text(root.resolve(name));
+    }
+
+    /** Empty if the kernel lacks the file, or its process has ended. */
+    static Optional<String> text(Path file) {
         try {
-            return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+            return Files.exists(file) ? Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    : Optional.empty();
         } catch (IOException turnedOff) {
             return Optional.empty();
         }

@@ -25,10 +25,6 @@ import java.util.regex.Pattern;
 final class ProcessMemory {
     private static final Pattern STATUS = Pattern.compile("(?sm)^PPid:\\s*(\\d+).*^RssAnon:\\s*(\\d+) kB");
 
-    /** Cgroup v2 names no controller, and has the last line. */
-    private static final Pattern GROUP = Pattern.compile("(?m)^\\d+:(memory|):/(.+)");
-    private static final Pattern HELD_V1 = Pattern.compile("(?m)^total_(?:rss|shmem) (\\d+)");
-    private static final Pattern HELD_V2 = Pattern.compile("(?m)^(?:anon|shmem) (\\d+)");
     private static final Pattern CONTAINER_ID = Pattern.compile("[0-9a-f]{64}");
 
     private final Path proc;
@@ -37,6 +33,9 @@ final class ProcessMemory {
 
     ProcessMemory(Path proc) {
         this.proc = proc;
+    }
+
+    private void readAll() {
         try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
             processes.forEach(this::read);
         } catch (IOException e) {
@@ -60,23 +59,8 @@ final class ProcessMemory {
     /** The bytes of a task. Only its control group knows its shared memory, and counts the common pages of forks once. */
     long of(Task task) {
         int pid = task.getStatus().getContainer().getPid();
-        try {
-            Matcher line = GROUP.matcher(Files.readString(proc.resolve(pid + "/cgroup"), StandardCharsets.ISO_8859_1));
-            if (line.find()) {
-                Pattern held = line.group(1).isEmpty() ? HELD_V2 : HELD_V1;
-                Path group = proc.resolveSibling("sys/fs/cgroup").resolve(line.group(1));
-                for (String name : line.group(2).split("/", -1)) {
-                    group = group.resolve(name);
-                    if (isGroupOf(task, name)) {
-                        return held.matcher(Files.readString(group.resolve("memory.stat"))).results()
-                                .mapToLong(number -> Long.parseLong(number.group(1))).sum();
-                    }
-                }
-            }
-        } catch (IOException e) {
-            // The process has ended, or its group has no memory controller.
-        }
-        return ofTree(pid);
+        return ControlGroup.of(proc, Integer.toString(pid)).stream().filter(group -> isGroupOf(task, group.name()))
+                .limit(1).flatMapToLong(group -> group.held().stream()).findFirst().orElseGet(() -> ofTree(pid));
     }
 
     /** A task without a group of its own is in that of the node or the engine. */
@@ -87,6 +71,9 @@ final class ProcessMemory {
 
     /** The bytes of a process and its descendants; 0 for an unknown one. */
     private long ofTree(long root) {
+        if (bytes.isEmpty()) {
+            readAll();
+        }
         long sum = 0;
         Set<Long> seen = new HashSet<>();
         Deque<Long> open = new ArrayDeque<>(List.of(root));

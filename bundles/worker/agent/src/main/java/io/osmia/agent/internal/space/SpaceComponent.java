@@ -74,8 +74,8 @@ public final class SpaceComponent implements TaskLeftovers {
         @AttributeDefinition(description = "Upper limit of that share", min = "0")
         long memory_reserve_bytes() default 256L << 20;
 
-        @AttributeDefinition(description = "Available memory below which the task furthest above its reservation is killed; 0 for never", min = "0")
-        long memory_evict_bytes() default 0;
+        @AttributeDefinition(description = "Available memory below which a task above its reservation is killed; -1 for only while tasks stall, 0 for never", min = "-1")
+        long memory_evict_bytes() default -1;
 
         @AttributeDefinition(description = "Seconds between measurements of CPU, memory and I/O pressure; 0 for none", min = "0")
         int pressure_seconds() default 15;
@@ -121,7 +121,7 @@ public final class SpaceComponent implements TaskLeftovers {
         probe = new DiskProbe(settings.stateDir());
         pressure = new PressureWatch(usage::samples);
         evictBytes = config.memory_evict_bytes();
-        eviction = new MemoryEviction(evictBytes, MachineMemory::available, Path.of("/proc"),
+        eviction = new MemoryEviction(evictBytes, Path.of("/"),
                 this.agent.worker()::evictable, this.agent.worker()::evict);
         ledger = new ImageLedger(settings.stateDir().resolve("worker/images"), clock);
         pulls = new SharedWatches(ledger::watchPull);
@@ -139,7 +139,7 @@ public final class SpaceComponent implements TaskLeftovers {
         if (config.pressure_seconds() > 0) {
             chores.add(new Ticker("pressure", Duration.ofSeconds(config.pressure_seconds()), pressure::look));
         }
-        if (evictBytes > 0 && MachineMemory.total() > 0) {
+        if (evictBytes != 0 && MachineMemory.total() > 0) {
             chores.add(new Ticker("eviction", MemoryEviction.PERIOD, eviction::look));
         }
     }

@@ -2,6 +2,7 @@ package io.osmia.agent.internal.pressure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,16 +19,107 @@ class MemoryEvictionTest {
     private final List<Task> running = new ArrayList<>();
     private final List<String> evicted = new ArrayList<>();
     private final Path proc;
-    private final MemoryEviction eviction;
-    private long available = THRESHOLD - 1;
+    private final Path root;
+    private MemoryEviction eviction;
+    private long stalled = 1;
 
     MemoryEvictionTest(@TempDir Path root) throws IOException {
         proc = Files.createDirectory(root.resolve("proc"));
-        eviction = new MemoryEviction(THRESHOLD, () -> available, proc, () -> running, evicted::add);
+        this.root = root;
+        memory(199, 0);
+        eviction = new MemoryEviction(THRESHOLD, root, () -> running, evicted::add);
+    }
+
+    private void memory(int available, int swap) throws IOException {
+        Files.writeString(proc.resolve("meminfo"),
+                "MemTotal:  8000000 kB\nMemAvailable:  %d kB\nSwapFree:  %d kB\n".formatted(available << 10,
+                        swap << 10));
+    }
+
+    private void withoutSetting() {
+        eviction = new MemoryEviction(-1, root, () -> running, evicted::add);
+    }
+
+    /** A round in which processes wait for memory for this many milliseconds. */
+    private void stall(int millis) throws IOException {
+        stalled += millis * 1000L;
+        Files.writeString(Files.createDirectories(proc.resolve("pressure")).resolve("memory"), "some total=" + stalled);
+        rounds(1);
+    }
+
+    /** The task with the process id 10 grows by 40 MiB in each round. */
+    private void leak(int rounds, int stallMillis) throws IOException {
+        for (int round = 1; round <= rounds && evicted.isEmpty(); round++) {
+            process(10, 1, 100 + 40 * round);
+            stall(stallMillis);
+        }
+    }
+
+    @Test
+    void byDefaultAFullMachineLosesNoTaskWhileNothingStalls() throws IOException {
+        task("leak", 10, 100, 0);
+        memory(60, 0);
+        withoutSetting();
+        leak(20, 0);
+        assertThat(evicted).isEmpty();
+    }
+
+    @Test
+    void atTheFirstStallOnlyATaskThatWouldUseUpTheRestIsEvicted() throws IOException {
+        task("leak", 10, 100, 0);
+        task("large", 20, 900, 0);
+        memory(150, 0);
+        withoutSetting();
+        for (int round = 0; round < 20; round++) {
+            stall(50);
+        }
+        assertThat(evicted).isEmpty();
+        leak(5, 50);
+        assertThat(evicted).containsExactly("leak");
+    }
+
+    @Test
+    void freeSwapGivesAGrowingTaskRoom() throws IOException {
+        task("leak", 10, 100, 0);
+        memory(150, 2000);
+        withoutSetting();
+        leak(20, 50);
+        assertThat(evicted).isEmpty();
+    }
+
+    @Test
+    void aMachineThatThrashesLosesItsWritersOfDataLast() throws IOException {
+        task("database", 10, 900, 0);
+        Task.Builder writer = running.removeFirst().toBuilder();
+        writer.getSpecBuilder().getContainerBuilder().addMountsBuilder().setType(Mount.Type.VOLUME).setSource("data")
+                .setTarget("/data");
+        running.add(writer.build());
+        task("web", 20, 100, 0);
+        memory(50, 0);
+        withoutSetting();
+        for (int round = 0; round < 4; round++) {
+            stall(400);
+        }
+        assertThat(evicted).containsExactly("web");
+    }
+
+    @Test
+    void theLimitOfAGroupAroundTheNodeCountsForTheTasksInIt() throws IOException {
+        Files.writeString(Files.createDirectory(proc.resolve("self")).resolve("cgroup"), "0::/machine/osmia\n");
+        task("inside", 10, 100, 0);
+        group(10, "0::/machine/other\n", "machine", "anon 1050000000\n");
+        Files.writeString(root.resolve("sys/fs/cgroup/machine/memory.max"), "1073741824\n");
+        task("outside", 20, 900, 0);
+        memory(5000, 0);
+        withoutSetting();
+        for (int round = 0; round < 4; round++) {
+            stall(400);
+        }
+        assertThat(evicted).containsExactly("inside");
     }
 
     private void process(int pid, int parent, int mebibytes) throws IOException {
-        Files.writeString(Files.createDirectory(proc.resolve(Integer.toString(pid))).resolve("status"),
+        Files.writeString(Files.createDirectories(proc.resolve(Integer.toString(pid))).resolve("status"),
                 "Name:\tPPid: 7\nPPid:\t%d\nRssAnon:\t  %d kB\nRssFile:\t 999999 kB\n".formatted(parent,
                         mebibytes * 1024));
     }
@@ -83,7 +175,7 @@ class MemoryEvictionTest {
     void withEnoughMemoryTheEvictionsAndTheirReportEnd() throws IOException {
         task("leak", 10, 500, 0);
         rounds(1);
-        available = THRESHOLD;
+        memory(200, 0);
         rounds(MemoryEviction.REPORTED);
         assertThat(eviction.condition()).hasValue("task leak was evicted for lack of memory");
         rounds(1);

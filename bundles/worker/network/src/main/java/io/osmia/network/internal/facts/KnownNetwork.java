@@ -209,6 +209,12 @@ public final class KnownNetwork {
                 .orElse(NetworkService.getDefaultInstance());
     }
 
+    /** The addresses of this node's tasks that belong to teams. */
+    public List<String> confinedAddresses() {
+        return endpoints.values().stream().filter(task -> task.getConfined() && task.getNodeId().equals(self))
+                .map(NetworkEndpoint::getAddress).distinct().toList();
+    }
+
     /** The tasks of this node that have a preserve-source port. */
     public List<String> tasksWithSource() {
         return ownTasks().stream()

@@ -13,6 +13,8 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +23,9 @@ import java.util.stream.Stream;
 public final class MachineFacts {
 
     public static final Path NET = Path.of("/proc/self/net");
+
+    /** The default bridges of Docker and Podman. */
+    public static final List<String> ENGINE_BRIDGES = List.of("docker0", "podman0", "cni-podman0");
 
     /** Lists the real name servers when the machine uses the stub of systemd-resolved. */
     private static final Path RESOLVED = Path.of("/run/systemd/resolve/resolv.conf");
@@ -47,6 +52,18 @@ public final class MachineFacts {
                 .filter(name -> name.matches("[\\w.@+-]+") && !name.matches("lo|" + KernelNames.INTERFACE + "\\d+"))
                 .sorted()
                 .toList();
+    }
+
+    /** By the machine's address on each of the {@link #ENGINE_BRIDGES}, the subnet of its containers. */
+    public static SortedMap<String, Subnet> engineBridges() throws IOException {
+        SortedMap<String, Subnet> subnets = new TreeMap<>();
+        NetworkInterface.networkInterfaces().filter(one -> ENGINE_BRIDGES.contains(one.getName()))
+                .flatMap(bridge -> bridge.getInterfaceAddresses().stream()).forEach(address -> {
+                    String own = address.getAddress().getHostAddress();
+                    Subnet.around(own + "/" + address.getNetworkPrefixLength())
+                            .ifPresent(subnet -> subnets.put(own, subnet));
+                });
+        return subnets;
     }
 
     public static Set<String> addresses() throws IOException {

@@ -7,6 +7,7 @@ import io.osmia.network.internal.facts.PortPublication.Port;
 import io.osmia.network.internal.facts.ResolverRoute;
 import io.osmia.network.internal.kernel.Flows.Flow;
 import io.osmia.network.internal.kernel.KernelNames;
+import io.osmia.network.internal.kernel.MachineFacts;
 import io.osmia.network.internal.kernel.RuleTable;
 import io.osmia.network.internal.kernel.RuleTable.Element;
 import io.osmia.network.internal.kernel.RuleTable.Part;
@@ -14,6 +15,7 @@ import io.osmia.network.internal.overlay.Gateway;
 import io.osmia.network.internal.overlay.OverlaySwitches;
 import io.osmia.wire.Ipv6Visitors;
 import io.osmia.wire.osmia.OverlayNetwork;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,6 +40,7 @@ public final class GatewayRules {
               map targets { type inet_proto . inet_service : inet_service; }
               set sourced { type inet_proto . inet_service; }
               set outgoing { type ifname; }
+              map confined { type ipv4_addr : verdict; }
               chain c_published {
                 meta l4proto . th dport @sourced ct mark set 1
                 meta l4proto . th dport vmap @ports
@@ -58,6 +61,7 @@ public final class GatewayRules {
                 ct state invalid drop
                 ct status dnat oifname != "%1$s" accept
                 udp dport %3$d drop
+                ip saddr vmap @confined
                 iifname @outgoing oifname "%1$s" accept
               }
               chain c_in { type filter hook input priority 0; policy drop;
@@ -72,6 +76,7 @@ public final class GatewayRules {
               }
             """.formatted(Gateway.UPLINK, Gateway.ADDRESS, OverlaySwitches.PORT, Ipv6Visitors.SOURCES);
 
+    private static final String OF_TEAMS = "teams";
     private static final Subnet RELAYED = Subnet.parse(Ipv6Visitors.SOURCES).orElseThrow();
 
     /**
@@ -91,8 +96,13 @@ public final class GatewayRules {
 
     private GatewayRules() {}
 
-    static RuleTable table(List<KnownNetwork> networks, List<PortPublication> publications) {
+    static RuleTable table(List<KnownNetwork> networks, List<PortPublication> publications) throws IOException {
         Map<String, Part> parts = new HashMap<>();
+        List<Element> confined = networks.stream().flatMap(network -> network.confinedAddresses().stream())
+                .map(address -> new Element("confined", address, "jump " + OF_TEAMS)).toList();
+        if (!confined.isEmpty()) {
+            parts.put(OF_TEAMS, new Part(confined, rulesOfTeams(MachineFacts.engineBridges())));
+        }
         for (KnownNetwork network : networks) {
             OverlayNetwork info = network.info().orElseThrow();
             if (!info.getInternal()) {
@@ -106,6 +116,18 @@ public final class GatewayRules {
             }
         }
         return new RuleTable("osm_gateway", FRAME, parts);
+    }
+
+    /**
+     * Clouds give out the machine's role at a link-local address, and the containers on an engine's bridge are those of others
+     * (rule 5.19). The rules are here, because a task with raw sockets bypasses those in its own namespace.
+     */
+    private static List<String> rulesOfTeams(Map<String, Subnet> bridges) {
+        List<String> rules = new ArrayList<>(
+                List.of("ip daddr 169.254.0.0/16 meta l4proto { tcp, udp } th dport 53 return",
+                        "ip daddr 169.254.0.0/16 reject"));
+        bridges.forEach((own, subnet) -> rules.add("ip daddr " + subnet + " ip daddr != " + own + " reject"));
+        return rules;
     }
 
     private static Part part(PortPublication publication) {

@@ -2,6 +2,8 @@ package io.osmia.network.internal.ports;
 
 import io.osmia.network.internal.facts.KnownNetwork;
 import io.osmia.network.internal.facts.PortPublication;
+import io.osmia.network.internal.firewall.MachineFirewall;
+import io.osmia.network.internal.firewall.PortFilter;
 import io.osmia.network.internal.kernel.Flows;
 import io.osmia.network.internal.kernel.InstalledTable;
 import io.osmia.network.internal.kernel.ListeningPort;
@@ -11,6 +13,7 @@ import io.osmia.network.internal.kernel.Namespaces;
 import io.osmia.network.internal.overlay.Gateway;
 import io.osmia.roles.loops.Defects;
 import io.osmia.roles.loops.RunningTime;
+import io.osmia.wire.osmia.FirewallPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +44,7 @@ public final class PortPublisher {
     private final YieldedPorts yielded;
     private final IpForwarding forwarding;
     private final ForwardChains chains;
+    private final PortFilter filter;
 
     /** The UDP publications for which the gateway's stale flows were last removed; null before the first time. */
     private @Nullable List<PortPublication> tracked;
@@ -48,13 +52,14 @@ public final class PortPublisher {
     /** The ports that the machine's rules were written for; null when these rules have to be checked again. */
     private @Nullable List<PortPublication.Port> opened;
 
+    private List<FirewallPolicy> filteredBy = List.of();
     private List<ListeningPort> conflicts = List.of();
     private boolean machineFlowsDue;
     private boolean chainsDue = true;
     private boolean upgraded;
 
     /** @param folder the node's folder for networks */
-    public PortPublisher(Machine machine, Flows flows, Path folder) {
+    public PortPublisher(Machine machine, Flows flows, MachineFirewall firewall, Path folder) {
         this.machine = machine;
         this.flows = flows;
         this.inGateway = new InstalledTable(machine.in(Gateway.NAMESPACE));
@@ -63,6 +68,7 @@ public final class PortPublisher {
         this.yielded = new YieldedPorts(folder.resolve("yielded"));
         this.forwarding = new IpForwarding(Path.of("/proc/sys/net/ipv4/conf"), folder);
         this.chains = new ForwardChains(machine, ForwardChains.LEGACY_TABLES);
+        this.filter = new PortFilter(machine, firewall);
     }
 
     /** Closes the VXLAN port of these networks to all but their nodes. */
@@ -78,8 +84,12 @@ public final class PortPublisher {
             throws IOException, InterruptedException {
         inGateway.keep(GatewayRules.table(networks, publications));
         List<PortPublication.Port> ports = publications.stream().flatMap(one -> one.ports().stream()).toList();
+        List<FirewallPolicy> policy =
+                networks.stream().limit(1).map(network -> network.info().orElseThrow().getFirewall()).toList();
         // New tasks take over a port that another program has released, without waiting for the next audit.
-        if (!ports.equals(opened) || !yielded.ports().isEmpty()) {
+        if (!ports.equals(opened) || !yielded.ports().isEmpty() || !policy.equals(filteredBy)) {
+            filter.keep(networks, ports); // first, so that no port is open for a moment
+            filteredBy = policy;
             open(publications);
             opened = ports;
         }
@@ -156,5 +166,6 @@ public final class PortPublisher {
         machine.succeeds("nft", "delete", "table", "ip", MachineRules.TABLE);
         machine.succeeds("nft", "delete", "table", "ip", VxlanGuard.TABLE);
         chains.remove();
+        filter.remove();
     }
 }

@@ -10,6 +10,7 @@ import io.osmia.network.internal.kernel.Flows.Flow;
 import io.osmia.network.internal.kernel.RuleTable;
 import io.osmia.network.internal.overlay.Gateway;
 import io.osmia.network.internal.task.ReturnPath;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -32,13 +33,13 @@ class GatewayRulesTest {
         return PortPublication.all(state.joined(), List.of(ofTasks));
     }
 
-    private String parts(List<PortPublication> publications) {
+    private String parts(List<PortPublication> publications) throws IOException {
         RuleTable table = GatewayRules.table(state.joined(), publications);
         return table.changeFrom(table.withoutParts());
     }
 
     @Test
-    void portsLeadToTheTasksThatServeAndOnlyOpenNetworksLeadOut() {
+    void portsLeadToTheTasksThatServeAndOnlyOpenNetworksLeadOut() throws IOException {
         String target =
                 "dnat to numgen inc mod 2 map { 0 : 10.1.0.7, 1 : 10.1.0.8 } : meta l4proto . th dport map @targets";
         assertThat(parts(publications()).lines()).containsExactly(
@@ -53,7 +54,7 @@ class GatewayRulesTest {
     }
 
     @Test
-    void anOutdatedTaskIsReachedOnItsOwnTargetsAndAloneOnAKeptPort() {
+    void anOutdatedTaskIsReachedOnItsOwnTargetsAndAloneOnAKeptPort() throws IOException {
         state.learn(Facts.news(Facts.publishing("web", Facts.udp(5353, 53), Facts.tcp(8079, 79).setKept(true)),
                 Facts.with(Facts.task("ingress", "c", "web", "other", "10.1.0.6", true), task -> task
                         .getOwnTrafficBuilder().addPorts(Facts.udp(5353, 54)).addPorts(Facts.tcp(8079, 79)))));

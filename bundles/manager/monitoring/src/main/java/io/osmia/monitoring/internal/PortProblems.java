@@ -1,0 +1,41 @@
+package io.osmia.monitoring.internal;
+
+import io.osmia.api.notification.Problem;
+import io.osmia.model.PortList;
+import io.osmia.settings.NodeFirewalls;
+import io.osmia.store.By;
+import io.osmia.store.Exemptions;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.swarmkit.Service;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the published ports that no client can reach (rule 5.19). */
+final class PortProblems {
+
+    /** Problem: the firewall of no machine admits a published port. */
+    private static final String PORT_CLOSED = "port-closed";
+
+    private PortProblems() {}
+
+    static List<Problem> find(View view) {
+        NodeFirewalls firewalls = new NodeFirewalls(view.find(Table.NODES, By.ALL));
+        if (!firewalls.any()) {
+            return List.of();
+        }
+        PortList bypassed = Exemptions.bypassedPorts(view);
+        List<Problem> problems = new ArrayList<>();
+        for (Service service : view.find(Table.SERVICES, By.ALL)) {
+            PortList closed = firewalls.closed(service, bypassed);
+            if (!closed.isEmpty()) {
+                problems.add(Problem
+                        .warning(PORT_CLOSED, "service", service.getId(), service.getSpec().getAnnotations().getName(),
+                                "The firewall of no machine admits its port " + closed + ".")
+                        .next("If the port is private, publish it on 127.0.0.1 or not at all. Otherwise run this on each machine.",
+                                firewalls.rules(closed)));
+            }
+        }
+        return problems;
+    }
+}
