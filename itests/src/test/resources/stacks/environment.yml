@@ -13,9 +13,8 @@ services:
       BOTH: ${FROM_CALLER}-$FROM_CALLER
       DEFAULT: ${NOT_SET_ANYWHERE-fallback}
       REQUIRED: ${FROM_CALLER:?give it}
-      RATIO: 1.50
-      UMASK: 022
-      LARGE: 10000000.0
+      RATIO: 1.5
+      UMASK: "022"
       TEXT: |
         two
         lines

@@ -50,6 +50,8 @@ class ProtectionsTest {
             ports: [{target: 80, host_ip: $BIND}]          | a variable after '$' is not set
             volumes: ['${DATA}/db:/db']                    | write ${DATA:-} if it may be empty
             volumes: ['${DATA}:/db']                       | the variable DATA is not set
+            command: redis-server ${FLAGS} --requirepass $DB_PASS | the command would get an empty password
+            command: [redis-server, $FLAGS, '${REDIS_PASSWORD}'] | the variable REDIS_PASSWORD is not set
             user: ${UID}                                   | 'user' needs it
             deploy: {labels: ['osmia.route.middlewares=${AUTH}']} | osmia.route.middlewares needs it
             """)
@@ -65,6 +67,15 @@ class ProtectionsTest {
         folder.write(".env", "TAG=${RELEASE}\n");
         assertThat(folder.problems("services: {web: {image: 'nginx${TAG}'}}"))
                 .contains("is not set, and the image needs it");
+    }
+
+    @Test
+    void aDollarSignEmptiesNoPasswordOfACommand() {
+        folder.write(".env", "PW=$ecret9\n");
+        assertThat(folder.problems(StackFolder.service("command: redis-server --requirepass ${PW}")))
+                .contains("an empty password").doesNotContain("ecret9");
+        assertThat(folder.container("command: redis-server ${FLAGS}\nuserns_mode: host").getArgsList())
+                .containsExactly("redis-server");
     }
 
     @Test

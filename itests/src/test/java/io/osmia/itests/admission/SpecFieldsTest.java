@@ -41,6 +41,7 @@ import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.Extension;
 import io.osmia.wire.swarmkit.Network;
+import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.NetworkSpec;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ReplicatedService;
@@ -146,7 +147,8 @@ class SpecFieldsTest {
                             VolumeAccessMode.newBuilder().setMount(VolumeAccessMode.MountVolume.getDefaultInstance()));
             default ->
                 ServiceSpec.newBuilder().setAnnotations(own).setReplicated(ReplicatedService.getDefaultInstance())
-                        .setTask(TaskSpec.newBuilder().setContainer(ContainerSpec.newBuilder().setImage("nginx")));
+                        .setTask(TaskSpec.newBuilder().setContainer(ContainerSpec.newBuilder().setImage("nginx"))
+                                .addNetworks(NetworkAttachmentConfig.newBuilder().setTarget("shop_net")));
         };
     }
 
@@ -207,6 +209,10 @@ class SpecFieldsTest {
                         Config.newBuilder().setId(BLOG).setSpec(ConfigSpec.newBuilder().setAnnotations(blog)).build());
                 tx.create(Table.NETWORKS, Network.newBuilder().setId(BLOG)
                         .setSpec(NetworkSpec.newBuilder().setAnnotations(blog)).build());
+                tx.create(Table.NETWORKS, Network.newBuilder().setId("shop_net").setSpec(NetworkSpec.newBuilder()
+                        .setAnnotations(
+                                Annotations.newBuilder().setName("shop_net").putLabels(Ownership.STACK_LABEL, "shop")))
+                        .build());
                 tx.create(Table.VOLUMES,
                         Volume.newBuilder().setId(BLOG).setSpec(VolumeSpec.newBuilder().setAnnotations(blog)).build());
                 return tx.create(Table.SERVICES, Service.newBuilder().setId(BLOG).setSpec(ServiceSpec.newBuilder()

@@ -170,9 +170,8 @@ class LaptopIT {
         Distribution.Result before = tries("cluster", "doctor");
         assertThat(before.code()).isEqualTo(1);
         assertThat(before.out())
-                .contains("1 of the 3 managers", "--preset ping", "--backup-restic",
-                        "stall these machines: m1", "plugin set reboots")
-                .doesNotContain("not checked");
+                .contains("1 of the 3 managers", "--preset ping", "--backup-restic", "plugin set reboots")
+                .doesNotContain("not checked", "stall these machines");
         assertThat(operator.tries("plugin set reboots window=sundays").err()).contains("a schedule has five fields");
         operator.runs("plugin set reboots", "window=0 1 * * 0");
         assertThat(operator.tries("cluster doctor").out()).containsPattern("(?s)volumes +ok.*reboots +ok");

@@ -39,7 +39,7 @@ abstract class ThinClientCases {
 
     @Test
     void aVariableHasTheCallersValue() throws Exception {
-        assertThat(thin("service create --name thin --env COLOUR --plan osmia/host true"))
+        assertThat(thin("service create --name thin --env COLOUR --plan --show-values osmia/host true"))
                 .satisfies(result -> assertThat(result.out()).contains("COLOUR=grün"))
                 .returns(ExitCode.WOULD_CHANGE, Distribution.Result::code);
     }

@@ -15,6 +15,7 @@ final class MarkedPasswords {
               web:
                 image: nginx:alpine
                 environment: {PASSWORD: "${PASSWORD}"}
+                healthcheck: {test: [CMD, test, "${PASSWORD}"], interval: 2s}
                 secrets: [marked]
                 deploy: {mode: global, labels: {osmia.auto-update: "off"}}
             secrets:

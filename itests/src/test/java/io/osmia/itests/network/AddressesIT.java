@@ -113,6 +113,21 @@ class AddressesIT {
     }
 
     @Test
+    void noSecondNodeCutsOffAFirstOneWithoutWireGuard() throws Exception {
+        machines(2);
+        hosts.sh(1, "mount --bind /etc/hostname $(command -v wg)");
+        cluster.addNode().start();
+        cluster.task("web", 1, Perl.GREETER, "--publish", "8080:80");
+
+        Node second = join("10.0.5.1:4242", "worker");
+
+        HostCluster.await("the refusal",
+                () -> second.logText().contains("would cut off the tasks of n1 (there is no program wg"));
+        assertThat(cluster.ready()).isOne();
+        HostCluster.await("the port answers", () -> !hosts.ask(hosts.client(), "10.0.5.1:8080").isEmpty());
+    }
+
+    @Test
     void theFirstNodeDoesNotAdoptAFloatingAddress() throws Exception {
         machines(1);
         hosts.sh(1, "ip link del eth1; ip addr add 203.0.113.100/24 dev eth0; ip addr add 203.0.113.101/32 dev eth0");

@@ -304,6 +304,7 @@ class PublishedPortsIT {
 
         eventually(() -> assertThat(ask("10.0.5.2:8080")).isEmpty());
         assertThat(ask("10.0.5.2:7013") + ask("[2001:db8::2]:7013") + send("10.0.5.2:53")).isEmpty();
+        awaitStatus("is closed on the machines with a firewall, and open on n1. (warning, firewall-missing");
         assertThat(hosts.ask(2, "127.0.0.1:7012")).startsWith(web.getId());
         hosts.sh(2, "ufw allow 7013/tcp; ufw allow from 10.0.5.1 to any port 8080 proto tcp; ufw limit 8081/tcp");
         awaitServed("10.0.5.2:7013");

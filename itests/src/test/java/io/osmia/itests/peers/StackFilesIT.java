@@ -124,6 +124,22 @@ class StackFilesIT {
     }
 
     @Test
+    void numbersStayAsDockerHasDeployedThem() throws Exception {
+        String files = "-c " + Files.writeString(dir.resolve("numbers.yml"), """
+                version: '3.9'
+                services:
+                  web:
+                    image: app
+                    environment: {RATIO: 1.50, UMASK: 022, LARGE: 10000000.0}
+                    labels: {version: 1.10}
+                    deploy: {labels: {version: 2.0}}
+                """);
+        docker(files);
+
+        changesNothing(files);
+    }
+
+    @Test
     void aMissingVariableEmptiesNoDeployedValueAndAConvertedNumberStays() throws Exception {
         Path file = Files.writeString(dir.resolve("values.yml"), """
                 services:

@@ -55,6 +55,7 @@ final class TwoTeams implements AutoCloseable {
         cluster.awaitAllReady();
         admin("team create shop --stacks shop* --hosts *.shop.example.org --ports 8000-8009 --folders /srv/shop");
         admin("team create rival --folders /srv/shopping");
+        admin("plugin set baseline allow=default-bridge"); // networks would change the machine that runs the test
         admin("cluster certificate ci " + dir + "/ci --role deployer --team shop");
         admin("cluster certificate vera " + dir + "/vera --team shop");
         addObjects();

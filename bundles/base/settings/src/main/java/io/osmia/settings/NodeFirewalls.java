@@ -8,7 +8,9 @@ import io.osmia.wire.swarmkit.Service;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,7 +22,8 @@ public final class NodeFirewalls {
 
     /** By the name of a firewall, the ports that any machine with it admits. */
     private final SortedMap<String, PortList> admitted = new TreeMap<>();
-    private boolean hasOpenNode;
+    /** The names of the nodes with networks and without a firewall. */
+    private final SortedSet<String> open = new TreeSet<>();
 
     public NodeFirewalls(List<Node> nodes) {
         for (Node node : nodes) {
@@ -28,8 +31,8 @@ public final class NodeFirewalls {
             if (labels.get(NetworkLabels.FIREWALL) instanceof String report) {
                 String[] parts = report.split(":", 2);
                 admitted.computeIfAbsent(parts[0], _ -> new PortList()).addAll(PortList.parse(parts[parts.length - 1]));
-            } else {
-                hasOpenNode |= labels.containsKey(NetworkLabels.ROUTES);
+            } else if (labels.containsKey(NetworkLabels.ROUTES)) {
+                open.add(node.getDescription().getHostname());
             }
         }
     }
@@ -41,8 +44,18 @@ public final class NodeFirewalls {
 
     /** The ports of a service that no client outside of the machines can reach, although they are not limited to loopback. */
     public PortList closed(Service service, PortList bypassed) {
+        return open.isEmpty() ? refused(service, bypassed) : new PortList();
+    }
+
+    /** The nodes on which every published port is open, by name. */
+    public List<String> withoutFirewall() {
+        return List.copyOf(open);
+    }
+
+    /** The ports of a service that each firewall refuses. */
+    public PortList refused(Service service, PortList bypassed) {
         PortList closed = new PortList();
-        if (hasOpenNode || admitted.isEmpty()) {
+        if (admitted.isEmpty()) {
             return closed;
         }
         PortAddresses addresses = PortAddresses.in(service.getSpec().getAnnotations());

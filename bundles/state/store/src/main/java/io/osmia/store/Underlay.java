@@ -4,7 +4,9 @@ import io.osmia.model.Subnet;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeDescription;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** How the packets of networks pass between the nodes of a cluster (rule 5.5.1). */
@@ -17,8 +19,7 @@ public enum Underlay {
     WIREGUARD;
 
     public static Underlay of(View view) {
-        boolean isAsked = view.find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getSpec)
-                .anyMatch(NetworkUse::asksForWireGuard);
+        boolean isAsked = isAsked(view);
         if (view.count(Table.NODES) > 1) {
             return isAsked ? WIREGUARD : PLAIN;
         }
@@ -45,5 +46,23 @@ public enum Underlay {
         return Subnet.address(address).stream().allMatch(
                 number -> Stream.of(labels.getOrDefault(NetworkLabels.ROUTES, "").split(",", -1))
                         .flatMap(route -> Subnet.parse(route).stream()).anyMatch(route -> route.contains(number)));
+    }
+
+    /** Why a second node would take the networks from the tasks of the first one. */
+    public static Optional<String> objectionToSecondNode(View view) {
+        if (view.count(Table.NODES) != 1 || !isAsked(view)
+                || view.find(Table.TASKS, By.ALL).stream().allMatch(task -> task.getNetworksCount() == 0)) {
+            return Optional.empty();
+        }
+        NodeDescription first = view.find(Table.NODES, By.ALL).getFirst().getDescription();
+        return Optional.ofNullable(first.getEngine().getLabelsMap().get(NetworkLabels.KEY_OFF))
+                .map(why -> "with a second node the cluster uses WireGuard, which would cut off the tasks of "
+                        + first.getHostname() + " ("
+                        + why
+                        + "); correct that there, or run 'osmia cluster update --wireguard=false', and join again");
+    }
+
+    private static boolean isAsked(View view) {
+        return view.find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getSpec).anyMatch(NetworkUse::asksForWireGuard);
     }
 }

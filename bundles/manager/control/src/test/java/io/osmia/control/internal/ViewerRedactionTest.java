@@ -49,7 +49,7 @@ class ViewerRedactionTest {
     }
 
     @Test
-    void aViewerReadsOnlyTheNamesOfVariables() throws Exception {
+    void aViewerReadsNoValuesAndNoArguments() throws Exception {
         assertThat(responses(Credentials.VIEWER_NAME)).allMatch(text -> text.contains("DB_PASSWORD"))
                 .noneMatch(text -> text.contains("sesame"));
     }
@@ -83,7 +83,13 @@ class ViewerRedactionTest {
     private static List<Message> responses(TestCluster cluster, ManagedChannel channel) {
         ServiceSpec.Builder spec = TestCluster.spec("web");
         spec.getTaskBuilder().getContainerBuilder().getPullOptionsBuilder().setRegistryAuth(AUTH);
-        spec.getTaskBuilder().getContainerBuilder().addEnv("DB_PASSWORD=sesame");
+        spec.getTaskBuilder().getContainerBuilder().addEnv("DB_PASSWORD=sesame")
+                .addArgs("redis-server --requirepass sesame")
+                .getHealthcheckBuilder().addAllTest(List.of("CMD", "redis-cli", "-a", "sesame"));
+        spec.getTaskBuilder().getContainerBuilder().addMountsBuilder().getVolumeOptionsBuilder()
+                .getDriverConfigBuilder()
+                .putOptions("o", "password=sesame");
+        spec.getTaskBuilder().getLogDriverBuilder().putOptions("splunk-token", "sesame");
         Task.Builder generic = Task.newBuilder().setId("t2");
         generic.getSpecBuilder().getGenericBuilder().setKind("wasm")
                 .setPayload(Any.pack(spec.getTask().getContainer()));

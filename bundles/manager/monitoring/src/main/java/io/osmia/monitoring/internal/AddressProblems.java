@@ -115,7 +115,7 @@ final class AddressProblems {
 
     private static Problem withoutKey(Node node) {
         return Problem.warning(NODE_WITHOUT_NETWORKS, "node", node.getId(), Texts.name(node),
-                "The node gets no tasks with networks or published ports, because it cannot use WireGuard: "
+                "The node gets no tasks with networks, and its published ports reach no other node, because it cannot use WireGuard: "
                         + labels(node).getOrDefault(NetworkLabels.KEY_OFF, "it has no key"))
                 .next("Install WireGuard on that machine. On a network that you trust, 'osmia cluster update"
                         + " --wireguard=false' turns the encryption off.", "osmia node doctor");

@@ -10,12 +10,18 @@ import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/** Finds the published ports that no client can reach (rule 5.19). */
+/** Finds the published ports that no client can reach, or only past the firewalls (rule 5.19). */
 final class PortProblems {
 
     /** Problem: the firewall of no machine admits a published port. */
     private static final String PORT_CLOSED = "port-closed";
+
+    /** Problem: a published port that all firewalls refuse is open on a machine without one. */
+    private static final String FIREWALL_MISSING = "firewall-missing";
+
+    private static final int MOST_NAMES = 5;
 
     private PortProblems() {}
 
@@ -27,8 +33,21 @@ final class PortProblems {
         PortList bypassed = Exemptions.bypassedPorts(view);
         List<Problem> problems = new ArrayList<>();
         for (Service service : view.find(Table.SERVICES, By.ALL)) {
-            PortList closed = firewalls.closed(service, bypassed);
-            if (!closed.isEmpty()) {
+            PortList closed = firewalls.refused(service, bypassed);
+            if (closed.isEmpty()) {
+                continue;
+            }
+            if (!firewalls.withoutFirewall().isEmpty()) {
+                problems.add(Problem
+                        .warning(FIREWALL_MISSING, "service", service.getId(),
+                                service.getSpec().getAnnotations().getName(),
+                                "Its port " + closed + " is closed on the machines with a firewall, and open on "
+                                        + firewalls.withoutFirewall().stream().limit(MOST_NAMES)
+                                                .collect(Collectors.joining(", "))
+                                        + ".")
+                        .next("If the port is private, turn on ufw or firewalld there too. Otherwise run this on the other machines.",
+                                firewalls.rules(closed)));
+            } else {
                 problems.add(Problem
                         .warning(PORT_CLOSED, "service", service.getId(), service.getSpec().getAnnotations().getName(),
                                 "The firewall of no machine admits its port " + closed + ".")

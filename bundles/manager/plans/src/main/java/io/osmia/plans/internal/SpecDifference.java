@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import static io.osmia.model.TaskCredentials.HIDDEN;
 
 /** Describes the differences between two specs for a user. */
 final class SpecDifference {
@@ -25,7 +26,6 @@ final class SpecDifference {
     /** Lists of words that only have a meaning as a whole. */
     private static final Set<String> COMMAND_LINES = Set.of("command", "args", "test");
     private static final String CREDENTIALS = "registry_auth";
-    private static final String HIDDEN = "(hidden)";
 
     private final List<FieldChange> changes = new ArrayList<>();
     private final boolean showsValues;

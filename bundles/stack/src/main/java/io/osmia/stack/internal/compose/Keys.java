@@ -132,7 +132,8 @@ final class Keys {
     /** The document without extensions ({@code x-...}) and without the keys that have no effect. */
     static Value effective(Value document, Findings findings) {
         return new Keys(findings, (path, entry) -> {
-            if (PROTECTIONS.contains(entry.key())) {
+            if (PROTECTIONS.contains(entry.key())
+                    && !(entry.key().equals("userns_mode") && "host".equals(entry.content()))) {
                 return true;
             }
             if (entry.key().equals("include")) {

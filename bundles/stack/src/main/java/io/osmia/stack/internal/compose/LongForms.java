@@ -249,7 +249,7 @@ public final class LongForms {
     private Value inherited(Value variable) {
         String own = variables.get(variable.key());
         if (own == null && !variable.isSet()) {
-            return variable.withUnset(variable.key());
+            return variable.withUnset(new Value.Unset(variable.key(), false));
         }
         if (own == null || !variable.text("").isEmpty() || variable.style() == Style.REPLACING
                 || (compose && variable.isSet())) {
@@ -267,7 +267,7 @@ public final class LongForms {
             return Stream.of(port);
         }
         String text = port.isMap() ? port.get("published").text() + ":" + port.get("target").text() : port.text();
-        if (port.incomplete().isPresent()) {
+        if (port.incomplete().findAny().isPresent()) {
             return Stream.of(unreadable(port));
         }
         List<Binding> range = port.with(text.replaceFirst("^::?", "")).parse(form -> PortText.parse(form).toList());
@@ -297,7 +297,7 @@ public final class LongForms {
     }
 
     private Value mount(Value written) {
-        if (written.incomplete().isPresent()) {
+        if (written.incomplete().findAny().isPresent()) {
             return unreadable(written);
         }
         Value mount = (written.isMap() ? written : shortMount(written))

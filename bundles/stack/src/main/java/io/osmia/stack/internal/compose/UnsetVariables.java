@@ -16,6 +16,10 @@ public final class UnsetVariables {
         for (Value service : document.get("services").map().values()) {
             Stream.of("ports", "volumes").flatMap(key -> service.get(key).list().stream())
                     .forEach(item -> refuse(item, "a port or a mount needs it", findings));
+            // A server takes an empty password on its command line for none.
+            Stream.of("command", "entrypoint").flatMap(key -> service.get(key).incomplete())
+                    .filter(word -> Objects.requireNonNull(word.unset()).isPassword())
+                    .forEach(word -> refuse(word, "the command would get an empty password", findings));
             refuse(service.get("image"), "the image needs it", findings);
             service.get("deploy").get("labels").map().values().stream()
                     .filter(label -> ServiceSettings.TABLE.named(label.key()).isPresent())
@@ -30,8 +34,8 @@ public final class UnsetVariables {
 
     /** Adds a problem if the value uses a variable that is not set. */
     public static void refuse(Value value, String reason, Findings findings) {
-        value.incomplete().ifPresent(part -> {
-            String name = Objects.requireNonNull(part.unset());
+        value.incomplete().findFirst().ifPresent(part -> {
+            String name = Objects.requireNonNull(part.unset()).name();
             findings.add(part.problem((name.isEmpty() ? "a variable after '$'" : "the variable " + name)
                     + " is not set, and " + reason + "; set it in your environment or in .env, or write ${"
                     + (name.isEmpty() ? "NAME" : name) + ":-} if it may be empty"));

@@ -14,6 +14,7 @@ public final class Variables {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
     private static final Pattern BRACED = Pattern.compile("(" + NAME + ")(?:(:?)([-+?])(.*))?", Pattern.DOTALL);
+    private static final Pattern PASSWORD = Pattern.compile("(?i)PASS|SECRET|TOKEN|(^|_)(PW|KEY)$");
     private static final int DEEPEST = 20;
 
     /** The size of the largest file. No spec holds such a value, and its words take a multiple of that memory. */
@@ -24,13 +25,13 @@ public final class Variables {
 
     private final Map<String, String> values;
     /** For a variable of an env file, the unset one that its value uses. */
-    private final Map<String, String> incomplete = new HashMap<>();
+    private final Map<String, Value.Unset> incomplete = new HashMap<>();
     private final Findings findings;
     private final boolean compose;
     private final StackBudget budget;
 
     /** See {@link Value#unset}; of the text that is being expanded. */
-    private @Nullable String unset;
+    private Value.@Nullable Unset unset;
 
     Variables(Map<String, String> environment, Findings findings, StackBudget budget, boolean compose) {
         this.budget = budget;
@@ -59,8 +60,7 @@ public final class Variables {
     }
 
     /** See {@link Value#unset}. */
-    @Nullable
-    String unsetIn(String name) {
+    Value.@Nullable Unset unsetIn(String name) {
         return incomplete.get(name);
     }
 
@@ -160,15 +160,23 @@ public final class Variables {
         if (value != null) {
             budget.countInserted(place.at(), value);
             findings.inserted(value);
-            unset = incomplete.getOrDefault(name, unset);
+            if (incomplete.get(name) instanceof Value.Unset part) {
+                noteUnset(part.name(), part.isPassword() || PASSWORD.matcher(name).find());
+            }
             return value;
         }
-        unset = place.secret() ? "" : name;
+        noteUnset(place.secret() ? "" : name, PASSWORD.matcher(name).find());
         if (place.secret()) {
             findings.unsetVariable(place.at());
         } else {
             findings.unsetVariable(place.at(), name);
         }
         return "";
+    }
+
+    private void noteUnset(String name, boolean isPassword) {
+        if (unset == null || (isPassword && !unset.isPassword())) {
+            unset = new Value.Unset(name, isPassword);
+        }
     }
 }

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,9 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param line from 1; for an entry of a mapping, the line of its key
  * @param key the key of this entry, or of the list that it is in
  * @param content null, a string, a list of values, or a map from keys to values
- * @param unset the name of a variable that its text uses and that is not set; empty if the name may be part of a password
+ * @param unset a variable that its text uses and that is not set
  */
-public record Value(String file, int line, String key, @Nullable Object content, Style style, @Nullable String unset) {
+public record Value(String file, int line, String key, @Nullable Object content, Style style, @Nullable Unset unset) {
+
+    /**
+     * @param name empty if it may be part of a password
+     * @param isPassword whether its name, or that of a variable that is made of it, is that of a credential
+     */
+    public record Unset(String name, boolean isPassword) {}
 
     /** How the node was written. */
     public enum Style {
@@ -43,13 +48,13 @@ public record Value(String file, int line, String key, @Nullable Object content,
         return new Value(file, line, key, other, style == Style.REPLACING ? style : Style.OTHER, unset);
     }
 
-    public Value withUnset(@Nullable String variable) {
+    public Value withUnset(@Nullable Unset variable) {
         return new Value(file, line, key, content, style, variable);
     }
 
-    /** The first part of this value that uses a variable that is not set. */
-    public Optional<Value> incomplete() {
-        return unset != null ? Optional.of(this) : children().flatMap(child -> child.incomplete().stream()).findFirst();
+    /** The parts of this value that use a variable that is not set. */
+    public Stream<Value> incomplete() {
+        return unset != null ? Stream.of(this) : children().flatMap(Value::incomplete);
     }
 
     /** A value at the same position, for another key. */

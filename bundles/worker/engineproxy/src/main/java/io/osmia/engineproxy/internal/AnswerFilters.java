@@ -9,6 +9,7 @@ import io.osmia.engineproxy.internal.engine.ContainerScope;
 import io.osmia.engineproxy.internal.engine.LocalEngine;
 import io.osmia.engineproxy.internal.engine.NodeEngine;
 import io.osmia.model.SecretVariables;
+import io.osmia.model.TaskCredentials;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineInput.Rights;
 import io.osmia.wire.osmia.EngineRequest;
@@ -37,6 +38,9 @@ final class AnswerFilters {
     private static final Pattern BUILD_VARIABLES =
             Pattern.compile("((?:\\bENV|\\bARG|\\|\\d+) [^= ]*+[= ]).*", Pattern.DOTALL);
 
+    private static final Set<String> COMMAND_LINES =
+            Set.of("Command", "Cmd", "Args", "Entrypoint", "Test", "CreateCommand");
+
     private AnswerFilters() {}
 
     /** Empty if the answer passes unchanged. */
@@ -46,6 +50,7 @@ final class AnswerFilters {
             case "GET /containers/json" -> list -> {
                 if (list instanceof JsonArray containers) {
                     containers.asList().removeIf(container -> !scope.shows(GoJson.member(container, "Labels")));
+                    containers.forEach(container -> hideArguments(container, rights));
                 }
                 return true;
             };
@@ -53,6 +58,7 @@ final class AnswerFilters {
                     || scope.shows(attributes(event));
             case "GET /containers/{}/json" -> container -> {
                 node.networks().amend(node, container);
+                hideArguments(container, rights);
                 return hideEnvironment(container, rights);
             };
             case "GET /images/{image}/json" -> image -> hideEnvironment(image, rights);
@@ -109,6 +115,7 @@ final class AnswerFilters {
                 .collect(Collectors.toSet());
         GoJson.array(usage.getAsJsonObject(), "Containers").asList()
                 .removeIf(container -> !visible.contains(GoJson.text(container, "Id")));
+        GoJson.list(usage, "Containers").forEach(container -> hideArguments(container, rights));
         if (rights == Rights.VIEW) {
             GoJson.list(usage, "BuildCache").forEach(step -> step.getAsJsonObject().remove("Description"));
         }
@@ -132,6 +139,41 @@ final class AnswerFilters {
             }
         }
         return true;
+    }
+
+    /** Command lines and the options of drivers may have passwords too (rule 1.7.8). */
+    private static void hideArguments(JsonElement part, Rights rights) {
+        if (rights != Rights.VIEW) {
+            return;
+        }
+        if (part instanceof JsonArray items) {
+            items.forEach(item -> hideArguments(item, rights));
+        } else if (part instanceof JsonObject members) {
+            members.asMap().replaceAll((name, value) -> {
+                if (!name.equals("Labels")) {
+                    hideArguments(value, rights);
+                }
+                return hidden(name, value);
+            });
+        }
+    }
+
+    private static JsonElement hidden(String name, JsonElement value) {
+        return switch (value) {
+            case JsonPrimitive line when COMMAND_LINES.contains(name) ->
+                new JsonPrimitive(String.join(" ", TaskCredentials.program(List.of(line.getAsString()))));
+            case JsonArray words when COMMAND_LINES.contains(name) -> {
+                JsonArray shown = new JsonArray();
+                TaskCredentials.program(words.asList().stream().map(JsonElement::getAsString).toList())
+                        .forEach(shown::add);
+                yield shown;
+            }
+            case JsonObject driver when Set.of("LogConfig", "DriverConfig").contains(name) -> {
+                driver.asMap().replaceAll((_, member) -> member.isJsonObject() ? new JsonObject() : member);
+                yield driver;
+            }
+            default -> value;
+        };
     }
 
     private static boolean hideBuildVariables(JsonElement history) {

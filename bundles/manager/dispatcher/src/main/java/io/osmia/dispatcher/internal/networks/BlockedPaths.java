@@ -3,6 +3,7 @@ package io.osmia.dispatcher.internal.networks;
 import io.osmia.api.notification.Problem;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.osmia.SilentPath;
 import io.osmia.wire.swarmkit.Node;
 import java.time.Duration;
@@ -93,10 +94,16 @@ final class BlockedPaths {
         if (lasting(nodeId, peer) instanceof Silence out
                 && lasting(peer.nodeId(), new Peer(nodeId, peer.encrypted())) instanceof Silence back
                 && view.get(Table.NODES, nodeId) instanceof Node from
-                && view.get(Table.NODES, peer.nodeId()) instanceof Node to) {
+                && view.get(Table.NODES, peer.nodeId()) instanceof Node to
+                && !(peer.encrypted() && (lacksWireGuard(from) || lacksWireGuard(to)))) {
             return Optional.of(new Blocked(from, to, out.path(), back.path()));
         }
         return Optional.empty();
+    }
+
+    /** That has a problem of its own, and no firewall is to blame. */
+    private static boolean lacksWireGuard(Node node) {
+        return node.getDescription().getEngine().containsLabels(NetworkLabels.KEY_OFF);
     }
 
     private @Nullable Silence lasting(String nodeId, Peer peer) {

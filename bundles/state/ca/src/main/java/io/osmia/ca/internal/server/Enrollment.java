@@ -9,6 +9,7 @@ import io.osmia.store.By;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.store.Underlay;
 import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.Certificate;
 import io.osmia.wire.swarmkit.Cluster;
@@ -107,6 +108,9 @@ final class Enrollment {
         if (again.isPresent()) {
             return answer(again.get());
         }
+        Underlay.objectionToSecondNode(tx).ifPresent(why -> {
+            throw Status.FAILED_PRECONDITION.withDescription(why).asRuntimeException();
+        });
         String nodeId = freeId(tx);
         Node asking = Node.newBuilder()
                 .setId(nodeId)
