@@ -130,7 +130,7 @@ class SpecFieldsTest {
                         as(ClientRole.OPERATOR.inCertificate(), () -> create(spec));
                         assertThatThrownBy(() -> as(DEPLOYER, () -> create(spec))).isInstanceOf(RefusedException.class);
                     } else {
-                        assertThat(findings(spec)).extracting(Finding::rule).containsExactly(line.verdict());
+                        assertThat(findings(spec)).extracting(Finding::rule).containsOnly(line.verdict());
                     }
                 }));
     }

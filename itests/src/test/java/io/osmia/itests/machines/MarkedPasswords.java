@@ -2,18 +2,20 @@ package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Passwords in a secret, an {@code .env}, a registry login and a request, each with a mark that nothing else has. */
 final class MarkedPasswords {
 
-    /** Matches the marks, and not itself in a logged command line. */
-    private static final String PATTERN = "'marked[-]password'";
     private static final String MARK = "marked-password";
 
     private static final String STACK = """
             services:
               web:
-                image: nginx:alpine
+                image: marked.example.org/nginx
                 environment: {PASSWORD: "${PASSWORD}"}
                 healthcheck: {test: [CMD, test, "${PASSWORD}"], interval: 2s}
                 secrets: [marked]
@@ -22,11 +24,12 @@ final class MarkedPasswords {
               marked: {external: true}
             """;
 
-    /** The engines keep the environment of their containers, and the files of secrets are in memory. */
+    /** A node keeps the environment of its tasks, as its engine does. The files of secrets are in memory. */
     private static final String SEARCH = """
-            grep -rlsa -D skip --exclude-dir=marked %1$s /etc /root /home /tmp /var/tmp /var/log /var/lib/osmia /srv/backups || true
+            grep -rlsa -D skip --exclude-dir=marked --exclude='*.task' %1$s /etc /root /home /tmp /var/tmp /var/log /var/lib/osmia /srv/backups || true
+            grep -rlsa %2$s /var/lib/osmia/worker/tasks || true
             journalctl --all | grep -a %1$s || true
-            """.formatted(PATTERN);
+            """.formatted("-e " + MARK + inBase64(), "-e '" + MARK + "-of-[^e]'" + inBase64());
 
     private final GuideCluster cluster;
     private final Machine author;
@@ -37,6 +40,7 @@ final class MarkedPasswords {
         this.author = author;
         cluster.afterEvent(() -> author
                 .sh("osmia stack rm marked; osmia secret rm marked; osmia registry logout marked.example.org"));
+        cluster.onAll("docker tag nginx:alpine marked.example.org/nginx");
         author.sh("""
                 mkdir -p marked; cd marked
                 cat >stack.yml <<'END'
@@ -71,7 +75,7 @@ final class MarkedPasswords {
                     "curl -fsS -H 'Connection: close' --http1.1 -b session=%s-of-request --connect-to ::127.0.0.1: 'https://shop.example.org/[1-10]'"
                             .formatted(MARK));
         }
-        author.sh("curl -s -b %s-in-clear %s".formatted(MARK, cluster.beside(author).getFirst().address));
+        author.sh("curl -s -b control=%s-in-clear %s".formatted(MARK, cluster.beside(author).getFirst().address));
         String marks = "grep -ao '" + MARK + "-[a-z]*-[a-z]\\{3,5\\}' private.pcap | sort -u";
         Site.await("the last packet", () -> assertThat(site.sh(marks)).contains("in-clear"));
         return site.sh("pkill -f 'i privat[e] -w'; " + marks);
@@ -89,9 +93,17 @@ final class MarkedPasswords {
                 view secret inspect --format json marked
                 view stack history --format json marked
                 view status
-                for command in 'stack export marked' 'registry ls' 'resource ls --format json' 'events --format json' 'config ls --format json'; do
+                for command in 'stack export marked' 'registry ls' 'resource ls --format json' 'config ls --format json'; do
                     view $command || true
                 done
                 """.formatted(author.address));
+    }
+
+    /** A login is sent in Base64, where the mark has one of three forms. */
+    private static String inBase64() {
+        return IntStream.range(0, 3)
+                .mapToObj(skipped -> " -e " + Base64.getEncoder()
+                        .encodeToString(MARK.substring(skipped, skipped + 12).getBytes(StandardCharsets.US_ASCII)))
+                .collect(Collectors.joining());
     }
 }

@@ -4,6 +4,7 @@ import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.model.RegistryAuth;
 import io.osmia.settings.ProbeLabels;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.ProbeDetails;
@@ -140,7 +141,7 @@ final class TaskRecord {
         if (!other && assigned && journalled) {
             return false;
         }
-        context.journal().task(wanted, true, handle, false);
+        context.journal().task(forDisk(wanted), true, handle, false);
         at(CrashPoint.TASK_JOURNALLED);
         task = wanted;
         assigned = true;
@@ -158,7 +159,7 @@ final class TaskRecord {
      */
     void made(TaskHandle made) throws IOException, InterruptedException {
         at(CrashPoint.HANDLE_MADE);
-        context.journal().task(task, true, made, true);
+        context.journal().task(forDisk(task), true, made, true);
         handle = made;
         at(CrashPoint.HANDLE_JOURNALLED);
     }
@@ -166,7 +167,7 @@ final class TaskRecord {
     /** Records that the task is being removed. */
     void unassigned() throws IOException, InterruptedException {
         if (assigned) {
-            context.journal().task(task, false, handle, false);
+            context.journal().task(forDisk(task), false, handle, false);
             assigned = false;
             at(CrashPoint.REMOVAL_JOURNALLED);
         }
@@ -192,13 +193,28 @@ final class TaskRecord {
         }
         boolean durable = complete.getState() == TaskState.STARTING || TaskMachine.ended(complete.getState());
         context.journal().status(id, complete, durable);
+        boolean hadLogin = forDisk(task) == task;
         status = complete;
+        if (hadLogin && forDisk(task) != task) {
+            context.journal().task(forDisk(task), assigned, handle, true);
+        }
         unwritten = false;
         problems.forget();
         changed.run();
         at(complete, CrashPoint.STARTING_JOURNALLED, CrashPoint.RUNNING_JOURNALLED, CrashPoint.END_JOURNALLED);
         problems.report(complete);
         at(complete, CrashPoint.STARTING_REPORTED, CrashPoint.RUNNING_REPORTED, CrashPoint.END_REPORTED);
+    }
+
+    /** The login for a registry is kept only until the image is pulled (rule 6.9.12). */
+    private Task forDisk(Task whole) {
+        if (status.getStateValue() < TaskState.READY_VALUE
+                || RegistryAuth.isAbsent(whole.getSpec().getContainer().getPullOptions().getRegistryAuth())) {
+            return whole;
+        }
+        Task.Builder stored = whole.toBuilder();
+        stored.getSpecBuilder().getContainerBuilder().clearPullOptions();
+        return stored.build();
     }
 
     /** Writes and reports the status after a step, as {@link #to} does. */
