@@ -108,7 +108,7 @@ public class FakeExecutor implements Executor, TaskOutput {
                 "",
                 Set.of("docker.io/osmia/host"),
                 Set.of("process"),
-                Set.of("command", "args", "env", "labels", "secrets", "configs"),
+                Set.of("command", "args", "env", "labels", "secrets", "configs", "pull_options"),
                 Set.of(handles),
                 Map.of("fake", version),
                 "",
