@@ -122,7 +122,7 @@ class AddressesIT {
         Node second = join("10.0.5.1:4242", "worker");
 
         HostCluster.await("the refusal",
-                () -> second.logText().contains("would cut off the tasks of n1 (there is no program wg"));
+                () -> second.logText().contains("refuses this node: with a second node the cluster uses WireGuard"));
         assertThat(cluster.ready()).isOne();
         HostCluster.await("the port answers", () -> !hosts.ask(hosts.client(), "10.0.5.1:8080").isEmpty());
     }

@@ -277,7 +277,8 @@ class PublishedPortsIT {
         Wanted.command("firewalld", "firewalld");
         String bus = "export DBUS_SYSTEM_BUS_ADDRESS=unix:path=" + dir.resolve("bus") + "; ";
         hosts.sh(2, bus
-                + "dbus-daemon --system --nopidfile --address $DBUS_SYSTEM_BUS_ADDRESS; firewalld --nofork --nopid --log-file /dev/null >/dev/null 2>&1 &");
+                + "dbus-daemon --system --nopidfile --address $DBUS_SYSTEM_BUS_ADDRESS; firewalld --nofork --nopid --log-file "
+                + dir.resolve("firewalld.log") + " >/dev/null 2>&1 &");
         try {
             await("firewalld runs", () -> hosts.sh(2, bus + "firewall-cmd --state 2>&1 || true").equals("running"));
             hosts.sh(2, bus

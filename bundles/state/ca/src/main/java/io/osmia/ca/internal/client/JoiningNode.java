@@ -159,6 +159,8 @@ public final class JoiningNode {
         return switch (failure.code()) {
             case INVALID_ARGUMENT -> manager + " refuses this node: " + failure.reason()
                     + "; copy the complete current token from 'osmia cluster join-token' there";
+            case FAILED_PRECONDITION ->
+                manager + " refuses this node: " + failure.reason().replaceFirst("^FAILED_PRECONDITION: ", "");
             case UNAVAILABLE, DEADLINE_EXCEEDED -> failure.isOutOfTime()
                     ? manager + " cannot be trusted at this time: " + failure.reason()
                     : failure.isDistrust()

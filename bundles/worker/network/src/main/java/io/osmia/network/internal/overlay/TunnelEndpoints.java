@@ -1,5 +1,6 @@
 package io.osmia.network.internal.overlay;
 
+import io.osmia.model.Subnet;
 import io.osmia.network.internal.facts.TunnelAddress;
 import io.osmia.wire.osmia.NetworkPeer;
 import java.util.Collection;
@@ -58,10 +59,17 @@ final class TunnelEndpoints {
 
     /** Two nodes behind one router try their private addresses first, since many routers send nothing back inside. */
     private static List<String> candidates(NetworkPeer own, NetworkPeer peer) {
-        List<String> all = Stream.of(peer.getMachine(), peer.getSecondAddress())
+        List<String> all = Stream.of(peer.getMachine(), peer.getSecondAddress()).limit(shareLan(own, peer) ? 1 : 2)
                 .flatMap(address -> TunnelAddress.outer(address).stream())
                 .map(address -> address + ":" + Tunnel.portOrDefault(peer.getTunnelPort())).toList();
         return own.getMachine().equals(peer.getMachine()) ? all.reversed() : all;
+    }
+
+    /** After a reboot their tunnel would otherwise settle on the public network, where traffic may cost money. */
+    private static boolean shareLan(NetworkPeer own, NetworkPeer peer) {
+        return !own.getBehindNat() && !peer.getBehindNat() && !Subnet.isPublic(peer.getMachine())
+                && Subnet.around(own.getMachine() + "/16")
+                        .filter(lan -> Subnet.address(peer.getMachine()).stream().anyMatch(lan::contains)).isPresent();
     }
 
     boolean hasUnheard() {

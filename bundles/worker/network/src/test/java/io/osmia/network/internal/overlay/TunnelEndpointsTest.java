@@ -31,6 +31,18 @@ class TunnelEndpointsTest {
     }
 
     @Test
+    void nodesOfOnePrivateNetworkStayInIt() {
+        NetworkPeer neighbour =
+                NetworkPeer.newBuilder().setKey("k").setMachine("10.0.5.2").setSecondAddress("203.0.113.7").build();
+
+        endpoints.keep(OWN.toBuilder().setMachine("10.0.5.1").build(), List.of(neighbour), "");
+        assertThat(endpoints.next(Set.of("k"), dump("10.0.5.2:51820", 0))).isEmpty();
+
+        endpoints.keep(OWN, List.of(neighbour), "");
+        assertThat(endpoints.next(Set.of("k"), dump("10.0.5.2:51820", 0))).containsValue(PUBLIC);
+    }
+
+    @Test
     void aPeerMayBeKnownByIpv6() {
         assertThat(endpoints.keep(OWN, List.of(HOME.toBuilder().setMachine("2001:db8::7").build()), dump("(none)", 0)))
                 .containsValue("[2001:db8:0:0:0:0:0:7]:51820");
