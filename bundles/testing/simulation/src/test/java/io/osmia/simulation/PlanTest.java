@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
+import io.osmia.model.TaskCredentials;
 import io.osmia.store.Table;
 import io.osmia.wire.osmia.AddedNodes;
 import io.osmia.wire.osmia.GetPlanRequest;
@@ -107,8 +108,8 @@ class PlanTest {
 
         assertThat(plan.getChanges(0).getFieldsList())
                 .map(field -> field.getPath() + ": " + field.getBefore() + " > " + field.getAfter())
-                .containsExactlyInAnyOrder("annotations.labels[tier]:  > yes", "task.container.env: B=2 > ",
-                        "task.container.env:  > B=3",
+                .containsExactlyInAnyOrder("annotations.labels[tier]:  > yes", "task.container.env: B=(hidden) > ",
+                        "task.container.env:  > B=(hidden)",
                         "task.container.pull_options.registry_auth: (hidden) > (hidden)",
                         "task.restart.delay: 5s > 1m30s",
                         "replicated.replicas: 4 > 0");
@@ -119,9 +120,16 @@ class PlanTest {
     void aViewerLearnsNothingAboutCredentialsAndSecrets() {
         for (String guess : List.of("", "password", "wrong")) {
             PlanChange.Builder change = update(
-                    spec -> spec.getTaskBuilder().getContainerBuilder().getPullOptionsBuilder().setRegistryAuth(guess));
+                    spec -> spec.setTask(TaskCredentials.forViewers(spec.getTask())).getTaskBuilder()
+                            .getContainerBuilder().getPullOptionsBuilder().setRegistryAuth(guess));
             assertThat(plans.plan(request(change).build(), true).getOutcome())
                     .isEqualTo(GetPlanResponse.Outcome.NO_CHANGE);
+        }
+        for (String guess : List.of("B=2", "B=wrong")) {
+            PlanChange.Builder change = update(spec -> spec.setTask(TaskCredentials.forViewers(spec.getTask()))
+                    .getTaskBuilder().getContainerBuilder().setEnv(1, guess));
+            assertThat(plans.plan(request(change).setShowValues(true).build(), true).getChanges(0).getFieldsList())
+                    .map(field -> field.getBefore() + field.getAfter()).containsExactly("B=(hidden)", "B=(hidden)");
         }
         PlanChange.Builder comparison = PlanChange.newBuilder();
         comparison.getOtherBuilder().getUpdateSecretBuilder().getSpecBuilder()
