@@ -124,13 +124,17 @@ class SpecFieldsTest {
                 .map(line -> DynamicTest.dynamicTest(line.toString(), () -> {
                     Message.Builder example = base(line.message()).clear();
                     TextFormat.merge(line.example(), example);
-                    Message spec = base(line.message()).mergeFrom(example.build()).build();
+                    Message.Builder base = base(line.message());
+                    if (example.build() instanceof ServiceSpec own && own.getTask().getNetworksCount() > 0) {
+                        ((ServiceSpec.Builder) base).getTaskBuilder().clearNetworks();
+                    }
+                    Message spec = base.mergeFrom(example.build()).build();
                     if (line.verdict().equals("api")) {
                         as(DEPLOYER, () -> create(base(line.message()).build()));
                         as(ClientRole.OPERATOR.inCertificate(), () -> create(spec));
                         assertThatThrownBy(() -> as(DEPLOYER, () -> create(spec))).isInstanceOf(RefusedException.class);
                     } else {
-                        assertThat(findings(spec)).extracting(Finding::rule).containsOnly(line.verdict());
+                        assertThat(findings(spec)).extracting(Finding::rule).containsExactly(line.verdict());
                     }
                 }));
     }
