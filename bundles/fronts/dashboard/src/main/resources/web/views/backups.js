@@ -106,7 +106,7 @@ const SLOTS = [
     width: '6rem',
     cell: ({ id, serviceId, slot }) => html`
       <${FormAction} label="Back up" subject=${id} submit=${() => call('LocalVolumes/BackUpVolumes', { serviceId, slot })}
-        explanation="The task is stopped meanwhile, unless its service has a backup command." />`,
+        explanation="The tasks that write these volumes pause for a moment. If they cannot, and have no backup command, they are stopped meanwhile." />`,
   },
 ];
 

@@ -311,5 +311,7 @@ class TeamMistakesIT {
 
         assertThat(as("bank", "volume backups")).contains("bank_files.1");
         assertThat(as("shop", "volume backups")).doesNotContain("bank", "failed");
+        assertThat(as("bank", "volume files bank_files.1")).contains("dir").doesNotEndWith("failed");
+        assertThat(as("shop", "volume cat bank_files.1 .")).contains("not found").endsWith("failed");
     }
 }

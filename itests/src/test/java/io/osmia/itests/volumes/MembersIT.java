@@ -59,9 +59,9 @@ class MembersIT {
     }
 
     @Test
-    void backupsOfAStackAndBeforeAnUpdateStopOneMemberAtATime() throws Exception {
+    void backupsOfAStackAndBeforeAnUpdateStopNoMember() throws Exception {
         createMembers("shop");
-        assertThat(withTwoRunning(() -> hosts.osmia("volume backup shop")))
+        assertThat(withAllRunning(() -> hosts.osmia("volume backup shop")))
                 .contains("shop_db.1 is saved", "shop_db.2 is saved", "shop_db.3 is saved");
 
         OsmiaClient client = OsmiaClient.over(cluster.manager().channel());
@@ -70,7 +70,7 @@ class MembersIT {
         after.getAnnotationsBuilder().putLabels("version", "2");
         SubmitDeploymentRequest update = SubmitDeploymentRequest.newBuilder().setStack("shop").setBackUp(true)
                 .addWrites(ServiceWrite.newBuilder().setBefore(before).setAfter(after)).build();
-        Deployment ended = withTwoRunning(() -> client.deployments().await(client.deployments().submit(update)));
+        Deployment ended = withAllRunning(() -> client.deployments().await(client.deployments().submit(update)));
 
         assertThat(ended.getState()).as("%s", ended).isEqualTo(Deployment.State.SUCCEEDED);
         assertThat(hosts.osmia("volume backups shop").lines()).filteredOn(line -> line.contains("shop_db.")).hasSize(6);
@@ -142,8 +142,8 @@ class MembersIT {
                 .orElseThrow();
     }
 
-    /** Requires that members stop during the work, and never two of them. */
-    private static <T> T withTwoRunning(Callable<T> work) throws Exception {
+    /** Requires that no member stops during the work. */
+    private static <T> T withAllRunning(Callable<T> work) throws Exception {
         FutureTask<T> result = new FutureTask<>(work);
         Thread.startVirtualThread(result);
         LongSummaryStatistics running = new LongSummaryStatistics();
@@ -152,7 +152,7 @@ class MembersIT {
             return result.isDone();
         });
         T value = result.get();
-        assertThat(running.getMin()).as("the fewest running members; %s", value).isEqualTo(2);
+        assertThat(running.getMin()).as("the fewest running members; %s", value).isEqualTo(3);
         return value;
     }
 

@@ -84,7 +84,7 @@ class PostgresIT {
             requireRows(1, writer.more());
             restart(writer, "node drain --move-volumes n1");
             restart(writer, "node activate n1", "volume move db.1 n1");
-            restart(writer, "volume backup db.1");
+            assertThat(hosts.osmia("volume backup db.1")).contains("was paused");
             hosts.osmia("volume discard db.1");
         }
         try (RowWriter writer = new RowWriter(dir.resolve("rows"), hosts.engine(1))) {
@@ -119,9 +119,6 @@ class PostgresIT {
                 .withoutEnvironment("OSMIA_JOIN_TOKEN");
         restore(2, "--rehearsal", nodes);
         osmia(2, "volume", "restore", "db.1");
-        osmia(2, "service", "update", "--wait", "--env-add", "PGDATA=" + PostgresImage.DATA + "/new", "db");
-        assertThat(sql(2, "select 1 from pg_tables where tablename = 'rows'")).isEmpty();
-        osmia(2, "task", "exec", "db.1", "sh", "-c", Recipe.of("PostgreSQL").load());
         requireRows(2, saved);
         assertThat(cluster.on(2).cli("volume", "backup", "db.1").err()).contains("rehearsal");
         cluster.on(2).terminate();

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * An image of this machine's PostgreSQL. As the official one, it fills an empty {@link #DATA}, listens on port 5432, and has psql,
- * pg_isready, pg_dump and pg_dumpall. The user postgres needs no password. SIGINT stops it at once; SIGTERM waits for the clients.
+ * pg_isready, pg_dump, pg_dumpall, pgbench and pg_amcheck. The user postgres needs no password. SIGINT stops it at once; SIGTERM waits for the clients.
  */
 public final class PostgresImage {
 
@@ -25,11 +25,11 @@ public final class PostgresImage {
             home=$(ls -d /usr/lib/postgresql/* | tail -1)
             mkdir -p bin tmp var/run/postgresql
             chmod 1777 tmp var/run/postgresql
-            for name in postgres initdb pg_ctl psql pg_isready pg_dump pg_dumpall; do
+            for name in postgres initdb pg_ctl psql pg_isready pg_dump pg_dumpall pgbench pg_amcheck; do
                 cp -uL --parents $home/bin/$name $(ldd $home/bin/$name | grep -o '/[^ ]*') .
                 ln -s $home/bin/$name bin
             done
-            cp -r --parents $home/lib/plpgsql.so $home/lib/dict_snowball.so /usr/share/postgresql/${home##*/} .
+            cp -r --parents $home/lib/plpgsql.so $home/lib/amcheck.so $home/lib/dict_snowball.so /usr/share/postgresql/${home##*/} .
             cp -L --parents /usr/share/zoneinfo/UTC .
             """;
 

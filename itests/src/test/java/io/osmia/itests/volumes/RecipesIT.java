@@ -7,14 +7,15 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.SharedCluster;
-import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -54,14 +55,14 @@ class RecipesIT {
 
     private VolumeHosts hosts;
     private HostCluster cluster;
-    private Images images;
+    private final List<SmallDisk> disks = new ArrayList<>();
 
     @BeforeAll
     void start() throws Exception {
         hosts = new VolumeHosts(dir, 1);
         cluster = hosts.start();
         hosts.useRepository(dir);
-        images = new Images(hosts.engine(1), dir);
+        Images images = new Images(hosts.engine(1), dir);
         images.buildThoseOfTheManual();
         images.buildWithEntrypoint("postgres", PostgresImage.files(dir), "postgres");
         hosts.engine(1).post("/images/postgres/tag?repo=postgres&tag=17-trixie", "");
@@ -70,6 +71,7 @@ class RecipesIT {
     @AfterAll
     void close() {
         if (hosts != null) {
+            disks.forEach(SmallDisk::close);
             hosts.close();
         }
     }
@@ -103,37 +105,44 @@ class RecipesIT {
                 + " --config source=" + name + ",target=/docker-entrypoint-initdb.d/init.sql postgres");
         awaitSuccess(name, psql + "'insert into items values (2)'");
         setBackupCommand(name, recipe.save().replace(PostgresImage.DATA, volume));
-        saveAndRestore(name, "rm " + volume + "/dump.sql");
 
-        hosts.osmia("service update --wait " + recipe.newFolder().replace(PostgresImage.DATA, volume) + " " + name);
-        awaitSuccess(name, "pg_isready -h 127.0.0.1");
-        assertThat(exec(name, psql + "'table items'")).isEqualTo("1");
-        exec(name, recipe.load().replace(PostgresImage.DATA, volume));
+        loadDump(name);
         assertThat(exec(name, psql + "'table items'")).isEqualTo("1\n2");
+        hosts.osmia("service rm " + name);
     }
 
     @Test
-    void mariaDbGetsHealthyOnANewFolderOnceItHasTheDump() throws Exception {
-        Recipe recipe = Recipe.of("MariaDB");
-        buildMariaDb();
+    void mariaDbStaysHealthyWithItsDump() throws Exception {
+        MariaDbImage.build(hosts.engine(1), dir);
         create("maria", "/var/lib/mysql", "--env MARIADB_ROOT_PASSWORD=word --health-cmd healthcheck.sh"
                 + " --health-interval 1s --health-start-period 2m mariadb");
-        exec("maria", "mariadb -pword -e 'create database shop; create table shop.items as select 42'");
-        setBackupCommand("maria", recipe.save());
-        saveAndRestore("maria", "rm /var/lib/mysql/dump.sql");
+        exec("maria", "mariadb -pword -e 'create database shop; create table shop.items as select 42;"
+                + " create user clerk identified by \"key\"; grant select on shop.* to clerk'");
+        setBackupCommand("maria", Recipe.of("MariaDB").save());
 
-        // Only the start period of the recipe may keep the next task alive.
-        hosts.osmia("service update --replicas 0 --health-start-period 1s maria");
-        hosts.osmia("service update --replicas 1 " + recipe.newFolder() + " maria");
-        awaitSuccess("maria", "mariadb -h 127.0.0.1 -pword -e 'create database shop'");
-        assertOutlastsFailedChecks("maria");
-        exec("maria", recipe.load());
+        loadDump("maria");
         Task loaded = hosts.task("maria");
-
+        exec("maria", "healthcheck.sh");
         hosts.osmia("service update --force maria");
         hosts.task("maria", loaded);
-        assertThat(exec("maria", "mariadb -pword -Ne 'select * from shop.items'")).isEqualTo("42");
+        assertThat(exec("maria", "mariadb -h 127.0.0.1 -u clerk -pkey -Ne 'select * from shop.items'")).isEqualTo("42");
         hosts.osmia("service rm maria");
+    }
+
+    /** Saves the service on a disk without room for a copy, and follows the steps that its restore prints. */
+    private void loadDump(String service) throws Exception {
+        hosts.osmia("service stop --wait " + service + ".1");
+        disks.add(
+                SmallDisk.under(hosts, service, 3 * Integer.parseInt(hosts.in(1, service, "du -sm . | cut -f1")) / 2));
+        hosts.osmia("service start --wait " + service + ".1");
+        awaitSuccess(service, "netstat -ltn | grep -q ':5432\\|:3306'");
+        assertThat(hosts.osmia("volume backup " + service + ".1")).contains("not consistent");
+        disks.getLast().grow();
+        List<String> steps = hosts.osmia("volume restore --overwrite " + service + ".1").lines()
+                .filter(line -> line.startsWith("  osmia volume")).toList();
+        assertThat(cluster.running(service)).isEmpty();
+        assertThat(steps).hasSize(2);
+        hosts.script(String.join("\n", steps));
     }
 
     @Test
@@ -147,16 +156,6 @@ class RecipesIT {
         saveAndRestore("redis", "redis-cli -e flushall");
         awaitSuccess("redis", "redis-cli -e ping");
         assertThat(exec("redis", "redis-cli get row")).isEqualTo("saved");
-    }
-
-    private void buildMariaDb() throws Exception {
-        Wanted.command("mariadbd", "mariadb-server-core");
-        Wanted.command("mariadb-dump", "mariadb-client");
-        Path root =
-                images.with("maria", "mariadbd", "mariadb", "mariadb-dump", "mariadb-install-db", "my_print_defaults");
-        cluster.hosts().sh(1, "cp -r --parents $(ls -d /usr/share/mysql /usr/share/mariadb) " + root);
-        Images.copyScript("healthcheck.sh", root.resolve("usr/bin/healthcheck.sh"));
-        images.buildWithEntrypoint("mariadb", root, "mariadbd");
     }
 
     private void create(String name, String volume, String rest) throws Exception {

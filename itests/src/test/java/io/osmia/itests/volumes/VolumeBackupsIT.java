@@ -86,11 +86,8 @@ class VolumeBackupsIT {
         Task task = create("large", "--backup-command true");
         hosts.in(1, "large", "head -c 3M /dev/zero >rows");
         hosts.osmia("volume backup large.1");
-        String folder = hosts.in(1, "large", "cd ..; mount -t tmpfs -o size=4M tmpfs $PWD; cp -a . $PWD; echo $PWD");
-        try {
+        try (SmallDisk _ = SmallDisk.under(hosts, "large", 4)) {
             assertThat(hosts.refusal("volume restore --overwrite large.1")).contains("need 3 MiB", "room for 0 MiB");
-        } finally {
-            cluster.hosts().sh(1, "umount --lazy " + folder);
         }
         assertThat(hosts.task("large").getId()).isEqualTo(task.getId());
     }
@@ -98,11 +95,12 @@ class VolumeBackupsIT {
     @Test
     void aStoppedTaskDoesNotWaitForASilentRepository() throws Exception {
         Task task = create("stopped", "--stop-grace-period 3s");
+        hosts.in(1, "stopped", "head -c 3M /dev/zero >rows");
         FutureTask<String> backup = new FutureTask<>(() -> hosts.refusal("volume backup stopped.1"));
-        Thread.startVirtualThread(backup);
-        await("the stop", () -> cluster.running("stopped").isEmpty());
-        s3.signal("STOP");
-        try {
+        try (SmallDisk _ = SmallDisk.under(hosts, "stopped", 4)) {
+            Thread.startVirtualThread(backup);
+            await("the stop", () -> cluster.running("stopped").isEmpty());
+            s3.signal("STOP");
             assertThat(backup.get(90, TimeUnit.SECONDS)).contains("check the connection");
             hosts.task("stopped", task);
         } finally {

@@ -81,7 +81,7 @@ public final class VolumeHosts implements AutoCloseable {
     }
 
     /** Sets backups up with a repository below the folder. */
-    void useRepository(Path dir) throws IOException, InterruptedException {
+    public void useRepository(Path dir) throws IOException, InterruptedException {
         Wanted.command("restic", "restic");
         useRepository(dir, "RESTIC_REPOSITORY=" + Files.createDirectory(dir.resolve("repository"))
                 + "\nRESTIC_PASSWORD=test\nRESTIC_CACHE_DIR=" + dir.resolve("cache") + "\n");
@@ -110,7 +110,7 @@ public final class VolumeHosts implements AutoCloseable {
         return cluster.start(role);
     }
 
-    PrivateEngine engine(int host) {
+    public PrivateEngine engine(int host) {
         return engines.get(host - 1);
     }
 
@@ -128,6 +128,12 @@ public final class VolumeHosts implements AutoCloseable {
         osmia("cluster update --backup-restic backups --backup-age "
                 + cluster.hosts().sh(1, "cd " + dir + "; age-keygen -o key.txt; age-keygen -y key.txt"));
         osmia("cluster backup now");
+    }
+
+    /** Runs a script on the manager, in which {@code osmia} is the command. */
+    public String script(String text) throws IOException, InterruptedException {
+        return cluster.hosts().sh(1, "set -e; osmia() { %s --socket %s \"$@\"; }; %s".formatted(Distribution.launcher(),
+                cluster.manager().socket(), text));
     }
 
     String refusal(String line) throws IOException, InterruptedException {

@@ -8,7 +8,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  * implementation as an OSGi service of this type. {@link SimpleExecutor} is a base class with three methods.
  * Every executor has to pass the tests in {@code osmia-tck}. For
  * optional features, implement {@link TaskOutput}, {@link TaskStatistics}, {@link TaskExec},
- * {@link TaskValidator}, {@link TaskSignals} or {@link
+ * {@link TaskValidator}, {@link TaskSignals}, {@link TaskFreezer} or {@link
  * OtherContainers} in the same class. A controller with {@link ExitNotice} saves the node a thread for each running task.
  *
  * <p><b>Workloads outlive the executor.</b> They keep running when the bundle is replaced, and when the whole Java

@@ -8,7 +8,7 @@
  */
 @Export
 @NullMarked
-@Version("1.8.0")
+@Version("1.9.0")
 package io.osmia.api.executor;
 
 import org.jspecify.annotations.NullMarked;

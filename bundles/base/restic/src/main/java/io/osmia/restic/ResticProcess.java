@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -23,13 +25,25 @@ import java.util.stream.Stream;
  * @param variables the repository and its credentials
  * @param folder the working directory
  * @param timeLimit for each run
+ * @param wrapper a command that executes its arguments; may be empty
  */
-public record ResticProcess(Map<String, String> variables, Path folder, Duration timeLimit) implements Restic {
+public record ResticProcess(Map<String, String> variables, Path folder, Duration timeLimit, List<String> wrapper)
+        implements Restic {
 
     private static final Duration STOP = Duration.ofSeconds(3);
 
     /** Lets one run at a time create a repository: two at once damage it. Only the leader creates one. */
     private static final Lock CREATION = new ReentrantLock();
+
+    public ResticProcess(Map<String, String> variables, Path folder, Duration timeLimit) {
+        this(variables, folder, timeLimit, List.of());
+    }
+
+    /** Lets restic find other files at a path, in a mount namespace of its own. */
+    public ResticProcess seeing(Path files, Path at) {
+        return new ResticProcess(variables, folder, timeLimit, List.of("unshare", "--mount", "sh", "-c",
+                "mount --bind \"$1\" \"$2\" && shift 2 && exec \"$@\"", "sh", files.toString(), at.toString()));
+    }
 
     /** Removes the locks of killed runs, or creates a missing repository if that is allowed. */
     public void prepare(boolean mayCreate) throws IOException, InterruptedException {
@@ -61,7 +75,7 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
         try {
             Map<String, String> cached = new HashMap<>(variables);
             cached.putIfAbsent("RESTIC_CACHE_DIR", cache.toString());
-            return new ResticProcess(cached, folder, timeLimit).execute(List.of(arguments));
+            return new ResticProcess(cached, folder, timeLimit, wrapper).execute(List.of(arguments));
         } finally {
             MoreFiles.deleteRecursively(cache, RecursiveDeleteOption.ALLOW_INSECURE);
         }
@@ -87,10 +101,29 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
         }
     }
 
+    /** Passes the output to the reader as it comes, and without a time limit. The program is ended if the reader leaves some of it. */
+    public <T> T read(ResticRepository.Reader<T> reader, String... arguments) throws IOException, InterruptedException {
+        Program restic = program(List.of(arguments));
+        Process process = restic.startInteractive();
+        FutureTask<ProgramResult> end = new FutureTask<>(() -> restic.awaitErrors(process, Program.NO_TIME_LIMIT));
+        Thread.ofVirtual().name("restic").start(end);
+        try {
+            T result = reader.read(process.getInputStream());
+            if (process.getInputStream().read() < 0) {
+                new Exit(end.get().code(), "", end.get().errors()).require(arguments[0]);
+            }
+            return result;
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } finally {
+            Program.kill(process);
+        }
+    }
+
     private Program program(List<String> arguments) {
         // restic's cache has no bound, so it is used only where somebody has chosen a place for it.
         String cache = "--no-cache=" + !variables.containsKey("RESTIC_CACHE_DIR");
-        return Program.of(Stream.concat(Stream.of("restic", cache), arguments.stream()).toList())
+        return Program.of(Stream.of(wrapper, List.of("restic", cache), arguments).flatMap(List::stream).toList())
                 .environment(variables).directory(folder).limitOutput(Integer.MAX_VALUE); // listings grow with the repository
     }
 

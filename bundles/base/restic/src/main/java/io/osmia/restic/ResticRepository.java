@@ -1,6 +1,7 @@
 package io.osmia.restic;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 
@@ -17,6 +18,10 @@ public interface ResticRepository {
         ResticRepository create(long term, Map<String, String> variables);
     }
 
+    interface Reader<T> {
+        T read(InputStream output) throws IOException;
+    }
+
     /** The repository and its credentials. */
     Map<String, String> variables();
 
@@ -30,6 +35,9 @@ public interface ResticRepository {
     long size(String snapshot) throws IOException, InterruptedException;
 
     String run(String... arguments) throws IOException, InterruptedException;
+
+    /** Passes the output of a command that takes no lock to the reader, which may leave some of it. */
+    <T> T read(Reader<T> reader, String... arguments) throws IOException, InterruptedException;
 
     /** Deletes snapshots, and once a day the unused data. Both lock backups out, and fail at once if one runs. */
     void forget(List<String> snapshots) throws IOException, InterruptedException;

@@ -248,11 +248,12 @@ public final class ServiceSettings {
                             || VOLUMES.find(spec).filter("disposable"::equals).isPresent(),
                     "it needs a writable named local volume or folder that is not disposable")
             .describe(
-                    "Save the volumes with restic, at times as for a periodic job, in UTC. The task is stopped meanwhile.",
+                    "Save the volumes with restic, at times as for a periodic job, in UTC. Their writers pause for a moment.",
                     "@daily"));
     public static final Setting<String> BACKUP_COMMAND = add(label(DATA, "osmia.backup.command", text("COMMAND"))
             .flag("--backup-command").byDefault("").needs(BACKUP)
-            .describe("A shell command that writes a dump into a volume before each backup. The task then runs on.",
+            .describe(
+                    "A shell command that writes a dump into a volume before each backup. The task is then never stopped for one.",
                     "redis-cli -e save"));
     public static final Setting<Integer> BACKUP_KEEP = add(label(DATA, "osmia.backup.keep",
             matching("N", "[1-9][0-9]{0,5}", "give a number of backups, at least 1").map(Integer::valueOf))

@@ -92,7 +92,8 @@ final class ReplicaBudget {
     }
 
     private Availability availability(Task task) {
-        return TaskConditions.of(view, task).availability();
+        return DataScheduling.isPaused(view, task) ? Availability.UNAVAILABLE
+                : TaskConditions.of(view, task).availability();
     }
 
     /** Surplus slots count until they are removed: they may be the ones that are ready. */
@@ -129,6 +130,9 @@ final class ReplicaBudget {
         }
         if (DataScheduling.isStopped(view, task)) {
             return "is stopped";
+        }
+        if (DataScheduling.isPaused(view, task)) {
+            return "is paused for a backup";
         }
         if (task.getNodeId().isEmpty()) {
             return "has no node";

@@ -67,6 +67,13 @@ public final class DataScheduling {
                 && DataSlots.stored(view, task.getServiceId(), task.getSlot()).getStopped();
     }
 
+    /** Whether a backup has paused the task (rule 4.9.22). */
+    public static boolean isPaused(View view, Task task) {
+        return NamedVolumes.anyMounted(task.getSpec())
+                && DataSlots.operations(view, List.of(task.getNodeId()), NamedVolumes.written(task)).stream()
+                        .anyMatch(slot -> slot.getOperation().getPaused());
+    }
+
     /** Whether each slot has volumes of its own (rule 4.9.13). */
     public static boolean hasIdentities(View view, Service service) {
         return !DataUse.of(view, service, 1).own().isEmpty();

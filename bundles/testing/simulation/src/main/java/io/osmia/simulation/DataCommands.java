@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import io.osmia.control.Refusal;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.localvolumes.internal.BackupGroup;
 import io.osmia.localvolumes.internal.DataGroup;
 import io.osmia.localvolumes.internal.OperationStops;
 import io.osmia.localvolumes.internal.SlotControl;
@@ -66,12 +67,14 @@ final class DataCommands {
         this.oracle = cluster.rules().data.oracle;
     }
 
-    /** Such as {@code move db.1 b}, or {@code restore shop} for a stack. The last word may be "unattended" or "allow-unavailable". */
+    /** Such as {@code move db.1 b}, or {@code restore shop} for a stack. The last words may be "unattended", "allow-unavailable"
+     * or "no-room", with which a backup has to stop its writers. */
     void run(String line) {
         cluster.history().add("volume %s", line);
         List<String> words = new ArrayList<>(List.of(line.split(" ")));
         VolumeOperation.Builder operation = VolumeOperation.newBuilder().setUnattended(words.remove("unattended"))
                 .setAllowUnavailable(words.remove("allow-unavailable"));
+        operation.setUnpaused(words.remove("no-room") ? "its disk has no room" : "");
         String[] name = words.get(1).split("\\.", 2);
         if (name.length == 1) {
             beginStack(name[0], operation.setKind(Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT))));
@@ -223,7 +226,20 @@ final class DataCommands {
             new OperationStops(tx).admit(begun);
             return begun;
         });
-        later(run, () -> stop(run, new OperationStops(cluster.view()).turns(run), GATE_ATTEMPTS));
+        List<List<BackupGroup>> turns = BackupGroup.turns(cluster.view(), run);
+        later(run, operation.getKind() == Kind.BACKUP ? () -> capture(run, turns, GATE_ATTEMPTS)
+                : () -> stop(run, GATE_ATTEMPTS));
+    }
+
+    /** Begins the scheduled backups of these slots in one run. */
+    void backUp(List<VolumeSlot> slots) {
+        Map<VolumeSlot, String> homes = new LinkedHashMap<>();
+        slots.forEach(slot -> homes.put(slot, slot.read(cluster.view()).getNodeId()));
+        homes.values().removeIf(node -> homes.size() > 1 && !isReachable(node)); // their failure would not end the others
+        cluster.history().add("volume backup %s unattended",
+                homes.keySet().stream().map(slot -> name(slot.read(cluster.view()))).toList());
+        begin(homes,
+                VolumeOperation.newBuilder().setKind(Kind.BACKUP).setUnattended(true).setRunId(cluster.ids().next()));
     }
 
     /** Lets time pass while an operation waits at the gate, which it may do until its time limit. */
@@ -233,17 +249,41 @@ final class DataCommands {
         }
     }
 
-    /** @param turns the parts of the run that have not stopped yet */
-    private void stop(List<SlotVolumes> run, List<List<SlotVolumes>> turns, int attempts) {
-        Optional<String> veto = cluster.store().update(cluster.term(), tx -> SlotEdits.stop(tx, turns.getFirst()));
-        if (veto.isEmpty()) {
-            turns.getFirst().forEach(begun -> noteWrite(VolumeSlot.of(begun).read(cluster.view())));
-            later(run, () -> whenStopped(run, turns));
-        } else if (attempts == 0) {
-            end(run, veto.get());
-        } else if (!run.getFirst().getOperation().getUnattended()) {
+    private void stop(List<SlotVolumes> run, int attempts) {
+        Optional<String> veto = cluster.store().update(cluster.term(), tx -> SlotEdits.stop(tx, run));
+        if (veto.isPresent()) {
+            retry(run, veto.get(), attempts, () -> stop(run, attempts - 1));
+        } else {
+            whenStopped(run, run, run.getFirst().getOperation().getKind() == Kind.MOVE ? () -> move(run.getFirst())
+                    : () -> restore(run));
+        }
+    }
+
+    private void retry(List<SlotVolumes> run, String veto, int attempts, Runnable again) {
+        if (attempts == 0) {
+            end(run, veto);
+        } else if (run.getFirst().getOperation().getUnattended()) {
+            cluster.store().update(cluster.term(), new BackupGroup(run)::putOff);
+        } else {
             lastVeto = cluster.now();
-            later(run, () -> stop(run, turns, attempts - 1));
+            later(run, again);
+        }
+    }
+
+    /** @param turns the parts of the run that have not been saved yet */
+    private void capture(List<SlotVolumes> run, List<List<BackupGroup>> turns, int attempts) {
+        List<BackupGroup> turn = turns.getFirst();
+        String obstacle = run.getFirst().getOperation().getUnpaused();
+        BackupGroup all = new BackupGroup(turn.stream().flatMap(group -> group.slots().stream()).toList());
+        boolean passes = cluster.store().update(cluster.term(), tx -> obstacle.isEmpty() ? BackupGroup.pause(tx, turn)
+                : turn.stream().allMatch(group -> group.veto(tx).isEmpty())
+                        && turn.stream().allMatch(group -> group.stop(tx, obstacle).isEmpty()));
+        if (!passes) {
+            retry(run, "the gate is closed", attempts, () -> capture(run, turns, attempts - 1));
+        } else if (obstacle.isEmpty()) {
+            later(run, () -> save(run, all, turns));
+        } else {
+            whenStopped(run, all.slots(), () -> save(run, all, turns));
         }
     }
 
@@ -268,30 +308,33 @@ final class DataCommands {
         run.forEach(begun -> write(tx -> edits(tx, begun).end(begun, error)));
     }
 
-    private void whenStopped(List<SlotVolumes> run, List<List<SlotVolumes>> turns) {
-        Kind kind = run.getFirst().getOperation().getKind();
-        if (turns.getFirst().stream()
-                .anyMatch(begun -> !DataGroup.of(cluster.view(), begun).tasksAgainst(kind).isEmpty())) {
-            later(run, () -> whenStopped(run, turns));
-            return;
-        }
-        switch (kind) {
-            case BACKUP -> save(run, turns);
-            case MOVE -> move(run.getFirst());
-            default -> restore(run);
-        }
+    private void whenStopped(List<SlotVolumes> run, List<SlotVolumes> stopping, Runnable next) {
+        stopping.forEach(begun -> noteWrite(VolumeSlot.of(begun).read(cluster.view())));
+        awaitStop(run, stopping, next);
     }
 
-    private void save(List<SlotVolumes> run, List<List<SlotVolumes>> turns) {
-        for (SlotVolumes begun : turns.getFirst()) {
+    private void awaitStop(List<SlotVolumes> run, List<SlotVolumes> stopping, Runnable next) {
+        Kind kind = run.getFirst().getOperation().getKind();
+        later(run, () -> {
+            if (stopping.stream().allMatch(begun -> DataGroup.of(cluster.view(), begun).tasksAgainst(kind).isEmpty())) {
+                next.run();
+            } else {
+                awaitStop(run, stopping, next);
+            }
+        });
+    }
+
+    private void save(List<SlotVolumes> run, BackupGroup turn, List<List<BackupGroup>> turns) {
+        for (SlotVolumes begun : turn.slots()) {
             sources(begun).forEach((volume, disk) -> backups.put(List.of(name(begun), volume), disk.files(volume)));
             backupTimes.put(name(begun), cluster.now());
         }
         if (turns.size() == 1) {
             end(run, "");
         } else {
-            turns.getFirst().forEach(begun -> write(tx -> edits(tx, begun).resume(begun)));
-            stop(run, turns.subList(1, turns.size()), GATE_ATTEMPTS);
+            cluster.store().update(cluster.term(), turn::unpause);
+            turn.slots().forEach(begun -> write(tx -> edits(tx, begun).resume(begun)));
+            capture(run, turns.subList(1, turns.size()), GATE_ATTEMPTS);
         }
     }
 

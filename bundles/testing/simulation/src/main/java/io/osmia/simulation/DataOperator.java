@@ -96,7 +96,7 @@ final class DataOperator {
             switch (chance.below(16)) {
                 case 0, 1, 2 -> commands.run("move " + slot + " " + any.id());
                 case 3, 4 -> commands.run("restore " + slot + " " + any.id());
-                case 5 -> commands.run("backup " + slot);
+                case 5 -> commands.run("backup " + slot + (cluster.chance().in(2) ? " no-room" : ""));
                 case 6 -> commands.run("release " + slot);
                 case 7 -> commands.run("release " + slot + " " + any.id());
                 case 8 -> commands.run("return " + slot);

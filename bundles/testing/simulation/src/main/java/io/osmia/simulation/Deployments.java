@@ -82,7 +82,7 @@ final class Deployments {
         return new DeploymentDriver(
                 new DeploymentParts(access, cluster.placement(), Policies.NONE,
                         Objects.requireNonNullElseGet(backups,
-                                () -> new SimulatedBackups(cluster, new Users(cluster), _ -> {})),
+                                () -> new SimulatedBackups(cluster, new Users(cluster))),
                         _ -> List.of(), visitors),
                 found -> problems = found, _ -> {});
     }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  */
 final class OutageOracle {
     enum Cause {
-        MACHINE, BAD_VERSION, CACHE, BACKUP, DATABASE_UPDATE, COMMAND, LOAD, WEDGED_TASK, SWITCHOVER, REBOOT
+        MACHINE, BAD_VERSION, CACHE, DATABASE_UPDATE, COMMAND, LOAD, WEDGED_TASK, SWITCHOVER, REBOOT
     }
 
     private record Excuse(Cause cause, Set<String> services, Instant until) {}

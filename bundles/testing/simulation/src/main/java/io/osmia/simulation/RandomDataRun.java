@@ -82,7 +82,7 @@ final class RandomDataRun extends SeededRun {
             case 21 -> cluster.machine(injector.anyNode()).useEngine(oneOf("docker", "podman", "podman"));
             case 22 -> changePolicy();
             case 23 -> operator.restart("job");
-            case 24 -> operator.attempt(oneOf("backup shop", "restore shop"));
+            case 24 -> operator.attempt(oneOf("backup shop" + oneOf("", " no-room"), "restore shop"));
             case 25 -> operator.runContainer();
             case 3 -> users.attempt(() -> users.rebalance(List.of(), 0));
             case 4, 5, 6, 7, 16, 17, 18, 19 -> operator.step();
@@ -103,7 +103,9 @@ final class RandomDataRun extends SeededRun {
             String slot = " db." + (1 + chance.below(3));
             String override = chance.in(6) ? " allow-unavailable" : "";
             operator.attempt(oneOf("restart" + slot + override, "stop" + slot + override, "start" + slot,
-                    "backup" + slot + override, "backup" + slot + " unattended", "backup shop" + override,
+                    "backup" + slot + override + oneOf("", " no-room"),
+                    "backup" + slot + " unattended" + oneOf("", " no-room"),
+                    "backup shop" + override + oneOf("", " no-room"),
                     "move" + slot + " " + injector.anyNode() + override));
             cluster.run(chance.millis(0, 2_000));
         }

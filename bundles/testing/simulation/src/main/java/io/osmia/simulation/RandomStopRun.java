@@ -26,7 +26,8 @@ final class RandomStopRun extends RandomMixedRun {
             case 3 -> anyTask().ifPresent(task -> task.setRoles(List.of(oneOf("primary", "replica"))));
             case 4 -> users.attempt(() -> users.allowStops(chance.in(2) ? WEB : injector.anyNode()));
             case 5 -> users.attempt(() -> cluster.deployments().submit("deploy atomic unattended; web " + anyImage()));
-            case 6 -> operator.attempt(oneOf("backup shop", "backup web.2 unattended", "restart web.1", "stop web.3"));
+            case 6 -> operator.attempt(oneOf("backup shop", "backup shop no-room", "backup web.2 unattended",
+                    "backup web.2 unattended no-room", "restart web.1", "stop web.3"));
             case 7 -> users.change(injector.anyNode(), spec -> spec.setAvailability(NodeSpec.Availability.DRAIN));
             default -> super.step();
         }

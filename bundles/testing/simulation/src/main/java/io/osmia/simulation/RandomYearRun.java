@@ -1,6 +1,5 @@
 package io.osmia.simulation;
 
-import io.osmia.wire.osmia.SlotVolumes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -34,7 +33,7 @@ final class RandomYearRun extends SeededRun {
     private final ShopCommit first = ShopCommit.first(chance.in(3));
     private final ShopReleases releases = new ShopReleases(cluster, versions, problems, first);
     private final YearCalendar calendar = new YearCalendar(cluster, workloads, clients, releases, outages, versions);
-    private final SimulatedBackups backups = new SimulatedBackups(cluster, users, this::backupBegins);
+    private final SimulatedBackups backups = new SimulatedBackups(cluster, users);
 
     private final RebootNights reboots = new RebootNights(cluster, workloads, releases, outages, problems);
     private boolean isOpen;
@@ -132,17 +131,6 @@ final class RandomYearRun extends SeededRun {
         if (isOpen) {
             files.checkCache(TICK);
             outages.check(clients.failures(), TICK);
-        }
-    }
-
-    /** A single database is stopped for its backup. That of a member only lets a verdict rest, unless it is the primary. */
-    private void backupBegins(SlotVolumes slot) {
-        outages.disturb();
-        if (slot.getServiceId().equals(ShopStack.service("db"))) {
-            outages.allow(OutageOracle.Cause.BACKUP, "db", YearCalendar.FAILOVER);
-        }
-        if (workloads.isPrimary(slot.getServiceId() + "." + slot.getSlot())) {
-            outages.allow(OutageOracle.Cause.SWITCHOVER, "pg", YearCalendar.SWITCHOVER);
         }
     }
 

@@ -90,7 +90,7 @@ public final class Script {
      * task db.1 ready|unready|busy     the result of its probe, if the service is 'probed'; also: task db.1 role|promoted|late primary
      * allow db                         --allow-unavailable for the update of a service, or the drain of a node
      * move db.1 b                      also: restore db.1 b, release db.1 [b], return db.1, discard db.1
-     * backup db.1 [unattended]         also of a stack; restart|stop|start db.1; these and a move take allow-unavailable
+     * backup db.1 [unattended] [no-room]  also of a stack; restart|stop|start db.1; these and a move take allow-unavailable
      * write|delete VOLUME NODE         by hand; show data: the files; also: show data problems, show data advice
      * show data operations             the last move or restore of each slot, with its error; also: show slot gaps
      * leader dies                      another one takes over some seconds later

@@ -8,28 +8,24 @@ import io.osmia.store.View;
 import io.osmia.volumerecords.DataSlots;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** The leader's queue of scheduled backups, and the backups before a deployment. {@link DataCommands} does the work of the nodes. */
 final class SimulatedBackups implements SlotBackups {
     private final SimulatedCluster cluster;
     private final Users users;
     private final DataCommands commands;
-    private final Consumer<SlotVolumes> begun;
     private BackupQueue queue;
     private long term;
     private long reviewed;
-    private @Nullable VolumeSlot running;
+    private final List<VolumeSlot> running = new ArrayList<>();
 
-    /** @param begun gets the slot of each backup */
-    SimulatedBackups(SimulatedCluster cluster, Users users, Consumer<SlotVolumes> begun) {
+    SimulatedBackups(SimulatedCluster cluster, Users users) {
         this.cluster = cluster;
         this.users = users;
         this.commands = new DataCommands(cluster, users);
-        this.begun = begun;
         this.queue = new BackupQueue(cluster.clock());
     }
 
@@ -40,7 +36,7 @@ final class SimulatedBackups implements SlotBackups {
         if (term != cluster.term()) {
             term = cluster.term();
             queue = new BackupQueue(cluster.clock());
-            running = null;
+            running.clear();
             reviewed = 0;
         }
         View view = cluster.view();
@@ -48,14 +44,15 @@ final class SimulatedBackups implements SlotBackups {
             reviewed = view.version();
             queue.review(view, DataSlots.all(view).stream().map(VolumeSlot::of).toList());
         }
-        if (running != null && running.read(view).getOperation().getStep() == VolumeOperation.Step.ENDED) {
-            queue.ended(running);
-            running = null;
+        if (running.stream().allMatch(slot -> slot.read(view).getOperation().getStep() == VolumeOperation.Step.ENDED)) {
+            running.forEach(queue::ended);
+            running.clear();
         }
-        queue.take(cluster::view).ifPresent(slot -> {
-            running = slot;
-            users.attempt(() -> begin(slot.read(view)));
-        });
+        List<VolumeSlot> due = queue.take(cluster::view);
+        if (!due.isEmpty()) {
+            running.addAll(due);
+            users.attempt(() -> commands.backUp(due));
+        }
     }
 
     @Override
@@ -71,6 +68,5 @@ final class SimulatedBackups implements SlotBackups {
     @Override
     public void begin(SlotVolumes slot) {
         commands.run("backup " + DataSlots.name(cluster.view(), slot.getServiceId(), slot.getSlot()) + " unattended");
-        begun.accept(slot);
     }
 }

@@ -6,6 +6,7 @@ import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.MaxUnavailable;
 import io.osmia.settings.MinRunning;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -55,6 +56,13 @@ final class StopRules {
     /** A restore or a release is the user's word that the present data are worthless. */
     private static void evicted(Commit commit, SlotVolumes slot) {
         VolumeOperation operation = slot.getOperation();
+        if (operation.getPaused()
+                && !DataSlots.stored(commit.before(), slot.getServiceId(), slot.getSlot()).getOperation().getPaused()) {
+            // Replicas with a volume each are the members of a quorum.
+            commit.before().find(Table.TASKS, By.slot(slot.getServiceId(), slot.getSlot())).stream()
+                    .filter(task -> NamedVolumes.anyPerSlot(task.getSpec()) && NamedVolumes.written(task).size() == 1)
+                    .forEach(task -> stopped(commit, task, true));
+        }
         if (operation.getStep() == VolumeOperation.Step.STOPPED
                 && operation.getKind() != VolumeOperation.Kind.RESTORE && !operation.getAllowUnavailable()) {
             List<Task> tasks = slot.getEvictedTaskIdsList().stream()
@@ -94,7 +102,8 @@ final class StopRules {
 
     private static boolean works(View view, Task task) {
         return Rules.wanted(task) && Rules.passesProbe(task) && stateOfNode(view, task) != NodeStatus.State.DOWN
-                && StagingRules.role(view, task) == TaskRole.LIVE && !DataScheduling.isEvicted(view, task);
+                && StagingRules.role(view, task) == TaskRole.LIVE && !DataScheduling.isEvicted(view, task)
+                && !DataScheduling.isPaused(view, task);
     }
 
     private static NodeStatus.State stateOfNode(View view, Task task) {

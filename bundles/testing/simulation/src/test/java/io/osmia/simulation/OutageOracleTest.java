@@ -23,7 +23,7 @@ class OutageOracleTest {
 
     @Test
     void aCauseExcusesOnlyItsServiceAndThoseThatNeedIt() {
-        oracle.allow(Cause.BACKUP, "db", Duration.ofHours(1));
+        oracle.allow(Cause.DATABASE_UPDATE, "db", Duration.ofHours(1));
 
         assertThatCode(() -> failFor(1, "web")).doesNotThrowAnyException();
         assertThatThrownBy(() -> failFor(1, "worker")).hasMessageContaining("only while a fault explains it");

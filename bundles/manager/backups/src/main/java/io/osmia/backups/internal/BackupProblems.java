@@ -22,6 +22,8 @@ public final class BackupProblems {
     private static final String BACKUP_FAILED = "backup-failed";
     /** Problem: a manager's backup is an hour overdue. */
     private static final String BACKUP_STALE = "backup-stale";
+    /** Problem: a verification has found a manager's newest backup of the cluster, or its copy, damaged. */
+    private static final String BACKUP_DAMAGED = "backup-damaged";
     /** Problem: the copy of the newest backup has failed. */
     private static final String BACKUP_NOT_COPIED = "backup-not-copied";
 
@@ -68,6 +70,12 @@ public final class BackupProblems {
         if (manager.getStale()) {
             return Stream.of(advised(Problem.critical(BACKUP_STALE, "node", id, name,
                     "its backup of the cluster is more than an hour overdue" + (error.isEmpty() ? "" : ": " + error))));
+        }
+        if (error.isEmpty() && !manager.getDamage().isEmpty()) {
+            return Stream.of(Problem
+                    .warning(BACKUP_DAMAGED, "node", id, name,
+                            "its newest backup of the cluster is damaged: " + manager.getDamage())
+                    .next("Check that disk, and write a new backup.", "osmia cluster backup now"));
         }
         return error.isEmpty() ? Stream.empty()
                 : Stream.of(advised(

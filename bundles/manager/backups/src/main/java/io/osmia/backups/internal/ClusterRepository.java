@@ -15,6 +15,7 @@ import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.BackupLedger;
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,6 +67,11 @@ record ClusterRepository(Store store, long term, Clock clock, Map<String, String
     @Override
     public String run(String... arguments) throws IOException, InterruptedException {
         return restic(LONG_RUN).run(arguments);
+    }
+
+    @Override
+    public <T> T read(Reader<T> reader, String... arguments) throws IOException, InterruptedException {
+        return restic(LONG_RUN).read(reader, arguments);
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,7 @@ final class LocalBackups {
 
     private final Path stateDir;
     private final BackupFolder folder;
+    private final BackupDamage damage;
     private final Store store;
     private final Supplier<Optional<Leadership>> leadership;
     private final Clock clock;
@@ -70,6 +72,7 @@ final class LocalBackups {
     LocalBackups(Path stateDir, String clusterId, Store store, Supplier<Optional<Leadership>> leadership, Clock clock) {
         this.stateDir = stateDir;
         this.folder = new BackupFolder(stateDir.toAbsolutePath().resolve(BackupFile.FOLDER), clusterId, clock);
+        this.damage = new BackupDamage(folder.path().resolve(".damaged"));
         this.store = store;
         this.leadership = leadership;
         this.clock = clock;
@@ -211,6 +214,7 @@ final class LocalBackups {
         ManagerBackups.Builder status =
                 ManagerBackups.newBuilder().addAllBackups(folder.list()).setCopies(settings().copies())
                         .setWriteError(written.error()).setCopyError(copyError());
+        status.setDamage(damage.of(status.getBackupsList()));
         // While the last attempt is recent and has not failed, an overdue backup is just being written.
         Instant longAgo = clock.now().minus(STALE_AFTER);
         boolean stuck = !written.error().isEmpty() || (written.time().isBefore(longAgo) && started.isBefore(longAgo));
@@ -223,6 +227,7 @@ final class LocalBackups {
     ManagerBackups.Builder verify() throws IOException {
         ManagerBackups.Builder status;
         List<AgeKey> own;
+        List<StoredBackup> inFolder = new ArrayList<>();
         synchronized (this) {
             own = List.of(keys().own());
             status = status().clearBackups();
@@ -231,9 +236,10 @@ final class LocalBackups {
         if (copies().orElse(null) instanceof BackupCopies copies && !settings().folder().isEmpty()) {
             synchronized (copying) {
                 copies.folder().list()
-                        .forEach(copy -> status.addBackups(BackupKeys.verified(copy, own)));
+                        .forEach(copy -> inFolder.add(BackupKeys.verified(copy, own)));
             }
         }
-        return status;
+        damage.note(status.getBackupsList(), inFolder);
+        return status.addAllBackups(inFolder);
     }
 }

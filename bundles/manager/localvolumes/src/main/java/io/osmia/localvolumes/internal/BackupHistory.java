@@ -6,14 +6,15 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.store.BackupOrigin;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.VolumeBackup;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,59 +40,59 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
     }
 
     /** The slot's backups by this cluster and its originals. Those of an original come first, although it may still write some. */
-    private List<VolumeBackup> inherited(String slot) {
-        return complete().stream().filter(backup -> backup.getSlot().equals(slot) && !backup.getForeign())
+    private List<VolumeBackup> inherited(BackupSubject subject) {
+        return complete().stream().filter(backup -> subject.isIn(backup) && !backup.getForeign())
                 .sorted(Comparator.comparingInt(backup -> backup.getOrigin().length())).toList();
     }
 
-    Optional<VolumeBackup> lastGood(String slot) {
-        return inherited(slot).reversed().stream().filter(backup -> !backup.getSuspect()).findFirst();
+    private Optional<VolumeBackup> lastGood(BackupSubject subject) {
+        return inherited(subject).reversed().stream().filter(backup -> !backup.getSuspect()).findFirst();
     }
 
     /** The backup whose id begins so, or else the slot's newest. Refuses if the newest may be the wrong choice. */
-    VolumeBackup toRestore(String slot, List<String> volumes, String id) {
-        List<VolumeBackup> found = (id.isEmpty() ? inherited(slot) : complete()).stream()
-                .filter(backup -> backup.getId().startsWith(id) && volumes.stream().anyMatch(backup::containsSnapshots))
-                .toList();
+    VolumeBackup toRestore(BackupSubject subject, String id) {
+        List<VolumeBackup> found = (id.isEmpty() ? inherited(subject) : complete()).stream()
+                .filter(backup -> backup.getId().startsWith(id) && subject.hasVolumeOf(backup)).toList();
+        if (found.size() > 1 && found.stream().anyMatch(subject::isIn)) { // the id may be that of a run
+            found = found.stream().filter(subject::isIn).toList();
+        }
         if (found.isEmpty() || (!id.isEmpty() && found.size() > 1)) {
-            throw refusal(slot + " has no " + (id.isEmpty() ? "backup of this cluster" : "single backup '" + id + "'")
-                    + " with its " + NamedVolumes.text(volumes));
+            throw refusal(subject.slot() + " has no "
+                    + (id.isEmpty() ? "backup of this cluster" : "single backup '" + id + "'")
+                    + (subject.volumes().isEmpty() ? "" : " with its " + NamedVolumes.text(subject.volumes())));
         }
         if (id.isEmpty()) {
-            requireUndisputed(found.getLast());
+            requireUndisputed(subject, found.getLast());
         }
         return found.getLast();
     }
 
     /** For each slot its backup of one run: the run whose id begins so, or else the newest that has all slots. */
-    List<VolumeBackup> runToRestore(List<String> slots, String id) {
-        List<List<VolumeBackup>> runs = new ArrayList<>();
-        for (VolumeBackup first : id.isEmpty() ? inherited(slots.getFirst()) : complete()) {
-            if (first.getSlot().equals(slots.getFirst()) && runOf(first.getId()).startsWith(runOf(id))) {
-                runs.add(slots.stream().flatMap(slot -> partOf(runOf(first.getId()), slot).stream()).toList());
-            }
-        }
-        runs.removeIf(run -> run.size() < slots.size());
+    List<VolumeBackup> runToRestore(List<BackupSubject> slots, String id) {
+        List<List<VolumeBackup>> runs = (id.isEmpty() ? inherited(slots.getFirst()) : complete()).stream()
+                .map(backup -> runOf(backup.getId())).filter(run -> run.startsWith(runOf(id))).distinct()
+                .map(run -> slots.stream().flatMap(slot -> partOf(run, slot).stream()).toList())
+                .filter(run -> run.size() == slots.size()).toList();
         if (runs.isEmpty() || (!id.isEmpty() && runs.size() > 1)) {
             throw Refusal
                     .precondition("no single run" + (id.isEmpty() ? "" : " '" + id + "'") + " has saved "
-                            + String.join(", ", slots)
+                            + String.join(", ", slots.stream().map(BackupSubject::slot).toList())
                             + "; restore each slot by itself, or choose a run of 'osmia volume backups' with --from")
                     .exception();
         }
-        for (VolumeBackup part : id.isEmpty() ? runs.getLast() : List.<VolumeBackup>of()) {
-            if (!part.equals(inherited(part.getSlot()).getLast())) {
-                throw refusal(
-                        part.getSlot() + " has a newer backup than the last run of its stack, " + runOf(part.getId()));
+        for (int i = 0; id.isEmpty() && i < slots.size(); i++) {
+            VolumeBackup part = runs.getLast().get(i);
+            if (!runOf(inherited(slots.get(i)).getLast().getId()).equals(runOf(part.getId()))) {
+                throw refusal(slots.get(i).slot() + " has a newer backup than the last run of its stack, "
+                        + runOf(part.getId()));
             }
-            requireUndisputed(part);
+            requireUndisputed(slots.get(i), part);
         }
         return runs.getLast();
     }
 
-    private Optional<VolumeBackup> partOf(String run, String slot) {
-        return complete().stream().filter(backup -> backup.getSlot().equals(slot) && runOf(backup.getId()).equals(run))
-                .findFirst();
+    private Optional<VolumeBackup> partOf(String run, BackupSubject slot) {
+        return complete().stream().filter(backup -> slot.isIn(backup) && runOf(backup.getId()).equals(run)).findFirst();
     }
 
     /** The id of a backup's run: the part of its own id before the dot. */
@@ -99,22 +100,22 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
         return id.split("\\.", 2)[0];
     }
 
-    private void requireUndisputed(VolumeBackup newest) {
-        String slot = newest.getSlot();
-        Optional<VolumeBackup> good = lastGood(slot);
+    private void requireUndisputed(BackupSubject subject, VolumeBackup newest) {
+        String slot = subject.slot();
+        Optional<VolumeBackup> good = lastGood(subject);
         if (newest.getSuspect() && good.isPresent()) {
             throw refusal(
                     "the newest backup of " + slot + " is suspect, and the last good one is " + good.get().getId());
         }
         // Either that backup had a wrong clock, or this leader has one.
-        if (inherited(slot).stream().takeWhile(other -> !other.equals(newest))
+        if (inherited(subject).stream().takeWhile(other -> !other.equals(newest))
                 .anyMatch(other -> other.getOrigin().equals(newest.getOrigin())
                         && Times.of(other.getTime()).isAfter(Times.of(newest.getTime())))) {
             throw refusal(
                     "a backup of " + slot + " has a later date than " + newest.getId() + "; check the leader's clock");
         }
         for (VolumeBackup other : complete().reversed()) {
-            if (!newest.getOrigin().equals(origin.name()) && other.getSlot().equals(slot) && other.getForeign()
+            if (!newest.getOrigin().equals(origin.name()) && subject.isIn(other) && other.getForeign()
                     && other.getOrigin().startsWith(origin.clusterId())
                     && Times.of(other.getTime()).isAfter(Times.of(newest.getTime()))) {
                 throw refusal("another restore of this cluster has saved " + slot + " as " + other.getId()
@@ -134,35 +135,60 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
      * @param withSizes adds missing sizes to a backup
      */
     String doubt(VolumeBackup made, boolean startedEmpty, UnaryOperator<VolumeBackup> withSizes) {
-        VolumeBackup good = lastGood(made.getSlot()).map(withSizes).orElse(null);
+        return made.getSlotsList().stream().map(slot -> doubt(BackupSubject.named(slot), made, startedEmpty, withSizes))
+                .filter(doubt -> !doubt.isEmpty()).findFirst().orElse("");
+    }
+
+    private String doubt(BackupSubject slot, VolumeBackup made, boolean startedEmpty,
+            UnaryOperator<VolumeBackup> withSizes) {
+        VolumeBackup good = lastGood(slot).map(withSizes).orElse(null);
         if (good == null) {
             return bytes(made) == 0 ? "it is empty" : "";
         }
-        double share = inherited(made.getSlot()).getLast().getSuspect() ? RECOVERED : SHRUNK;
-        return (bytes(made) == 0 && bytes(good) > 0 ? Optional.of("it is empty") : loss(good, made, share))
+        double share = inherited(slot).getLast().getSuspect() ? RECOVERED : SHRUNK;
+        return (bytes(made) == 0 && bytes(good) > 0 && made.getSlotsList().containsAll(good.getSlotsList())
+                ? Optional.of("it is empty")
+                : loss(good, made, share))
                 .or(() -> startedEmpty ? Optional.of("the task has started without its former data") : Optional.empty())
                 .map(why -> why + "; the good backup " + good.getId() + " is kept").orElse("");
     }
 
-    static long bytes(VolumeBackup backup) {
+    private static long bytes(VolumeBackup backup) {
         return backup.getBytesMap().values().stream().mapToLong(Long::longValue).sum();
     }
 
     private static Optional<String> loss(VolumeBackup good, VolumeBackup made, double share) {
-        return good.getBytesMap().keySet().stream().sorted()
+        boolean hasAllSlots = made.getSlotsList().containsAll(good.getSlotsList());
+        return good.getBytesMap().keySet().stream().sorted().filter(volume -> hasAllSlots || made.containsBytes(volume))
                 .filter(volume -> made.getBytesOrDefault(volume, 0) < share * good.getBytesOrThrow(volume)).findFirst()
                 .map(volume -> String.format(Locale.ROOT, "volume %s has shrunk from %,d to %,d bytes", volume,
                         good.getBytesOrThrow(volume), made.getBytesOrDefault(volume, 0)));
     }
 
-    /** The cluster's own backups that the new one displaces. Only good backups displace a good one. */
-    List<VolumeBackup> displacedBy(VolumeBackup made, int keep) {
-        List<VolumeBackup> others = all.reversed().stream().filter(backup -> backup.getSlot().equals(made.getSlot())
-                && backup.getOrigin().equals(origin.name()) && !backup.getId().equals(made.getId())).toList();
+    /**
+     * The cluster's own backups that the new one displaces. A backup stays while one of its slots keeps it, and only good backups
+     * displace a good one.
+     *
+     * @param keep how many backups a slot keeps; 0 if it is gone, in which case it keeps those with volumes that the new one lacks
+     */
+    List<VolumeBackup> displacedBy(VolumeBackup made, ToIntFunction<String> keep) {
+        List<VolumeBackup> others = all.reversed().stream()
+                .filter(backup -> backup.getOrigin().equals(origin.name()) && !backup.getId().equals(made.getId()))
+                .toList();
         List<VolumeBackup> whole =
                 Stream.concat(Stream.of(made), others.stream().filter(BackupHistory::isComplete)).toList();
-        Set<VolumeBackup> kept = Stream.concat(whole.stream().limit(keep),
-                whole.stream().filter(backup -> !backup.getSuspect()).limit(keep)).collect(Collectors.toSet());
-        return others.stream().filter(backup -> !kept.contains(backup)).toList();
+        List<VolumeBackup> related = others.stream()
+                .filter(backup -> !Collections.disjoint(backup.getSlotsList(), made.getSlotsList())).toList();
+        Set<VolumeBackup> kept = new HashSet<>();
+        related.stream().flatMap(backup -> backup.getSlotsList().stream()).distinct().forEach(slot -> {
+            List<VolumeBackup> own = whole.stream().filter(backup -> backup.getSlotsList().contains(slot)).toList();
+            int count = keep.applyAsInt(slot);
+            own.stream().limit(count).forEach(kept::add);
+            own.stream().filter(backup -> !backup.getSuspect()).limit(count).forEach(kept::add);
+            own.stream().filter(
+                    backup -> count == 0 && !made.getPathsMap().keySet().containsAll(backup.getPathsMap().keySet()))
+                    .forEach(kept::add);
+        });
+        return related.stream().filter(backup -> !kept.contains(backup)).toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.localvolumes.internal;
 
 import io.osmia.availability.TaskConditions;
+import io.osmia.model.Ownership;
 import io.osmia.model.TaskFacts;
 import io.osmia.roles.Clock;
 import io.osmia.settings.ServiceSettings;
@@ -15,7 +16,9 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +30,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which scheduled backup begins next. They run one after the other, since they lock one repository. Other services overtake one
- * whose backup command is slow. Its own slots never do: they may share a volume, and two replicas must not be stopped together. Thread-safe.
+ * Decides which scheduled backups begin next. Runs follow each other, since they lock one repository. Other services overtake one whose
+ * backup command is slow. Its own slots never do: two replicas with their own data must not be paused or stopped together. Thread-safe.
  */
 public final class BackupQueue {
     /** The longest wait after a failure. */
@@ -87,22 +90,43 @@ public final class BackupQueue {
         return due.isEmpty();
     }
 
-    /** The slot whose backup has to begin now. Call {@link #ended} for it, also if the backup fails or is refused. */
-    public synchronized Optional<VolumeSlot> take(Supplier<View> views) {
+    /** The slots whose backups have to begin now, in one run. Call {@link #ended} for each, also if it fails or is refused. */
+    public synchronized List<VolumeSlot> take(Supplier<View> views) {
         View view = views.get(); // under the lock, so that it has the stops of all ended backups
         turns.entrySet().removeIf(turn -> isOver(view, turn.getKey(), turn.getValue()));
         if (!turns.values().stream().allMatch(turn -> turn.isSlow)) {
-            return Optional.empty();
+            return List.of();
         }
-        for (Map.Entry<VolumeSlot, Due> entry : due.entrySet()) {
-            VolumeSlot slot = entry.getKey();
-            if (isDue(slot) && !hasTurn(slot.serviceId()) && passesGate(view, slot)) {
-                turns.put(slot, new Turn(clock.now(), !isUnavailable(view, slot)));
-                due.putLast(slot, entry.getValue());
-                return Optional.of(slot);
+        List<VolumeSlot> run = new ArrayList<>();
+        for (VolumeSlot slot : due.keySet()) {
+            if (isDue(slot) && !hasTurn(slot.serviceId()) && (run.isEmpty() || belongsTo(view, slot, run))
+                    && passesGate(view, slot)) {
+                run.add(slot);
             }
         }
-        return Optional.empty();
+        for (VolumeSlot slot : run) {
+            turns.put(slot, new Turn(clock.now(), !isUnavailable(view, slot)));
+            due.putLast(slot, due.get(slot));
+        }
+        run.sort(Comparator.comparing(slot -> slot.name(view)));
+        return run;
+    }
+
+    /** Whether the slot shares a volume with the run, or is the first one of another service of its stack. */
+    private static boolean belongsTo(View view, VolumeSlot slot, List<VolumeSlot> run) {
+        boolean isOfStack = !stack(view, slot).isEmpty() && stack(view, slot).equals(stack(view, run.getFirst()));
+        if (isOfStack && run.stream().noneMatch(other -> other.serviceId().equals(slot.serviceId()))) {
+            return true;
+        }
+        List<String> names = slot.stored(view).getVolumesList();
+        List<VolumeSlot> alike = run.stream()
+                .filter(other -> !Collections.disjoint(names, other.stored(view).getVolumesList())).toList();
+        return !alike.isEmpty() && new BackupGroup(alike.stream().map(other -> other.read(view)).toList())
+                .sharesWith(view, slot.read(view));
+    }
+
+    private static String stack(View view, VolumeSlot slot) {
+        return slot.spec(view).getAnnotations().getLabelsOrDefault(Ownership.STACK_LABEL, "");
     }
 
     /** Called often while the slot's backup command runs. */

@@ -18,20 +18,26 @@ import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.osmia.VolumeOrder.Action;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import static io.osmia.localvolumes.internal.VolumeNodes.order;
 
 /**
- * The backups of volumes in the cluster's restic repository. A snapshot has one volume; its host is the name of the slot.
+ * The backups of volumes in the cluster's restic repository. A snapshot has one volume; its host is the name of the first slot.
  * A broken-off backup can leave snapshots with missing or changing files, so a backup counts only
  * after the leader has added a snapshot without a volume, its end marker.
  */
 final class BackupRepository {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupRepository.class);
+
+    private static final DateTimeFormatter LOCAL_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
 
     private interface Call<T> {
         T run() throws IOException, InterruptedException;
@@ -76,18 +82,36 @@ final class BackupRepository {
         return withRestic(order(Action.RESTIC, volume, "cat", "config"));
     }
 
-    VolumeOrder.Builder save(String slot, String volume, String id) {
+    VolumeOrder.Builder save(String slot, String volume, String id, boolean consistent) {
         return withRestic(order(Action.RESTIC, volume, "backup", "--quiet", "--host", slot, "--tag",
-                BackupTags.ofVolume(origin.name(), id, volume),
-                NamedVolumes.isFolder(volume) ? "." + volume.substring(volume.lastIndexOf('/')) : NamedVolumes.FOLDER));
+                BackupTags.ofVolume(origin.name(), id, volume, consistent), "." + topFolder(volume))).setAbsolute(true);
     }
 
-    void markComplete(VolumeBackup backup) {
-        onLeader(() -> repository.run("backup", "--quiet", "--force", "--host", backup.getSlot(), "--tag",
-                BackupTags.ofEndMarker(backup), "/dev/null"));
+    private static String topFolder(String volume) {
+        return NamedVolumes.isFolder(volume) ? volume.substring(volume.lastIndexOf('/')) : "/" + NamedVolumes.FOLDER;
     }
 
-    VolumeOrder.Builder withRestic(VolumeOrder.Builder order) {
+    /** A node of the previous release knows only the first of the two orders. */
+    VolumeOrder.Builder restore(VolumeBackup backup, String volume) {
+        String path = backup.getPathsOrThrow(volume);
+        return withRestic(order(path.equals(topFolder(volume)) ? Action.RESTORE : Action.RESTORE_PATH, volume,
+                backup.getSnapshotsOrThrow(volume), path));
+    }
+
+    /** The marker is dated before the volumes, so that plain restic takes one of those as its latest snapshot. */
+    void markComplete(VolumeBackup backup, Instant now) {
+        String before = LOCAL_TIME.format(Times.of(backup.getBegan()).minusSeconds(1));
+        onLeader(() -> repository.run("backup", "--quiet", "--force", "--host", backup.getSlot(), "--time", before,
+                "--tag",
+                BackupTags.ofEndMarker(backup, now), "/dev/null"));
+    }
+
+    /** Passes the output of a command that changes nothing to the reader. */
+    <T> T read(ResticRepository.Reader<T> reader, String... arguments) {
+        return onLeader(() -> repository.read(reader, arguments));
+    }
+
+    private VolumeOrder.Builder withRestic(VolumeOrder.Builder order) {
         return order.putAllEnvironment(repository.variables()).setImage(image).setRegistryAuth(registryAuth);
     }
 

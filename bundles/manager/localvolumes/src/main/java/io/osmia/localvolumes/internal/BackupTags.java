@@ -26,16 +26,24 @@ final class BackupTags {
     static final String END_MARKER = "";
 
     private static final String SUSPECT = "suspect";
+    private static final String CONSISTENT = "consistent";
+    private static final String SLOT = "slot";
 
     private BackupTags() {}
 
-    static String ofVolume(String origin, String id, String volume) {
+    static String ofVolume(String origin, String id, String volume, boolean consistent) {
+        return of(origin, id, volume) + "," + CONSISTENT + "=" + consistent;
+    }
+
+    private static String of(String origin, String id, String volume) {
         return String.join(",", ResticSnapshot.VOLUME, "volume=" + URLEncoder.encode(volume, UTF_8), "backup=" + id,
                 "origin=" + origin);
     }
 
-    static String ofEndMarker(VolumeBackup backup) {
-        StringJoiner tags = new StringJoiner(",").add(ofVolume(backup.getOrigin(), backup.getId(), END_MARKER));
+    static String ofEndMarker(VolumeBackup backup, Instant now) {
+        StringJoiner tags = new StringJoiner(",").add(of(backup.getOrigin(), backup.getId(), END_MARKER))
+                .add(ResticSnapshot.ENDED + "=" + now);
+        backup.getSlotsList().forEach(slot -> tags.add(SLOT + "=" + slot));
         backup.getBytesMap().forEach((volume, bytes) -> tags.add(sizeKey(volume) + "=" + bytes));
         return (backup.getSuspect() ? tags.add(SUSPECT) : tags).toString();
     }
@@ -51,16 +59,16 @@ final class BackupTags {
     static List<VolumeBackup> read(List<ResticSnapshot> snapshots, BackupOrigin own, Instant founded) {
         boolean shared = snapshots.stream().map(ResticSnapshot::origin)
                 .anyMatch(origin -> !origin.isEmpty() && !origin.startsWith(own.clusterId()));
-        Map<String, Map<String, String>> parts = new HashMap<>();
+        Map<String, Map<String, ResticSnapshot>> parts = new HashMap<>();
         Map<String, Instant> starts = new HashMap<>();
         SequencedMap<String, ResticSnapshot> ends = new LinkedHashMap<>();
         snapshots.stream().filter(snapshot -> !snapshot.isState()).forEach(snapshot -> {
-            Map<String, String> volumes = parts.computeIfAbsent(snapshot.value("backup"), _ -> new TreeMap<>());
+            Map<String, ResticSnapshot> volumes = parts.computeIfAbsent(snapshot.value("backup"), _ -> new TreeMap<>());
             if (!volumes.containsKey(END_MARKER)) {
                 ends.putLast(snapshot.value("backup"), snapshot);
             }
             starts.merge(snapshot.value("backup"), snapshot.time(), BinaryOperator.minBy(Comparator.naturalOrder()));
-            volumes.put(URLDecoder.decode(snapshot.value("volume"), UTF_8), snapshot.id());
+            volumes.put(URLDecoder.decode(snapshot.value("volume"), UTF_8), snapshot);
         });
         return ends.values().stream().map(end -> {
             String origin =
@@ -71,14 +79,20 @@ final class BackupTags {
         }).toList();
     }
 
-    private static VolumeBackup.Builder backup(ResticSnapshot end, Map<String, String> snapshots) {
+    private static VolumeBackup.Builder backup(ResticSnapshot end, Map<String, ResticSnapshot> snapshots) {
         VolumeBackup.Builder backup = VolumeBackup.newBuilder().setId(end.value("backup")).setSlot(end.host())
-                .setTime(Times.of(end.time())).setSuspect(end.tags().contains(SUSPECT)).putAllSnapshots(snapshots);
-        for (String volume : snapshots.keySet()) {
+                .setTime(Times.of(end.time())).setSuspect(end.tags().contains(SUSPECT))
+                .addAllSlots(end.values(SLOT).isEmpty() ? List.of(end.host()) : end.values(SLOT));
+        snapshots.forEach((volume, snapshot) -> {
+            backup.putSnapshots(volume, snapshot.id());
+            if (!volume.equals(END_MARKER)) {
+                backup.putPaths(volume, snapshot.root());
+            }
+            snapshot.values(CONSISTENT).forEach(value -> backup.putConsistent(volume, Boolean.parseBoolean(value)));
             if (Longs.tryParse(end.value(sizeKey(volume))) instanceof Long bytes) {
                 backup.putBytes(volume, bytes);
             }
-        }
+        });
         return backup;
     }
 }

@@ -18,11 +18,12 @@ final class BackupTimer {
     private final BackupQueue queue;
     private final Executor threads;
     private final Supplier<View> views;
-    private final BiConsumer<VolumeSlot, Runnable> backUp;
+    private final BiConsumer<List<VolumeSlot>, Runnable> backUp;
     private boolean started; // used by the caller of review
 
     /** @param backUp returns when the backup has ended; calls its second argument often while a backup command runs */
-    BackupTimer(BackupQueue queue, Executor threads, Supplier<View> views, BiConsumer<VolumeSlot, Runnable> backUp) {
+    BackupTimer(BackupQueue queue, Executor threads, Supplier<View> views,
+            BiConsumer<List<VolumeSlot>, Runnable> backUp) {
         this.queue = queue;
         this.threads = threads;
         this.views = views;
@@ -40,7 +41,10 @@ final class BackupTimer {
     private void run() {
         try {
             while (true) {
-                queue.take(views).ifPresent(slot -> threads.execute(() -> backUp(slot)));
+                List<VolumeSlot> due = queue.take(views);
+                if (!due.isEmpty()) {
+                    threads.execute(() -> backUp(due));
+                }
                 Thread.sleep(TICK);
             }
         } catch (InterruptedException | RejectedExecutionException leadershipEnded) {
@@ -48,13 +52,13 @@ final class BackupTimer {
         }
     }
 
-    private void backUp(VolumeSlot slot) {
+    private void backUp(List<VolumeSlot> slots) {
         try {
-            backUp.accept(slot, () -> queue.commandRuns(slot));
+            backUp.accept(slots, () -> slots.forEach(queue::commandRuns));
         } catch (RuntimeException e) {
-            LOG.debug("the backup of {} cannot begin yet: {}", slot, e.toString());
+            LOG.debug("the backup of {} cannot begin yet: {}", slots, e.toString());
         } finally {
-            queue.ended(slot);
+            slots.forEach(queue::ended);
         }
     }
 }

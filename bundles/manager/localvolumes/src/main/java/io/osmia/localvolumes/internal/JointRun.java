@@ -8,8 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** Carries out the operations of one slot, or of all slots of a stack. Each step ends for all before the next begins, and a failure ends all operations. */
 record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
@@ -22,37 +24,13 @@ record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
         return new JointRun(orders, waits, begun.stream().map(slot -> new OperationRun(orders, slot)).toList());
     }
 
-    /** Saves the slots. The dumps come first, so that the other volumes have every file to which a dump refers. */
-    void backUp(boolean accepted, Runnable duringCommand) {
-        guarded(() -> {
-            List<BackupRun> backups = runs.stream().map(run -> new BackupRun(orders, run)).toList();
-            backups.forEach(BackupRun::prepare);
-            backups.forEach(backup -> backup.dump(duringCommand));
-            for (List<SlotVolumes> turn : new OperationStops(orders.access().view()).turns(begun(runs))) {
-                List<BackupRun> saving =
-                        backups.stream().filter(backup -> turn.contains(backup.run().begun())).toList();
-                List<OperationRun> stopping = saving.stream().filter(BackupRun::stopsTask).map(BackupRun::run).toList();
-                if (!stop(stopping)) {
-                    return;
-                }
-                saving.forEach(backup -> backup.save(!stopping.isEmpty()));
-                stopping.forEach(run -> run.edit(edits -> edits.resume(run.begun())));
-            }
-            runs.forEach(OperationRun::check);
-            backups.forEach(backup -> backup.complete(accepted));
-            runs.forEach(run -> run.edit(edits -> edits.end(run.begun(), "")));
-        });
-    }
-
     /** @param backups one for each slot */
     void restore(List<VolumeBackup> backups, BackupRepository repository, boolean overwrite) {
         guarded(() -> {
             for (int i = 0; i < runs.size(); i++) {
                 runs.get(i).fetch(backups.get(i), repository, overwrite, runs.subList(0, i));
             }
-            stop(runs);
-            runs.forEach(OperationRun::requireUnused);
-            arrive();
+            replace();
             for (int i = 0; i < runs.size(); i++) {
                 boolean suspect = backups.get(i).getSuspect();
                 runs.get(i).note(record -> record.setBeganAnew(suspect));
@@ -60,15 +38,31 @@ record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
         });
     }
 
-    /** Waits at the gate, and then for the end of the tasks. False if the gate has put an unattended backup off. */
-    boolean stop(List<OperationRun> stopping) {
-        List<SlotVolumes> together = begun(stopping);
+    /** Starts the only slot with an empty volume. Its other volumes keep their files. */
+    void empty(String volume, boolean overwrite) {
+        guarded(() -> {
+            runs.getFirst().empty(volume, overwrite);
+            replace();
+        });
+    }
+
+    private void replace() {
+        stop();
+        runs.forEach(OperationRun::requireUnused);
+        arrive();
+    }
+
+    /** Waits at the gate, and then for the end of the tasks. */
+    void stop() {
+        awaitGate(() -> orders.access().write(tx -> SlotEdits.stop(tx, begun(runs))));
+        runs.forEach(OperationRun::awaitStop);
+    }
+
+    /** Repeats the attempt until it returns no veto. */
+    void awaitGate(Supplier<Optional<String>> attempt) {
         long pollsLeft = GATE_TIMEOUT.dividedBy(GATE_POLL);
         try {
-            while (orders.access().write(tx -> SlotEdits.stop(tx, together)).orElse(null) instanceof String veto) {
-                if (together.getFirst().getOperation().getUnattended()) {
-                    return false;
-                }
+            while (attempt.get().orElse(null) instanceof String veto) {
                 if (pollsLeft-- == 0) {
                     throw Refusal.precondition("it has waited for " + GATE_TIMEOUT.toHours() + " hours: " + veto)
                             .exception();
@@ -80,8 +74,6 @@ record JointRun(VolumeNodes orders, GateWaits waits, List<OperationRun> runs) {
         } finally {
             runs.forEach(run -> waits.end(VolumeSlot.of(run.begun())));
         }
-        stopping.forEach(OperationRun::awaitStop);
-        return true;
     }
 
     private static List<SlotVolumes> begun(List<OperationRun> some) {

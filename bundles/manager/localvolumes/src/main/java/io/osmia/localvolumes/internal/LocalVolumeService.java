@@ -1,10 +1,10 @@
 package io.osmia.localvolumes.internal;
 
 import io.grpc.BindableService;
-import io.grpc.Context;
 import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
 import io.osmia.control.Refusal;
+import io.osmia.control.RefusedException;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.localvolumes.SlotBackups;
@@ -57,13 +57,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import static io.osmia.localvolumes.internal.VolumeNodes.asCluster;
 
 /** {@code osmia.v1.LocalVolumes} and the {@link DataTracker}, on the leader. */
 @Component(service = {BindableService.class, SlotBackups.class}, immediate = true)
@@ -112,8 +113,9 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         waits = new GateWaits(access.clock());
         scheduled = new BackupQueue(access.clock());
         BackupTimer timer = new BackupTimer(scheduled, threads, access.store()::view,
-                (slot, duringCommand) -> JointRun.of(orders, waits, beginUnattendedBackup(slot)).backUp(false,
-                        duringCommand));
+                (slots, duringCommand) -> new BackupSteps(JointRun.of(orders, waits, beginUnattendedBackup(slots)))
+                        .carryOut(false,
+                                duringCommand));
         overdue =
                 new Ticker("overdue-backups", Duration.ofMinutes(1), () -> reports.report("overdue-backups", delays()));
         // A report before the first review would end the stored problems of backups.
@@ -153,7 +155,8 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
 
     @Override
     public void begin(SlotVolumes slot) {
-        start(beginUnattendedBackup(VolumeSlot.of(slot)), run -> run.backUp(false, () -> {}));
+        start(beginUnattendedBackup(List.of(VolumeSlot.of(slot))),
+                run -> new BackupSteps(run).carryOut(false, () -> {}));
     }
 
     @Override
@@ -254,7 +257,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
                 : new Targets(view, slot, objections).choose(request.getNodeId(), node -> !node.equals(home));
         VolumeOperation.Builder move = operation(Kind.MOVE, request).setNodeId(target)
                 .setOverwrite(request.getOverwrite()).setResumableIn(BackupOrigin.of(view).name());
-        SlotVolumes begun = begin(Map.of(slot, move), "").getFirst();
+        SlotVolumes begun = begin(Map.of(slot, move), false).getFirst();
         startMove(begun, false);
         return begun;
     }
@@ -277,6 +280,13 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
     }
 
     private SlotVolumes restore(SlotVolumesRequest request) {
+        if (Stream.of(request.getStack(), request.getSourceSlot(), request.getEmptyVolume())
+                .filter(one -> !one.isEmpty()).count() > 1
+                || !(request.getEmptyVolume().isEmpty() || request.getBackupId().isEmpty())) {
+            throw Refusal
+                    .precondition("--into and --empty each take one slot, such as db.1, and --empty takes no backup")
+                    .exception();
+        }
         View view = access.view();
         List<VolumeSlot> slots = slots(request);
         Map<VolumeSlot, VolumeOperation.Builder> restores = new LinkedHashMap<>();
@@ -291,15 +301,26 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
             targetByHome.put(home, target);
             restores.put(slot, operation(Kind.RESTORE, request).setNodeId(target));
         }
+        if (!request.getEmptyVolume().isEmpty()) {
+            return empty(restores, request);
+        }
         BackupRepository repository = orders.repository();
-        List<String> names = slots.stream().map(slot -> slot.name(view)).toList();
-        List<VolumeBackup> backups = request.getStack().isEmpty()
-                ? List.of(repository.history().toRestore(names.getFirst(), slots.getFirst().read(view).getVolumesList(),
-                        request.getBackupId()))
-                : repository.history().runToRestore(names, request.getBackupId());
-        restores.forEach((slot, restore) -> restore.setBackupTime(backups.get(slots.indexOf(slot)).getBegan()));
-        return start(begin(restores, request.getStack()),
+        List<VolumeBackup> backups = new RestoreSources(view, repository.history()).of(slots, request);
+        restores.forEach((slot, restore) -> {
+            VolumeBackup backup = backups.get(slots.indexOf(slot));
+            restore.setBackupTime(backup.getBegan()).setBackupId(backup.getId()).addAllInconsistentVolumes(
+                    slot.read(view).getVolumesList().stream()
+                            .filter(volume -> !backup.getConsistentOrDefault(volume, true)).toList());
+        });
+        return start(begin(restores, !request.getStack().isEmpty()),
                 run -> run.restore(backups, repository, request.getOverwrite()));
+    }
+
+    private SlotVolumes empty(Map<VolumeSlot, VolumeOperation.Builder> restore, SlotVolumesRequest request) {
+        List<String> volumes = slot(request).read(access.view()).getVolumesList();
+        slot(request).refuseIf(access.view(), !volumes.contains(request.getEmptyVolume()),
+                "does not write " + request.getEmptyVolume() + "; it has " + NamedVolumes.text(volumes));
+        return start(begin(restore, false), run -> run.empty(request.getEmptyVolume(), request.getOverwrite()));
     }
 
     private SlotVolumes backUp(SlotVolumesRequest request) {
@@ -312,8 +333,8 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
             warnings.add(absent.name(view) + " is not saved, since it is stopped or its node is down");
         }
         SlotVolumes first = asCluster(() -> start(
-                begin(backups(slots, operation(Kind.BACKUP, request)), request.getStack()),
-                run -> run.backUp(request.getAccept(), () -> {})));
+                begin(backups(slots, operation(Kind.BACKUP, request)), !request.getStack().isEmpty()),
+                run -> new BackupSteps(run).carryOut(request.getAccept(), () -> {})));
         warnings.forEach(PolicyWarnings::add);
         return first;
     }
@@ -325,29 +346,19 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         return ListVolumeBackupsResponse.newBuilder()
                 .addAllBackups(asCluster(() -> orders.repository().history().complete()).stream()
                         .filter(backup -> all || (!backup.getForeign()
-                                && !visible.find(Table.SERVICES, By.name(backup.getSlot().split("\\.", 2)[0]))
-                                        .isEmpty()))
+                                && backup.getSlotsList().stream()
+                                        .anyMatch(slot -> VolumeSlot.named(visible, slot).isPresent())))
                         .toList())
                 .build();
-    }
-
-    /** Runs the work with the cluster's rights. A deployer sees neither the repository's secret nor other teams' slots on a volume. */
-    private static <T> T asCluster(Supplier<T> work) {
-        Context ofCaller = Context.ROOT.attach();
-        try {
-            return work.get();
-        } finally {
-            Context.ROOT.detach(ofCaller);
-        }
     }
 
     private static VolumeOperation.Builder operation(Kind kind, SlotVolumesRequest request) {
         return VolumeOperation.newBuilder().setKind(kind).setAllowUnavailable(request.getAllowUnavailable());
     }
 
-    private List<SlotVolumes> beginUnattendedBackup(VolumeSlot slot) {
+    private List<SlotVolumes> beginUnattendedBackup(List<VolumeSlot> slots) {
         VolumeOperation.Builder backup = VolumeOperation.newBuilder().setKind(Kind.BACKUP).setUnattended(true);
-        return asCluster(() -> begin(backups(List.of(slot), backup), ""));
+        return asCluster(() -> begin(backups(slots, backup), slots.size() > 1));
     }
 
     private Map<VolumeSlot, VolumeOperation.Builder> backups(List<VolumeSlot> slots, VolumeOperation.Builder backup) {
@@ -360,17 +371,24 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         return backups;
     }
 
-    /** Begins all operations or none. The numbers of a run have one length, since a restore takes the start of an id. */
-    private List<SlotVolumes> begin(Map<VolumeSlot, VolumeOperation.Builder> operations, String stack) {
+    /** Begins all operations or none; an unattended one is left out if it is refused. The numbers of a run have one length, since a restore takes the start of an id. */
+    private List<SlotVolumes> begin(Map<VolumeSlot, VolumeOperation.Builder> operations, boolean isRun) {
         String id = access.ids().next();
         return access.write(tx -> {
             List<SlotVolumes> begun = new ArrayList<>();
+            AtomicInteger refused = new AtomicInteger();
             operations.forEach((slot, operation) -> {
                 operation.setId(id).setLeadership(leadership);
-                if (!stack.isEmpty()) {
+                if (isRun) {
                     operation.setRunId(id).setId(String.format(Locale.ROOT, "%s.%03d", id, begun.size() + 1));
                 }
-                begun.add(new SlotEdits(tx, slot).begin(operation));
+                try {
+                    begun.add(new SlotEdits(tx, slot).begin(operation));
+                } catch (RefusedException e) {
+                    if (!operation.getUnattended() || refused.incrementAndGet() == operations.size()) {
+                        throw e;
+                    }
+                }
             });
             new OperationStops(tx).admit(begun);
             return begun;

@@ -62,7 +62,7 @@ final class MoveRun {
                 awaitNodes();
             }
             run.copyLive(resumed, progress);
-            steps.stop(List.of(run));
+            steps.stop();
             if (resumed) {
                 run.requireIntactSource(); // its machine may have come back without its disk
             }

@@ -200,8 +200,15 @@ final class OperationRun {
                 .toList();
         prepare(own, overwrite, own.stream().mapToLong(repository.withSizes(backup)::getBytesOrThrow).sum(), false);
         own.forEach(
-                volume -> onTarget(repository.withRestic(incoming(Action.RESTORE, volume))
-                        .addArguments(backup.getSnapshotsOrThrow(volume))));
+                volume -> onTarget(repository.restore(backup, volume).setOperationId(begun.getOperation().getId())));
+    }
+
+    /** Has the target prepare an empty folder in place of the volume's files. */
+    void empty(String volume, boolean overwrite) {
+        requireNothingLeftBehind(List.of(volume));
+        arriving.add(volume);
+        prepare(List.of(volume), overwrite, 0, false);
+        onTarget(incoming(Action.EMPTY, volume));
     }
 
     private void requireNothingLeftBehind(List<String> saved) {
@@ -318,7 +325,7 @@ final class OperationRun {
     }
 
     /** Runs an order on the target, and only logs its failure. */
-    private void attempt(VolumeOrder.Builder order) {
+    void attempt(VolumeOrder.Builder order) {
         try {
             orders.run(target, order, () -> {});
         } catch (RefusedException e) {

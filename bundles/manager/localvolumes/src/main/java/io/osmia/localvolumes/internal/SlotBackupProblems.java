@@ -18,6 +18,10 @@ final class SlotBackupProblems {
     private static final String VOLUME_BACKUP_FAILED = "volume-backup-failed";
     /** Problem: the last backup of a slot is empty, is far smaller than the last good one, or follows a release. */
     private static final String VOLUME_BACKUP_SUSPECT = "volume-backup-suspect";
+    /** Problem: the last backup of a slot could not pause its tasks, and has stopped them. */
+    private static final String VOLUME_BACKUP_STOPS_TASKS = "volume-backup-stops-tasks";
+    /** Problem: a restore has left a slot stopped, because the files of its backup were not consistent. */
+    private static final String DUMP_NOT_LOADED = "dump-not-loaded";
     /** Problem: a backup of volumes has been due for six hours, and has not begun. */
     private static final String VOLUME_BACKUP_OVERDUE = "volume-backup-overdue";
 
@@ -37,15 +41,29 @@ final class SlotBackupProblems {
         }
         SlotVolumes record = slot.stored(view);
         String name = slot.name(view);
+        if (record.getAwaitsDump()) {
+            return warning(DUMP_NOT_LOADED, view, slot,
+                    name + " is stopped, since its restored files were saved while they changed.")
+                    .next("Load its dump as 'osmia volume restore' has printed, or start it on these files.",
+                            "osmia service start " + name);
+        }
         if (!record.getBackupError().isEmpty() && ServiceSettings.BACKUP.isSet(slot.spec(view))) {
             return warning(VOLUME_BACKUP_FAILED, view, slot,
                     "The last backup of " + name + " has failed: " + record.getBackupError())
                     .next("Remove the cause, and try again.", "osmia volume backup " + name);
         }
+        if (record.getBackupDoubt().isEmpty() && !record.getBackupStoppedFor().isEmpty()
+                && ServiceSettings.BACKUP.isSet(slot.spec(view))) {
+            return warning(VOLUME_BACKUP_STOPS_TASKS, view, slot,
+                    "The last backup has stopped " + name + ", since it could not pause it: "
+                            + record.getBackupStoppedFor() + ".")
+                    .next("Fix this, or give the service a backup command, and save again; or acknowledge this.",
+                            "osmia volume backup " + name);
+        }
         return record.getBackupDoubt().isEmpty() ? null
                 : warning(VOLUME_BACKUP_SUSPECT, view, slot,
                         "The last backup of " + name + " is suspect: " + record.getBackupDoubt() + ".")
-                        .next("Mend the backup command or restore the data, and save again. If the data are right, run"
+                        .next("Fix the backup command or restore the data, and save again. If the data are right, run"
                                 + " 'osmia volume backup --accept " + name + "'.", "osmia volume backups " + name);
     }
 

@@ -10,7 +10,6 @@ import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.volumerecords.DataUse;
-import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -40,7 +39,7 @@ public record SlotControl(Tx tx, VolumeSlot slot) {
 
     public void start() {
         if (slot.stored(tx).getStopped()) {
-            slot.change(tx, SlotVolumes.Builder::clearStopped);
+            slot.change(tx, stored -> stored.clearStopped().clearAwaitsDump());
         } else {
             requireSlot();
         }

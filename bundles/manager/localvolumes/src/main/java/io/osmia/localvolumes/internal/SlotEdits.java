@@ -7,6 +7,7 @@ import io.osmia.model.Rejections;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -137,7 +138,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
     /**
      * Has the orchestrator stop the tasks on the data of all these operations, or of none. Their successors get no node meanwhile.
      *
-     * @return the gate's veto. An unattended backup is dropped then, and does not count as an attempt
+     * @return the gate's veto
      */
     public static Optional<String> stop(Tx tx, List<SlotVolumes> together) {
         if (together.isEmpty()) {
@@ -145,13 +146,9 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         }
         together.forEach(begun -> requireUnderWay(tx, begun));
         VolumeOperation operation = together.getFirst().getOperation();
-        Optional<String> veto = StopGate.pass(tx, OperationStops.cause(operation),
+        return StopGate.pass(tx, OperationStops.cause(operation),
                 new OperationStops(tx).tasks(together), operation.getAllowUnavailable(),
                 permit -> together.forEach(begun -> new SlotEdits(tx, VolumeSlot.of(begun)).stopTasks(permit, begun)));
-        if (veto.isPresent() && operation.getUnattended()) {
-            together.forEach(begun -> VolumeSlot.of(begun).change(tx, SlotVolumes.Builder::clearOperation));
-        }
-        return veto;
     }
 
     private void stopTasks(StopPermit permit, SlotVolumes begun) {
@@ -242,7 +239,11 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
             begun.getVolumesList()
                     .forEach(name -> DataRecord.change(tx, name,
                             record -> restored(record, begun.getOperation(), arrived)));
-            slot.change(tx, SlotVolumes.Builder::clearRejoins);
+            // A server must not answer its clients from files that may be damaged.
+            boolean awaitsDump = !Collections.disjoint(arrived, begun.getOperation().getInconsistentVolumesList());
+            slot.change(tx, stored -> stored.clearRejoins()
+                    .setStopped(awaitsDump || (stored.getStopped() && !stored.getAwaitsDump()))
+                    .setAwaitsDump(awaitsDump));
         }
         return goTo(Step.STARTING);
     }
@@ -283,8 +284,11 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                 && isUntouched(present)) {
             undoMove(operation);
         }
+        if (operation.getKind() == Kind.BACKUP && error.isEmpty()) {
+            noteSharedBackup(present);
+        }
         return slot.change(tx, stored -> {
-            stored.getOperationBuilder().setStep(Step.ENDED).setError(error);
+            stored.getOperationBuilder().setStep(Step.ENDED).setError(error).clearPaused();
             if (operation.getKind() == Kind.BACKUP) {
                 stored.setBackupTried(tx.now()).setBackupError(error);
                 if (error.isEmpty()) {
@@ -292,6 +296,20 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                 }
             }
         });
+    }
+
+    /** The backup also counts for the other slots whose volumes it has, unless they need a dump of their own. */
+    private void noteSharedBackup(SlotVolumes saved) {
+        for (VolumeSlot other : DataGroup.of(tx, saved).slots()) {
+            boolean isSibling = other.serviceId().equals(slot.serviceId());
+            SlotVolumes record = other.read(tx);
+            if (!other.equals(slot) && record.getOperation().getStep() == Step.ENDED && saved.getBackupDoubt().isEmpty()
+                    && saved.getVolumesList().containsAll(record.getVolumesList())
+                    && (isSibling || ServiceSettings.BACKUP_COMMAND.of(other.spec(tx)).isBlank())) {
+                other.change(tx, stored -> stored.setBackedUp(saved.getOperation().getBegan()).clearBackupError()
+                        .clearBackupDoubt());
+            }
+        }
     }
 
     private boolean isUntouched(SlotVolumes moved) {

@@ -188,7 +188,7 @@ final class SlotSync {
                 slot.change(tx, stored -> stored.clearEvictedTaskIds().clearLostTaskIds());
             }
             if (hasLostStop(tx, slot)) {
-                slot.change(tx, SlotVolumes.Builder::clearStopped);
+                slot.change(tx, stored -> stored.clearStopped().clearAwaitsDump());
             }
             slot.change(tx, stored -> stored.clearVolumes().addAllVolumes(kept));
             if (isOver(tx, slot)

@@ -1,6 +1,7 @@
 package io.osmia.localvolumes.internal;
 
 import io.grpc.BindableService;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -43,6 +44,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -81,6 +83,16 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
 
     StoreAccess access() {
         return access;
+    }
+
+    /** Runs the work with the cluster's rights. A deployer sees neither the repository's secret nor other teams' slots on a volume. */
+    static <T> T asCluster(Supplier<T> work) {
+        Context ofCaller = Context.ROOT.attach();
+        try {
+            return work.get();
+        } finally {
+            Context.ROOT.detach(ofCaller);
+        }
     }
 
     BackupRepository repository() {

@@ -1,10 +1,12 @@
 package io.osmia.localvolumes.internal;
 
+import com.google.common.primitives.Longs;
 import io.osmia.availability.StopGate;
 import io.osmia.control.Refusal;
 import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -24,6 +26,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,6 +42,14 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
 
     static VolumeSlot of(Task task) {
         return new VolumeSlot(task.getServiceId(), task.hasJobIteration() ? 0 : task.getSlot());
+    }
+
+    /** The slot with a name such as {@code db.1}, if its service exists. */
+    static Optional<VolumeSlot> named(View view, String name) {
+        int dot = name.lastIndexOf('.');
+        return Optional.ofNullable(Longs.tryParse(name.substring(dot + 1))).flatMap(number -> view
+                .find(Table.SERVICES, By.name(name.substring(0, Math.max(0, dot)))).stream().findFirst()
+                .map(service -> new VolumeSlot(service.getId(), number)));
     }
 
     /** The slots of the stack that write local data. Of a service without tasks, those that it has had. */
@@ -115,6 +128,15 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
         }
         return Task.newBuilder().setServiceId(serviceId).setSlot(number).setSpec(wanted)
                 .setServiceAnnotations(spec(view).getAnnotations()).build();
+    }
+
+    /** By the name of each volume that it writes, the path in the container. */
+    Map<String, String> mountPaths(View view) {
+        Map<String, String> paths = new TreeMap<>();
+        NamedVolumes.mounts(sample(view), true).stream().filter(mount -> !mount.getReadonly())
+                .forEach(mount -> paths.putIfAbsent(NamedVolumes.normalized(mount.getSource()),
+                        NamedVolumes.normalized(mount.getTarget())));
+        return paths;
     }
 
     DataUse use(View view) {

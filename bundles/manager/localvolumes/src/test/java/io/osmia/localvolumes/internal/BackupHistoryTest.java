@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,11 +27,12 @@ class BackupHistoryTest {
 
     private void snapshot(String tags) {
         now = now.plusSeconds(1);
-        repository.add(new ResticSnapshot(now.toString(), "db.1", now, List.of(tags.split(",", -1))));
+        repository.add(new ResticSnapshot(now.toString(), "db.1", now, List.of(tags.split(",", -1)), "/data"));
     }
 
     private static VolumeBackup.Builder backup(String origin, String id, long bytes) {
-        return VolumeBackup.newBuilder().setId(id).setSlot("db.1").setOrigin(origin).putBytes(VOLUME, bytes);
+        return VolumeBackup.newBuilder().setId(id).setSlot("db.1").addSlots("db.1").setOrigin(origin)
+                .putBytes(VOLUME, bytes).putPaths(VOLUME, "/data");
     }
 
     private String save(String origin, String id, long bytes) {
@@ -40,10 +42,10 @@ class BackupHistoryTest {
     }
 
     private void store(VolumeBackup made) {
-        snapshot(BackupTags.ofVolume(made.getOrigin(), made.getId(), VOLUME));
-        history(made.getOrigin()).displacedBy(made, KEEP)
+        snapshot(BackupTags.ofVolume(made.getOrigin(), made.getId(), VOLUME, true));
+        history(made.getOrigin()).displacedBy(made, _ -> KEEP)
                 .forEach(old -> repository.removeIf(snapshot -> old.getSnapshotsMap().containsValue(snapshot.id())));
-        snapshot(BackupTags.ofEndMarker(made));
+        snapshot(BackupTags.ofEndMarker(made, now));
     }
 
     private List<String> ids() {
@@ -51,7 +53,7 @@ class BackupHistoryTest {
     }
 
     private String restored(String origin, String id) {
-        return history(origin).toRestore("db.1", List.of(VOLUME, "added"), id).getId();
+        return history(origin).toRestore(new BackupSubject("db.1", List.of(VOLUME, "added"), Set.of()), id).getId();
     }
 
     @Test
@@ -89,7 +91,7 @@ class BackupHistoryTest {
     @Test
     void aClusterTrimsOnlyItsOwnBackupsAndRestoresForeignOnesOnlyById() {
         save("prod", "p", 1000);
-        snapshot(BackupTags.ofVolume("prod", "unfinished", VOLUME));
+        snapshot(BackupTags.ofVolume("prod", "unfinished", VOLUME, true));
         assertThatThrownBy(() -> restored("staging", "")).hasMessageContaining("--from");
         List.of("s1", "s2", "s3").forEach(id -> assertThat(save("staging", id, 1)).isEmpty());
         assertThat(restored("prod.x", "")).isEqualTo("p");
@@ -110,21 +112,22 @@ class BackupHistoryTest {
         snapshot("osmia-volume,volume=added,backup=old");
         snapshot("osmia-volume,volume=,backup=old");
         assertThat(restored("prod.x", "")).isEqualTo("old");
-        assertThat(history("prod").displacedBy(backup("prod", "a", 1).build(), 1)).hasSize(1);
+        assertThat(history("prod").displacedBy(backup("prod", "a", 1).build(), _ -> 1)).hasSize(1);
 
         snapshot("osmia-cluster,staging");
-        assertThat(history("prod").displacedBy(backup("prod", "a", 1).build(), 1)).isEmpty();
+        assertThat(history("prod").displacedBy(backup("prod", "a", 1).build(), _ -> 1)).isEmpty();
         assertThatThrownBy(() -> restored("staging", "")).hasMessageContaining("--from");
         assertThat(restored("prod", "old")).isEqualTo("old");
     }
 
     @Test
     void aStackReturnsFromOneWholeRunAndNotFromAnOlderOneInSilence() {
-        List<String> slots = List.of("db.1", "web.1");
+        List<BackupSubject> slots = List.of(BackupSubject.named("db.1"), BackupSubject.named("web.1"));
         List<VolumeBackup> all = new ArrayList<>();
         BackupHistory history = new BackupHistory(new BackupOrigin("prod"), all);
         for (String id : List.of("a.001", "a.002", "b.001")) {
-            all.add(backup("prod", id, 1).setSlot(slots.get(all.size() % 2)).putSnapshots(BackupTags.END_MARKER, id)
+            all.add(backup("prod", id, 1).clearSlots().addSlots(slots.get(all.size() % 2).slot())
+                    .putSnapshots(BackupTags.END_MARKER, id)
                     .build());
         }
 
@@ -143,5 +146,51 @@ class BackupHistoryTest {
 
         assertThatThrownBy(() -> restored("prod", "")).hasMessageContaining("check the leader's clock");
         assertThat(restored("prod", "a")).isEqualTo("a");
+    }
+
+    private static VolumeBackup shared(String id, String slots, String volumes) {
+        VolumeBackup.Builder backup = VolumeBackup.newBuilder().setId(id).setOrigin("prod")
+                .addAllSlots(List.of(slots.split(" "))).putSnapshots(BackupTags.END_MARKER, id);
+        for (String volume : volumes.split(" ")) {
+            backup.putSnapshots(volume, id + volume).putPaths(volume, "/" + volume).putBytes(volume, 100);
+        }
+        return backup.build();
+    }
+
+    private static BackupHistory of(VolumeBackup... backups) {
+        return new BackupHistory(new BackupOrigin("prod"), List.of(backups));
+    }
+
+    @Test
+    void aSlotIsRestoredFromTheBackupOfAnotherOneOnlyIfThatHasAllItsVolumes() {
+        BackupHistory history = of(shared("a", "db.1", "rows uploads"), shared("b", "web.1", "uploads"));
+        Set<String> sharers = Set.of("db.1", "web.1", "web.2");
+
+        assertThat(history.toRestore(new BackupSubject("web.2", List.of("uploads"), sharers), "").getId())
+                .isEqualTo("b");
+        assertThat(history.toRestore(new BackupSubject("db.1", List.of("rows", "uploads"), sharers), "").getId())
+                .isEqualTo("a");
+        assertThatThrownBy(() -> history.toRestore(new BackupSubject("web.3", List.of("uploads"), Set.of("web.3")), ""))
+                .as("a replica with a copy of its own").hasMessageContaining("web.3 has no backup");
+    }
+
+    @Test
+    void aSharedBackupStaysWhileOneOfItsSlotsKeepsIt() {
+        BackupHistory history = of(shared("a", "daily.1 hourly.1", "uploads"), shared("b", "hourly.1", "uploads"),
+                shared("c", "hourly.1 hourly.2", "uploads"), shared("d", "hourly.1 removed.1", "uploads own"));
+        VolumeBackup made = shared("e", "hourly.1", "uploads");
+
+        assertThat(history.displacedBy(made, slot -> Set.of("daily.1", "hourly.1").contains(slot) ? 1 : 0))
+                .extracting(VolumeBackup::getId).containsExactlyInAnyOrder("b", "c");
+        assertThat(history.doubt(made, false, good -> good)).as("without the volume of another slot").isEmpty();
+    }
+
+    @Test
+    void theBackupsOfEachReplicaLastAsLongOnceTheReplicasShareOne() {
+        BackupHistory history = of(shared("a1", "web.1", "uploads"), shared("a2", "web.2", "uploads"),
+                shared("b1", "web.1", "uploads"), shared("b2", "web.2", "uploads"));
+
+        assertThat(history.displacedBy(shared("c", "web.1 web.2", "uploads"), _ -> 2)).extracting(VolumeBackup::getId)
+                .containsExactlyInAnyOrder("a1", "a2");
     }
 }

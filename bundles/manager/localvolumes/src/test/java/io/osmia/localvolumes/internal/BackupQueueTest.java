@@ -2,10 +2,14 @@ package io.osmia.localvolumes.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.notification.Problem;
+import io.osmia.model.Ownership;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.machine.LocalStore;
+import io.osmia.volumerecords.DataRecord;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
@@ -16,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,11 +46,11 @@ class BackupQueueTest {
 
         queue.review(running, slots);
 
-        assertThat(queue.take(() -> running)).hasValue(slots.getFirst());
+        assertThat(queue.take(() -> running)).containsExactly(slots.getFirst());
         assertThat(queue.take(() -> running)).isEmpty();
         queue.ended(slots.getFirst());
         assertThat(queue.take(store::view)).isEmpty();
-        assertThat(queue.take(() -> running)).hasValue(slots.getLast());
+        assertThat(queue.take(() -> running)).containsExactly(slots.getLast());
     }
 
     @Test
@@ -55,7 +60,7 @@ class BackupQueueTest {
         queue.review(store.view(), slots);
 
         for (String name : names) {
-            assertThat(queue.take(store::view)).hasValue(new VolumeSlot(name, 1));
+            assertThat(queue.take(store::view)).containsExactly(new VolumeSlot(name, 1));
             now = now.plus(Duration.ofMinutes(11));
             queue.commandRuns(new VolumeSlot(name, 1));
         }
@@ -71,7 +76,7 @@ class BackupQueueTest {
 
         queue.review(store.view(), List.of(slot));
 
-        assertThat(queue.take(store::view)).hasValue(slot);
+        assertThat(queue.take(store::view)).containsExactly(slot);
     }
 
     @Test
@@ -99,14 +104,19 @@ class BackupQueueTest {
         store.update(1, tx -> {
             Service.Builder db = Objects.requireNonNull(tx.get(Table.SERVICES, "db")).toBuilder();
             db.getSpecBuilder().getAnnotationsBuilder().putLabels("osmia.min-running", "1");
+            db.getSpecBuilder().getTaskBuilder().getContainerBuilder().addMountsBuilder().setType(Mount.Type.VOLUME)
+                    .setSource("data").setTarget("/data");
             tx.update(Table.SERVICES, db.build());
             tx.create(Table.NODES, Node.newBuilder().setId("a")
                     .setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.READY)).build());
-            return tx.update(Table.TASKS, held.sample(tx).toBuilder().setNodeId("a").build());
+            Task.Builder task = held.sample(tx).toBuilder().setNodeId("a").setSpec(db.getSpec().getTask());
+            DataRecord.change(tx, "data",
+                    record -> record.choose(List.of("db.1"), record.onOrNew("a"), LocalData.Evidence.EXISTS, tx.now()));
+            return tx.update(Table.TASKS, task.build());
         });
         queue.review(store.view(), List.of(held, other));
 
-        assertThat(queue.take(store::view)).hasValue(other);
+        assertThat(queue.take(store::view)).containsExactly(other);
         assertThat(queue.waits().problems(store.view())).isEmpty();
         now = now.plus(Duration.ofMinutes(11));
         assertThat(queue.waits().problems(store.view())).singleElement().asString()
@@ -139,5 +149,20 @@ class BackupQueueTest {
                             .setDesiredState(TaskState.RUNNING)
                             .setStatus(TaskStatus.newBuilder().setState(TaskState.RUNNING)).build());
         });
+    }
+
+    @Test
+    void theServicesOfAStackShareARunButTheirReplicasWithOwnDataDoNot() {
+        List<VolumeSlot> slots =
+                Stream.of("shop_db", "shop_web", "wiki").flatMap(name -> createService(name).stream()).toList();
+        for (String name : List.of("shop_db", "shop_web")) {
+            Service.Builder service = store.view().get(Table.SERVICES, name).toBuilder();
+            service.getSpecBuilder().getAnnotationsBuilder().putLabels(Ownership.STACK_LABEL, "shop");
+            store.update(1, tx -> tx.update(Table.SERVICES, service.build()));
+        }
+        queue.review(store.view(), slots);
+
+        assertThat(queue.take(store::view)).containsExactly(new VolumeSlot("shop_db", 1),
+                new VolumeSlot("shop_web", 1));
     }
 }

@@ -5,6 +5,7 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.osmia.wire.osmia.AlertsGrpc;
 import io.osmia.wire.osmia.AutoscalingGrpc;
+import io.osmia.wire.osmia.BackupFilesGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.ClusterBackupsGrpc;
 import io.osmia.wire.osmia.CommandsGrpc;
@@ -113,6 +114,7 @@ public record KnownService(
             led(TaskExecsGrpc.SERVICE_NAME, TaskExecsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(EnginesGrpc.SERVICE_NAME, EnginesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TransfersGrpc.SERVICE_NAME, TransfersGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(BackupFilesGrpc.SERVICE_NAME, BackupFilesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(LocalVolumesGrpc.SERVICE_NAME, LocalVolumesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(VolumeOrdersGrpc.SERVICE_NAME, VolumeOrdersGrpc::getServiceDescriptor, KnownService::unavailable),
             here(ManagerStateGrpc.SERVICE_NAME, ManagerStateGrpc::getServiceDescriptor, KnownService::unavailable),

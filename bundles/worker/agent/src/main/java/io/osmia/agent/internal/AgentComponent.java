@@ -2,6 +2,7 @@ package io.osmia.agent.internal;
 
 import static io.osmia.settings.node.NodeSetting.EXECUTOR;
 import static io.osmia.settings.node.NodeSetting.GENERIC_NODE_RESOURCES;
+import io.osmia.agent.TaskFreezes;
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
 import io.osmia.agent.internal.attachments.AttachmentExecutor;
@@ -47,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.osgi.annotation.bundle.Capability;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.Version;
@@ -62,6 +64,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
  * The agent of this node. Stopping it leaves all workloads running; the next start takes them over. Promotion and
  * demotion do not restart it: the manager on this node is just one more manager that it can connect to.
  */
+@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.osmia.agent.TaskFreezes\"", effective = "active")
 @Component(service = {Workloads.class, AgentComponent.class, ExecutorExchange.class}, immediate = true)
 public final class AgentComponent implements Workloads, ExecutorExchange {
 
@@ -69,6 +72,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
     private final TaskHost host;
     private final HandOver handOver;
     private final ServiceRegistration<?> questions;
+    private final ServiceRegistration<?> freezes;
     private final Registration credentialChanges;
     private final StorageDrivers drivers;
     private final NodeVolumes volumes;
@@ -131,6 +135,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         questions =
                 bundle.registerService(new String[] {ExecutorValidation.class.getName(), PluginTrials.class.getName()},
                         new ExecutorQuestions(agent.worker()), null);
+        freezes = bundle.registerService(TaskFreezes.class, agent.worker().freezes(), null);
     }
 
     private void driversChanged() {
@@ -253,6 +258,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
 
     @Deactivate
     void stop() {
+        freezes.unregister();
         questions.unregister();
         credentialChanges.close();
         agent.close();

@@ -3,6 +3,7 @@ package io.osmia.engineproxy.internal;
 import io.grpc.Channel;
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.agent.SessionCall;
+import io.osmia.agent.TaskFreezes;
 import io.osmia.agent.WaitingCalls;
 import io.osmia.engineproxy.internal.engine.NodeEngine;
 import io.osmia.engineproxy.internal.volumes.VolumeReports;
@@ -29,12 +30,12 @@ public final class EngineServing implements ManagerLink {
 
     @Activate
     public EngineServing(@Reference WorkerRole role, @Reference NodeSettings settings,
-            @Reference ContainerRuntime runtime) {
+            @Reference ContainerRuntime runtime, @Reference TaskFreezes freezes) {
         NodeEngine engine = new NodeEngine(role.nodeId(), settings.hostname(), runtime);
         ContainerWork work = new ContainerWork(engine);
         requests = requests(engine, transfers);
         AtomicReference<List<LocalData>> told = new AtomicReference<>(List.of());
-        volumes = new SessionCall(manager -> VolumeReports.begin(manager, engine, runtime, told));
+        volumes = new SessionCall(manager -> VolumeReports.begin(manager, engine, runtime, freezes, told));
         containers = new SessionCall(manager -> ContainerReports.begin(manager, role.nodeId(), engine, work));
     }
 

@@ -199,6 +199,10 @@ record Container(
                 hooked, memoryLimit, labels, published);
     }
 
+    boolean paused() {
+        return state.equals("paused");
+    }
+
     boolean removing() {
         return state.equals("removing");
     }

@@ -203,6 +203,14 @@ final class Containers {
                 "signal container " + name);
     }
 
+    void pause(String name) throws EngineException, InterruptedException {
+        engine.postOnce(path(name, "/pause"), engine.settings().call(), "pause container " + name);
+    }
+
+    void unpause(String name) throws EngineException, InterruptedException {
+        engine.postOnce(path(name, "/unpause"), engine.settings().call(), "unpause container " + name);
+    }
+
     /** Fetches the resource usage once; the engine may need two seconds for that. */
     JsonNode statistics(String name, Duration bound) throws EngineException, InterruptedException {
         return engine.get(

@@ -11,6 +11,7 @@ import io.osmia.api.executor.OtherContainers;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExec;
+import io.osmia.api.executor.TaskFreezer;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskOutput;
 import io.osmia.api.executor.TaskSignals;
@@ -41,7 +42,8 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @Component(service = Executor.class, immediate = true, configurationPid = "io.osmia.executor.docker")
 @Designate(ocd = DockerExecutor.Config.class)
 public final class DockerExecutor
-        implements Executor, TaskOutput, TaskStatistics, TaskExec, TaskSignals, FileRenewal, OtherContainers,
+        implements Executor, TaskOutput, TaskStatistics, TaskExec, TaskSignals, TaskFreezer, FileRenewal,
+        OtherContainers,
         EngineSocket, EngineLogs {
 
     static final String KIND = "docker";
@@ -243,6 +245,31 @@ public final class DockerExecutor
             host.containers().signal(container.name(), signal);
         } catch (EngineException e) {
             throw e.ofTask(handle.taskId(), "signal container " + name);
+        }
+    }
+
+    @Override
+    public void freeze(TaskHandle handle) throws ExecutorException, InterruptedException {
+        String name = HANDLES.container(handle);
+        try {
+            if (!running(handle, name).paused()) {
+                host.containers().pause(name);
+            }
+        } catch (EngineException e) {
+            throw e.ofTask(handle.taskId(), "pause container " + name);
+        }
+    }
+
+    @Override
+    public void thaw(TaskHandle handle) throws ExecutorException, InterruptedException {
+        String name = HANDLES.container(handle);
+        try {
+            if (host.containers().inspect(name).filter(found -> found.isOf(handle.taskId()) && found.paused())
+                    .isPresent()) {
+                host.containers().unpause(name);
+            }
+        } catch (EngineException e) {
+            throw e.ofTask(handle.taskId(), "unpause container " + name);
         }
     }
 

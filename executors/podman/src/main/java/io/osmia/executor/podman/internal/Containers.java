@@ -292,8 +292,16 @@ final class Containers {
                 "podman: container " + name + ": cannot send signal " + signal + ": " + answer.complaint());
     }
 
-    void unpause(String name) throws ExecutorException, InterruptedException {
-        api.post(PodmanApi.at("containers", name, "unpause"), null, BOUND);
+    void pause(String name) throws ExecutorException, InterruptedException {
+        Answer answer = api.post(PodmanApi.at("containers", name, "pause"), null, BOUND);
+        if (!answer.ok()) {
+            throw Refusals.never("container " + name + " cannot be paused: " + answer.complaint());
+        }
+    }
+
+    /** Returns whether Podman has done it. */
+    boolean unpause(String name) throws ExecutorException, InterruptedException {
+        return api.post(PodmanApi.at("containers", name, "unpause"), null, BOUND).ok();
     }
 
     /**

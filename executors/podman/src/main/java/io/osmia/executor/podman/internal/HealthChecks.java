@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -63,9 +64,30 @@ final class HealthChecks {
 
     /** Time until the next check; a long time for a container without one. */
     Duration untilDue(String name, ContainerState state) {
-        return state.health().exists() && state.runs()
-                ? Duration.between(Instant.now(), round(name, state).due)
-                : Duration.ofDays(1);
+        if (!state.health().exists() || !state.runs()) {
+            return Duration.ofDays(1);
+        }
+        Round round = round(name, state);
+        return state.phase() == ContainerState.Phase.PAUSED || round.running.isLocked() ? NO_PLACE
+                : Duration.between(Instant.now(), round.due);
+    }
+
+    interface Change {
+        void make() throws ExecutorException, InterruptedException;
+    }
+
+    /** Waits for the end of a running check, which would fail if it were paused with its container. */
+    void betweenChecks(String name, ContainerState state, Change change)
+            throws ExecutorException, InterruptedException {
+        Round round = round(name, state);
+        if (!round.running.tryLock(SLACK.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw ExecutorException.temporary("podman: the health check of container " + name + " is still running");
+        }
+        try {
+            change.make();
+        } finally {
+            round.running.unlock();
+        }
     }
 
     /** Runs the check if it is due; returns when there is a result. */

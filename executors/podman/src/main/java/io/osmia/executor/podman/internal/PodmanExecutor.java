@@ -14,6 +14,7 @@ import io.osmia.api.executor.OtherContainers;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExec;
+import io.osmia.api.executor.TaskFreezer;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskOutput;
 import io.osmia.api.executor.TaskSignals;
@@ -48,7 +49,8 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @Component(service = Executor.class, immediate = true, configurationPid = "io.osmia.executor.podman", configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = PodmanExecutor.Config.class)
 public final class PodmanExecutor
-        implements Executor, TaskOutput, TaskStatistics, TaskSignals, FileRenewal, TaskExec, OtherContainers,
+        implements Executor, TaskOutput, TaskStatistics, TaskSignals, TaskFreezer, FileRenewal, TaskExec,
+        OtherContainers,
         EngineSocket, EngineLogs {
 
     static final String KIND = "podman";
@@ -264,6 +266,26 @@ public final class PodmanExecutor
         running(handle, name);
         if (!host.containers().signal(name, number.getAsInt())) {
             throw notRunning(name);
+        }
+    }
+
+    @Override
+    public void freeze(TaskHandle handle) throws ExecutorException, InterruptedException {
+        String name = HANDLES.container(handle);
+        ContainerState state = running(handle, name);
+        if (state.phase() != ContainerState.Phase.PAUSED) {
+            host.health().betweenChecks(name, state, () -> host.containers().pause(name));
+        }
+    }
+
+    @Override
+    public void thaw(TaskHandle handle) throws ExecutorException, InterruptedException {
+        String name = HANDLES.container(handle);
+        boolean paused = host.containers().inspect(name)
+                .filter(state -> state.taskId().equals(handle.taskId()) && state.phase() == ContainerState.Phase.PAUSED)
+                .isPresent();
+        if (paused && !host.containers().unpause(name)) {
+            throw ExecutorException.temporary("podman: container " + name + " is still paused");
         }
     }
 

@@ -129,10 +129,13 @@ public final class StatusCommand extends SessionCommand {
         print("Services: ",
                 services.size() + ", with " + running + (running == 1 ? " running task" : " running tasks"));
         printConditions(tasks.stream().filter(TaskFacts::isAlive).map(reader::condition).toList());
-        backups.summary().ifPresent(summary -> print("Backups:  ", summary));
+        Optional<String> ofCluster = backups.summary();
+        ofCluster.ifPresent(summary -> print("Backups:  ", "cluster: " + summary));
         Optional<ListProblemsResponse> list = OptionalQueries.problems(session, false);
         if (list.isPresent()) {
             if (list.get().getProblemsList().stream().noneMatch(StatusCommand::isNoLeader)) {
+                new VolumeOperations(session).backups(services, tasks).ifPresent(
+                        summary -> print(ofCluster.isPresent() ? " ".repeat(10) : "Backups:  ", "volumes: " + summary));
                 if (services.stream().anyMatch(StatusCommand::isInStack)) {
                     printNotes("Deployments:", DeploymentNotes.ask(session));
                 }

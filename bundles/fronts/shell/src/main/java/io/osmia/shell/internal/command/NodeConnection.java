@@ -16,6 +16,7 @@ import io.osmia.wire.PolicyWarnings;
 import io.osmia.wire.osmia.AlertsGrpc;
 import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.AutoscalingGrpc;
+import io.osmia.wire.osmia.BackupFilesGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.ClusterBackupsGrpc;
 import io.osmia.wire.osmia.DashboardsGrpc;
@@ -321,6 +322,11 @@ public final class NodeConnection {
     /** For the calls that read restic's repository. */
     public LocalVolumesGrpc.LocalVolumesBlockingStub volumeBackups() {
         return localVolumes().withDeadlineAfter(BACKUP_BOUND);
+    }
+
+    /** Without a time limit, since a file can have any size. */
+    public BackupFilesGrpc.BackupFilesBlockingStub backupFiles() {
+        return BackupFilesGrpc.newBlockingStub(client().channel());
     }
 
     public RebalancingGrpc.RebalancingBlockingStub rebalancing() {

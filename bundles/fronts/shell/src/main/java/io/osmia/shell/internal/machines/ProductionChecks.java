@@ -11,6 +11,7 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.settings.VolumePolicy;
+import io.osmia.settings.VolumeWriters;
 import io.osmia.shell.internal.cluster.Clusters;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
@@ -26,6 +27,7 @@ import io.osmia.wire.osmia.ListProblemsRequest;
 import io.osmia.wire.osmia.PluginSettingsGrpc;
 import io.osmia.wire.osmia.ServicePlan;
 import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.Service;
@@ -34,8 +36,10 @@ import io.osmia.wire.swarmkit.UpdateConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares a cluster with the sections of {@code production.md}. */
@@ -154,7 +158,7 @@ final class ProductionChecks {
     }
 
     private Stream<Gap> volumes() {
-        return servicesThat(spec -> keepsData(spec) && !ServiceSettings.BACKUP.isSet(spec), "volumes without backups",
+        return servicesThat(spec -> keepsData(spec) && !isSaved(spec), "volumes without backups",
                 "osmia service update --label-add osmia.backup=@daily %s");
     }
 
@@ -189,6 +193,20 @@ final class ProductionChecks {
     private boolean keepsData(ServiceSpec spec) {
         return spec.hasReplicated() && NamedVolumes.anyWritten(spec.getTask(), false)
                 && VolumePolicy.of(spec, () -> List.of(cluster)) != VolumePolicy.DISPOSABLE;
+    }
+
+    /** A volume that services share needs a schedule at only one of them. Replicas that spread have a copy on each node. */
+    private boolean isSaved(ServiceSpec spec) {
+        Set<String> saved = services.stream().filter(other -> ServiceSettings.BACKUP.isSet(other) && !spreads(other))
+                .flatMap(other -> VolumeWriters.written(other.getTask().getContainer(), true).stream())
+                .filter(name -> !name.contains("{{")).collect(Collectors.toSet());
+        List<Mount> own = VolumePolicy.of(spec, () -> List.of(cluster)).dataMounts(spec);
+        return ServiceSettings.BACKUP.isSet(spec)
+                || (!spreads(spec) && !own.isEmpty() && saved.containsAll(NamedVolumes.names(own.stream())));
+    }
+
+    private static boolean spreads(ServiceSpec spec) {
+        return spec.getReplicated().getReplicas() > 1 && spec.getTask().getPlacement().getMaxReplicas() > 0;
     }
 
     private static boolean hasRoute(ServiceSpec spec) {

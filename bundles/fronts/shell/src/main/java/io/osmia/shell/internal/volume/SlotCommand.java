@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.volume;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -10,8 +11,15 @@ import io.osmia.shell.internal.text.Age;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.SlotVolumesRequest;
+import io.osmia.wire.osmia.VolumeOperation;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -94,7 +102,7 @@ abstract class SlotCommand extends SessionCommand {
         }
     }
 
-    @Command(name = "backup", description = "Save the local volumes of a task or a stack now; without a backup command a task stops meanwhile.")
+    @Command(name = "backup", description = "Save the local volumes of a task or a stack now. Its writers pause for a moment.")
     static final class Backup extends SlotCommand {
 
         @Option(names = "--accept", description = "The data are right, although they have shrunk or begun anew; older backups may go.")
@@ -113,12 +121,25 @@ abstract class SlotCommand extends SessionCommand {
             for (SlotVolumes slot : operations
                     .awaitRun(session.localVolumes().backUpVolumes(
                             slotOrStack("").setAccept(accept).setAllowUnavailable(override.isAsked()).build()))) {
-                operations.print(slot, "is saved as backup " + slot.getOperation().getId());
+                operations.print(slot, "is saved as backup " + slot.getOperation().getBackupId());
+                session.out().flush();
+                method(slot.getOperation())
+                        .ifPresent(text -> session.err().println(VisibleText.line(operations.name(slot) + " " + text)));
                 if (!slot.getBackupDoubt().isEmpty()) {
                     session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()
                             + (accept ? "" : "; if the data are right, repeat this with --accept")));
                 }
             }
+        }
+
+        private static Optional<String> method(VolumeOperation backup) {
+            if (backup.getUnpaused().isEmpty()) {
+                return Optional.of(String.format(Locale.ROOT, "was paused for %.1f s", backup.getPauseMillis() / 1e3))
+                        .filter(_ -> backup.getPauseMillis() > 0);
+            }
+            return Optional.of((backup.getInconsistentVolumesCount() == 0 ? "was stopped meanwhile"
+                    : "has a good dump, but its other files are not consistent")
+                    + ", since it could not be paused: " + backup.getUnpaused());
         }
     }
 
@@ -133,6 +154,12 @@ abstract class SlotCommand extends SessionCommand {
         @Option(names = "--from", paramLabel = "BACKUP", description = "Id of the backup, or its start. Default: the newest of this cluster.")
         private String backup = "";
 
+        @Option(names = "--into", paramLabel = "SERVICE.SLOT", description = "Fill this other slot, such as one of staging. Volumes are matched by their paths in the containers.")
+        private String into = "";
+
+        @Option(names = "--empty", paramLabel = "VOLUME", description = "Restore no backup, but start the task with this volume empty, to load a dump.")
+        private String empty = "";
+
         Restore(NodeConnection session) {
             super(session);
         }
@@ -140,17 +167,43 @@ abstract class SlotCommand extends SessionCommand {
         @Override
         protected void run() {
             VolumeOperations operations = new VolumeOperations(session);
+            SlotVolumesRequest.Builder request =
+                    into.isEmpty() ? slotOrStack(node) : request(into, node).setSourceSlot(parse(super.name).group());
             for (SlotVolumes slot : operations.awaitRun(session.volumeBackups()
-                    .restoreVolumes(slotOrStack(node).setOverwrite(overwrite).setBackupId(backup).build()))) {
-                operations.print(slot, "is restored on " + NodeNames.ask(session).get(slot.getNodeId())
-                        + (slot.getReplacedOnNodeIdsCount() == 0 ? ""
-                                : "; the replaced files stay until 'osmia volume discard'"));
+                    .restoreVolumes(request.setOverwrite(overwrite).setBackupId(backup)
+                            .setEmptyVolume(NamedVolumes.normalized(empty)).build()))) {
+                operations.print(slot,
+                        (empty.isEmpty() ? "is restored on "
+                                : "has an empty " + NamedVolumes.text(List.of(empty)) + " on ")
+                                + NodeNames.ask(session).get(slot.getNodeId())
+                                + (slot.getReplacedOnNodeIdsCount() == 0 ? ""
+                                        : "; the replaced files stay until 'osmia volume discard'"));
                 if (slot.getOperation().hasBackupTime()) {
                     Timestamp time = slot.getOperation().getBackupTime();
                     operations.print(slot, "has the data of " + Instant.ofEpochSecond(time.getSeconds()) + ", "
                             + Age.of(time, session.now()));
                 }
+                if (slot.getAwaitsDump()) {
+                    operations.print(slot,
+                            "stays stopped: its files were saved while they changed, and may be damaged");
+                    dumpSteps(slot, operations.name(slot)).lines()
+                            .forEach(line -> session.out().println(VisibleText.line(line)));
+                } else if (slot.getStopped()) {
+                    operations.print(slot,
+                            "was stopped before; start it with 'osmia service start " + operations.name(slot) + "'");
+                }
             }
+        }
+
+        private DumpSteps dumpSteps(SlotVolumes slot, String name) {
+            String source = into.isEmpty() ? name : super.name;
+            ServiceSpec spec = session.client().services().get(slot.getServiceId()).getSpec();
+            ServiceSpec saved = session.client().services().list().stream().map(Service::getSpec)
+                    .filter(one -> one.getAnnotations().getName().equals(parse(source).group(1))).findFirst()
+                    .orElse(spec);
+            Task task = Task.newBuilder().setServiceId(slot.getServiceId()).setSlot(slot.getSlot())
+                    .setSpec(spec.getTask()).setServiceAnnotations(spec.getAnnotations()).build();
+            return new DumpSteps(saved, source, task, name, slot.getOperation().getBackupId());
         }
     }
 
@@ -163,12 +216,22 @@ abstract class SlotCommand extends SessionCommand {
         super(session);
     }
 
-    final SlotVolumesRequest.Builder request(String node) {
+    /** The service's name and the slot's number. */
+    static MatchResult parse(String name) {
         Matcher parts = SLOT.matcher(name);
         if (!parts.matches()) {
             throw Failure.usage("'" + name
                     + "' does not name a replica; write SERVICE.NUMBER, such as db.1. 'osmia volume local' lists them");
         }
+        return parts;
+    }
+
+    final SlotVolumesRequest.Builder request(String node) {
+        return request(name, node);
+    }
+
+    final SlotVolumesRequest.Builder request(String slot, String node) {
+        MatchResult parts = parse(slot);
         return SlotVolumesRequest.newBuilder().setServiceId(session.client().services().get(parts.group(1)).getId())
                 .setSlot(Long.parseLong(parts.group(2)))
                 .setNodeId(nodeId(node));

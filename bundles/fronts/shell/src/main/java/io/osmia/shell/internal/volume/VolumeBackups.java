@@ -32,18 +32,20 @@ final class VolumeBackups extends SessionCommand {
         List<VolumeBackup> backups =
                 session.volumeBackups().listVolumeBackups(ListVolumeBackupsRequest.getDefaultInstance())
                         .getBackupsList().stream()
-                        .filter(backup -> name.isEmpty() || (backup.getSlot() + ".").startsWith(name + ".")
-                                || backup.getSlot().startsWith(name + "_"))
+                        .filter(backup -> name.isEmpty() || backup.getSlotsList().stream()
+                                .anyMatch(slot -> (slot + ".").startsWith(name + ".") || slot.startsWith(name + "_")))
                         .toList();
         if (!output.printedJson(session.out(), backups)) {
             TextTable table = new TextTable("ID", "Slot", "Time", "Volumes", "Size", "Origin", "State");
-            backups.forEach(backup -> table.row(backup.getId(), backup.getSlot(),
+            backups.forEach(backup -> table.row(backup.getId(), String.join(",", backup.getSlotsList()),
                     Instant.ofEpochSecond(backup.getTime().getSeconds()).toString(),
                     String.join(",", new TreeSet<>(backup.getSnapshotsMap().keySet())),
                     backup.getBytesCount() == 0 ? ""
                             : Amount.size(backup.getBytesMap().values().stream().mapToLong(Long::longValue).sum()),
                     backup.getOrigin(),
-                    ((backup.getForeign() ? "foreign " : "") + (backup.getSuspect() ? "suspect" : "")).strip()));
+                    ((backup.getForeign() ? "foreign " : "")
+                            + (backup.getConsistentMap().containsValue(false) ? "inconsistent " : "")
+                            + (backup.getSuspect() ? "suspect" : "")).strip()));
             table.print(session.out());
         }
     }

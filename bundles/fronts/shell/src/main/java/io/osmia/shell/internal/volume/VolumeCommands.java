@@ -22,6 +22,8 @@ public final class VolumeCommands {
                     Entry.command("return", SlotCommand.Return::new).calling("LocalVolumes/ReturnToVolumes"),
                     Entry.command("backup", SlotCommand.Backup::new).calling("LocalVolumes/BackUpVolumes"),
                     Entry.command("backups", VolumeBackups::new).calling("LocalVolumes/ListVolumeBackups"),
+                    Entry.command("files", BackupFileCommand.ListFiles::new).calling("BackupFiles/ListBackupFiles"),
+                    Entry.command("cat", BackupFileCommand.Cat::new).calling("BackupFiles/ReadBackupFile"),
                     Entry.command("restore", SlotCommand.Restore::new).calling("LocalVolumes/RestoreVolumes")));
 
     private VolumeCommands() {}

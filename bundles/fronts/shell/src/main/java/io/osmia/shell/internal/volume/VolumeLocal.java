@@ -86,7 +86,7 @@ final class VolumeLocal extends SessionCommand {
         }
         boolean idle = slot.getOperation().getStep() == VolumeOperation.Step.ENDED;
         if (idle && slot.getStopped()) {
-            return "stopped";
+            return slot.getAwaitsDump() ? "stopped, for its dump to be loaded" : "stopped";
         }
         return idle && !slot.getWaiting().isEmpty() ? "backup, waiting: " + slot.getWaiting()
                 : VolumeOperations.progress(slot);

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.volume;
 
+import com.google.protobuf.Timestamp;
 import io.grpc.StatusRuntimeException;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
@@ -7,6 +8,7 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.TransferMeter;
+import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.text.VisibleText;
 import io.osmia.transport.Reconnection;
@@ -18,11 +20,16 @@ import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /** Follows the moves, backups and restores of local volumes. They go on when the command ends. */
@@ -33,21 +40,45 @@ public record VolumeOperations(NodeConnection session) {
     /** Only the leader answers, and {@code osmia status} is needed most when the leader hangs. */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
+    private static final Comparator<Timestamp> BY_TIME = Comparator.comparingLong(Timestamp::getSeconds);
+
     /** A line for each move that is under way; none if the leader does not answer in time. */
     public List<String> moves(List<Service> services) {
         Map<String, String> names = services.stream()
                 .filter(service -> NamedVolumes.anyMounted(service.getSpec().getTask()))
                 .collect(Collectors.toMap(Service::getId, service -> service.getSpec().getAnnotations().getName()));
-        if (names.isEmpty()) {
+        return glance(services).stream().filter(slot -> isMoving(slot) && names.containsKey(slot.getServiceId()))
+                .map(slot -> names.get(slot.getServiceId()) + "." + slot.getSlot() + ": " + progress(slot)
+                        + amount(slot))
+                .toList();
+    }
+
+    /** How many of the volumes that these tasks write have a backup; empty without volumes, or if the leader does not answer in time. */
+    public Optional<String> backups(List<Service> services, List<Task> tasks) {
+        Set<String> wanted = tasks.stream().filter(TaskFacts::isWanted)
+                .map(task -> task.getServiceId() + "." + task.getSlot()).collect(Collectors.toSet());
+        Map<List<String>, Timestamp> newest = new HashMap<>();
+        for (SlotVolumes slot : glance(services)) {
+            if (wanted.contains(slot.getServiceId() + "." + slot.getSlot()) && !slot.getNodeId().isEmpty()) {
+                slot.getVolumesList().forEach(volume -> newest.merge(List.of(slot.getNodeId(), volume),
+                        slot.getBackedUp(), BinaryOperator.maxBy(BY_TIME)));
+            }
+        }
+        List<Timestamp> saved = newest.values().stream().filter(time -> time.getSeconds() > 0).sorted(BY_TIME).toList();
+        return newest.isEmpty() ? Optional.empty()
+                : Optional.of(saved.size() + " of " + newest.size() + " saved"
+                        + (saved.isEmpty() ? ""
+                                : (saved.size() == 1 ? ", " : ", the oldest ")
+                                        + Age.of(saved.getFirst(), session.now())));
+    }
+
+    private List<SlotVolumes> glance(List<Service> services) {
+        if (services.stream().noneMatch(service -> NamedVolumes.anyMounted(service.getSpec().getTask()))) {
             return List.of();
         }
         try {
             return session.localVolumes().withDeadlineAfter(STATUS_TIMEOUT)
-                    .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getSlotsList().stream()
-                    .filter(slot -> isMoving(slot) && names.containsKey(slot.getServiceId()))
-                    .map(slot -> names.get(slot.getServiceId()) + "." + slot.getSlot() + ": " + progress(slot)
-                            + amount(slot))
-                    .toList();
+                    .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getSlotsList();
         } catch (StatusRuntimeException e) {
             return List.of();
         }
@@ -144,7 +175,7 @@ public record VolumeOperations(NodeConnection session) {
         };
     }
 
-    private String name(SlotVolumes slot) {
+    String name(SlotVolumes slot) {
         return session.client().services().get(slot.getServiceId()).getSpec().getAnnotations().getName() + "."
                 + slot.getSlot();
     }

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * The tasks of this node on disk, so that the agent continues there after a restart (rule 6.12).
  *
  * <p>Two small files per task: {@code ID.task} (the task and the handle of its workload) changes rarely; {@code
- * ID.status} changes with each step. A task with probes also has {@code ID.probes}. Each write replaces the whole file by means of a temporary file and a rename. So
+ * ID.status} changes with each step. A task with probes also has {@code ID.probes}, and a paused one {@code ID.frozen}. Each write replaces the whole file by means of a temporary file and a rename. So
  * there is nothing to compact or repair, and an administrator can remove a single task. A durable write is on disk when
  * the method returns; other writes survive a crash of this process, but not of the machine.
  *
@@ -43,6 +43,7 @@ public final class TaskJournal {
     private static final String TASK = ".task";
     private static final String STATUS = ".status";
     private static final String PROBES = ".probes";
+    private static final String FROZEN = ".frozen";
     private static final String TEMPORARY = ".tmp";
     /** Only the owner may read the files: a task has the environment of its service, which may contain secrets. */
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rw-------");
@@ -148,8 +149,22 @@ public final class TaskJournal {
         }
     }
 
+    /** Call it before the workload is frozen. A reboot ends that anyway, so the write is not durable. */
+    public void frozen(String taskId) throws IOException {
+        replace(taskId + FROZEN, new byte[0], false);
+    }
+
+    public void thawed(String taskId) throws IOException {
+        Files.deleteIfExists(directory.resolve(taskId + FROZEN));
+    }
+
+    public boolean isFrozen(String taskId) {
+        return Files.exists(directory.resolve(taskId + FROZEN));
+    }
+
     /** Forgets the task. */
     public void delete(String taskId) throws IOException {
+        thawed(taskId);
         Files.deleteIfExists(directory.resolve(taskId + PROBES));
         Files.deleteIfExists(directory.resolve(taskId + STATUS));
         Files.deleteIfExists(directory.resolve(taskId + TASK));

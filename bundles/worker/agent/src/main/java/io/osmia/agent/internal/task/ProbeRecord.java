@@ -31,6 +31,8 @@ final class ProbeRecord {
     // guarded by file
     private boolean deleted;
     // guarded by this
+    /** Counts the starts and the ends of pauses, so it is odd while the task is frozen. */
+    private long pauses;
     private boolean ready;
     private boolean readyLate;
     private final Set<String> roles = new HashSet<>();
@@ -65,6 +67,29 @@ final class ProbeRecord {
             }
             listener.accept(stored);
         });
+    }
+
+    /** While the task is frozen, its last results stand. */
+    synchronized void suspend(boolean frozen) {
+        if (frozen != isSuspended()) {
+            pauses++;
+        }
+    }
+
+    synchronized boolean isSuspended() {
+        return pauses % 2 == 1;
+    }
+
+    /** Passes on the outcome of a run that begins now, unless the task is frozen at any time until then. */
+    synchronized Consumer<ProbeOutcome> unlessPaused(Consumer<ProbeOutcome> receiver) {
+        long before = pauses;
+        return outcome -> {
+            synchronized (this) {
+                if (pauses == before && !isSuspended()) {
+                    receiver.accept(outcome);
+                }
+            }
+        };
     }
 
     synchronized void readiness(ProbeOutcome outcome) {

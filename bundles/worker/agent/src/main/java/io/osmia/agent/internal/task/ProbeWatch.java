@@ -79,7 +79,7 @@ public final class ProbeWatch implements AutoCloseable {
     public void round() {
         byTask.keySet().retainAll(runners.keySet());
         for (TaskRunner runner : runners.values()) {
-            if (runner.isProbeable()) {
+            if (runner.isProbeable() && !runner.probes().isSuspended()) {
                 byTask.computeIfAbsent(runner.id(), _ -> repetitions(runner)).forEach(Repetition::round);
             }
         }
@@ -105,7 +105,7 @@ public final class ProbeWatch implements AutoCloseable {
             case Probe.Http http -> onPort(runner, probe, http.port(), timeout);
             case Probe.Tcp tcp -> onPort(runner, probe, tcp.port(), timeout);
         };
-        return new Repetition(run, receiver, period);
+        return new Repetition(run, () -> runner.probes().unlessPaused(receiver.get()), period);
     }
 
     private Supplier<CompletableFuture<ProbeOutcome>> onPort(TaskRunner runner, Probe probe, int number,

@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.task;
 
+import io.osmia.agent.TaskFreezes;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.hosting.TaskHost;
@@ -51,6 +52,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     private final RunnerContext context;
     private final SecretRenewals renewals;
     private final Strays strays;
+    private final FrozenTasks freezes;
     private final DepartureTimeouts departure;
     private final Map<String, TaskRunner> runners = new ConcurrentSkipListMap<>();
     private final Object assigning = new Object();
@@ -101,6 +103,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
                 new RunnerPermit.Queues(departure.returning()), crash, this::predecessor, this::mayStart,
                 id -> runners.get(id) instanceof TaskRunner runner && !runner.ending(), this::ended);
         this.renewals = new SecretRenewals(context);
+        this.freezes = new FrozenTasks(context, runners);
         this.strays = new Strays(context, runners.keySet(), this::removeStray);
     }
 
@@ -135,6 +138,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
                 }
             }
         }
+        freezes.resume();
     }
 
     /**
@@ -361,6 +365,10 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         return new ProcessWatch(proc, context, runners, engineLost);
     }
 
+    public TaskFreezes freezes() {
+        return freezes;
+    }
+
     public ProbeWatch probeWatch() {
         return new ProbeWatch(host, runners);
     }
@@ -481,6 +489,7 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     @Override
     public void close() {
         host.executors().forget(this);
+        freezes.close();
         renewals.close();
         runners.values().forEach(TaskRunner::close);
         synchronized (assigning) {

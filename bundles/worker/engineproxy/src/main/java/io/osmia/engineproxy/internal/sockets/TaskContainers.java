@@ -63,7 +63,7 @@ final class TaskContainers {
         for (JsonElement container : reply.json().getAsJsonArray()) {
             if (label(container.getAsJsonObject(), PAUSES_FOR).isEmpty()
                     && label(container.getAsJsonObject(), ContainerTasks.PAUSE_LABEL).isEmpty()) {
-                shown.add(withNetworks(container.getAsJsonObject(), tasks));
+                shown.add(asTask(container.getAsJsonObject(), tasks));
             }
         }
         return Reply.of(shown);
@@ -76,7 +76,7 @@ final class TaskContainers {
         if (!paused.isEmpty()) {
             reply = engine.ask("GET", "/containers/" + encoded(containerOf(paused)) + "/json" + query);
         }
-        return reply.isOk() ? Reply.of(withNetworks(reply.json().getAsJsonObject(), tasks())) : reply;
+        return reply.isOk() ? Reply.of(asTask(reply.json().getAsJsonObject(), tasks())) : reply;
     }
 
     /** Empty for the containers of others, and for those that do not exist. */
@@ -89,7 +89,7 @@ final class TaskContainers {
         return node.tasks().stream().collect(Collectors.toMap(Task::getId, Function.identity(), (first, _) -> first));
     }
 
-    private static JsonObject withNetworks(JsonObject container, Map<String, Task> tasks) {
+    private static JsonObject asTask(JsonObject container, Map<String, Task> tasks) {
         Task task = tasks.get(label(container, TASK_ID));
         if (task != null && !PredefinedNetworks.overlays(task).isEmpty()) {
             GoJson.object(container, "NetworkSettings").add("Networks", TaskNetworksJson.endpoints(task));
@@ -99,7 +99,24 @@ final class TaskContainers {
         if (task != null && task.getServiceAnnotations().containsLabels(ServiceSettings.COMPOSE.key())) {
             showProject(container, task);
         }
+        if (task != null) {
+            showHealth(container);
+        }
         return container;
+    }
+
+    /**
+     * Docker calls a container unhealthy from the pause of a backup until its next check, and a proxy would drop it. Without a failed
+     * check, the result of the last one stands.
+     */
+    private static void showHealth(JsonObject container) {
+        JsonElement state = GoJson.member(container, "State");
+        if (GoJson.flag(state, "Running") && GoJson.member(state, "Health") instanceof JsonObject health
+                && GoJson.text(health, "Status").equals("unhealthy") && GoJson.number(health, "FailingStreak") == 0) {
+            boolean hasPassed =
+                    GoJson.list(health, "Log").stream().anyMatch(check -> GoJson.number(check, "ExitCode") == 0);
+            health.addProperty("Status", hasPassed ? "healthy" : "starting");
+        }
     }
 
     /** Traefik recognizes replicas by these labels. On the real container they would make Compose take it for its own. */

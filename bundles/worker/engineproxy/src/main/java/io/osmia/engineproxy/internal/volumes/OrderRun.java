@@ -3,11 +3,15 @@ package io.osmia.engineproxy.internal.volumes;
 import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.osmia.agent.MachineDisk;
+import io.osmia.agent.TaskFreezes;
+import io.osmia.api.executor.ExecutorException;
 import io.osmia.engineproxy.internal.engine.NodeEngine;
 import io.osmia.engineproxy.internal.engine.VolumeHolder;
+import io.osmia.model.BackupPause;
 import io.osmia.model.DataCopy;
 import io.osmia.restic.Restic;
 import io.osmia.restic.ResticProcess;
+import io.osmia.restic.ResticSnapshot;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.VolumeOrder;
@@ -16,12 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Carries out one order of the leader. An interrupt cancels it. */
-record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, Channel manager) {
+record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, Channel manager, TaskFreezes freezes) {
 
     /** Shorter than the leader's limit for an order, so that the error has restic's reason. */
     private static final Duration LONGEST_RUN = Duration.ofHours(12).minusMinutes(1);
@@ -32,7 +37,7 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
     private static final Pattern UNUSUAL = Pattern.compile("[\\p{Cntrl}%\\\\]");
 
     /** Returns the output for the leader. */
-    String run() throws IOException, InterruptedException, StatusException {
+    String run() throws IOException, InterruptedException, StatusException, ExecutorException {
         if (order.getUnused()) {
             engine().requireUnused(order.getVolume());
         }
@@ -59,7 +64,7 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
                 return path().orElse(null) instanceof Path found ? kind(found) : "";
             }
             case FLUSH -> {
-                return rsync().flush();
+                return Long.toString(rsync().flush().getEpochSecond());
             }
             case SEND -> rsync().send();
             case RECEIVE -> receive();
@@ -75,11 +80,18 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
                 engine().remove(order.getVolume());
             }
             case EXEC -> engine().exec(order.getArguments(0), order.getArguments(1));
-            case RESTIC -> runRestic(order.getArgumentsList().toArray(String[]::new));
-            case RESTORE -> {
-                restic(LONGEST_RUN).run("restore", order.getArguments(0), "--no-lock", "--target",
-                        files().staging().toString());
-                files().flush();
+            case RESTIC -> runRestic(resticArguments().toArray(String[]::new));
+            case RESTORE -> restore("/" + files().files().getFileName());
+            case RESTORE_PATH -> restore(order.getArguments(1));
+            case EMPTY -> files().empty();
+            case MIRROR -> {
+                freezes.requireSupport(order.getArgumentsList());
+                backupCopy().copyLive();
+            }
+            case FREEZE -> freezes.freeze(order.getOperationId(), order.getArgumentsList(), BackupPause.LIMIT);
+            case MIRROR_REST -> backupCopy().copyRest();
+            case THAW -> {
+                return Long.toString(freezes.thaw(order.getOperationId()).toMillis());
             }
             case CANCEL, MARK, UNRECOGNIZED -> throw new IOException("it does not know this order; upgrade it");
         }
@@ -111,13 +123,35 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
 
     private void receive() throws IOException, InterruptedException, StatusException {
         String source = order.getSourceEngine().isEmpty() ? Rsync.SENDER
-                : new OrderRun(order, engines.of(order.getSourceEngine()), engines, manager).files().files() + "/";
+                : new OrderRun(order, engines.of(order.getSourceEngine()), engines, manager, freezes).files().files()
+                        + "/";
         if (order.getArgumentsCount() == 0) {
             rsync().receiveLast(source);
         } else {
             Rsync.requireProgram();
             rsync().receiveLive(source, order.getArguments(0));
         }
+    }
+
+    private void restore(String path) throws IOException, InterruptedException {
+        VolumeFiles files = files();
+        restic(LONGEST_RUN).run("restore", order.getArguments(0), "--no-lock", "--target", files.snapshot().toString());
+        files.adopt(path);
+        files.flush();
+    }
+
+    private BackupCopy backupCopy() throws IOException {
+        VolumeFiles files = files();
+        return new BackupCopy(files, new Rsync(files, manager, order));
+    }
+
+    private List<String> resticArguments() throws IOException {
+        List<String> arguments = new ArrayList<>(order.getArgumentsList());
+        if (order.getAbsolute()) {
+            arguments.removeLast();
+            arguments.addAll(List.of("--tag", ResticSnapshot.ABSOLUTE, files().files().toString()));
+        }
+        return arguments;
     }
 
     private EngineVolumes engine() {
@@ -137,9 +171,13 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
     }
 
     private Restic restic(Duration timeLimit) throws IOException {
-        return order.getImage().isEmpty()
-                ? new ResticProcess(order.getEnvironmentMap(), files().parent(), timeLimit)
-                : new ResticContainer(order, node, files());
+        VolumeFiles files = files();
+        boolean savesCopy = order.getAction() == VolumeOrder.Action.RESTIC && !order.getOperationId().isEmpty();
+        if (!order.getImage().isEmpty()) {
+            return new ResticContainer(order, node, files, savesCopy ? files.incoming() : files.files());
+        }
+        ResticProcess restic = new ResticProcess(order.getEnvironmentMap(), files.parent(), timeLimit);
+        return savesCopy ? restic.seeing(files.incoming(), files.files()) : restic;
     }
 
     private Optional<Path> path() throws IOException {

@@ -15,8 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** restic from an image. Its container has the machine's network, and the paths of the machine for the files that it needs. */
-record ResticContainer(VolumeOrder order, NodeEngine.Current node, VolumeFiles volume) implements Restic {
+/**
+ * restic from an image. Its container has the machine's network, and the paths of the machine for the files that it needs.
+ *
+ * @param saved what a backup finds at the path of the volume
+ */
+record ResticContainer(VolumeOrder order, NodeEngine.Current node, VolumeFiles volume, Path saved) implements Restic {
 
     @Override
     public Exit execute(List<String> arguments) throws IOException {
@@ -65,8 +69,8 @@ record ResticContainer(VolumeOrder order, NodeEngine.Current node, VolumeFiles v
     }
 
     private List<String> binds() {
-        String files = order.getAction() == VolumeOrder.Action.RESTORE ? volume.staging() + ":" + volume.staging()
-                : volume.files() + ":" + volume.files() + ":ro";
+        String files = order.getAction() != VolumeOrder.Action.RESTIC ? volume.staging() + ":" + volume.staging()
+                : saved + ":" + volume.files() + ":ro";
         Stream<String> named =
                 Stream.of("RESTIC_REPOSITORY", "RESTIC_CACHE_DIR", "RESTIC_CACERT", "GOOGLE_APPLICATION_CREDENTIALS")
                         .map(key -> order.getEnvironmentOrDefault(key, ""))

@@ -47,6 +47,9 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
     private static final String CLIENT =
             "exec rsync --blocking-io -e \"sh -c 'exec 5<&0; cat <&5 >&4 & exec cat <&3' sh\" \"$@\" 3<&0 4>&1 >&2";
 
+    private static final List<String> OPTIONS = List.of("--archive", "--acls", "--xattrs", "--sparse", "--numeric-ids",
+            "--delete", "--inplace", "--modify-window=-1");
+
     /** Also files that shrank or vanished while they were read. */
     private static final Set<Integer> LIVE_SUCCESSES = Set.of(0, 23, 24);
 
@@ -64,10 +67,10 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
      * Returns the time from which on a file may change without a new modification time. After the flush, a write to a mapped
      * page sets that time again.
      */
-    String flush() throws IOException, InterruptedException {
+    Instant flush() throws IOException, InterruptedException {
         Instant since = Instant.now().minus(MARGIN);
         volume.flush();
-        return Long.toString(since.getEpochSecond());
+        return since;
     }
 
     void send() throws IOException, InterruptedException, StatusException {
@@ -113,13 +116,20 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
         receive(source, "--hard-links", Set.of(0));
     }
 
+    /** Adds what a {@link FileMirror} leaves out to the incoming files. They are only read, so they need not reach the disk. */
+    void completeCopy() throws IOException, InterruptedException {
+        String end = Files.isDirectory(volume.files()) ? "/" : "";
+        VolumeTools.run(
+                Stream.of(List.of("rsync"), OPTIONS, List.of("--hard-links", "--exclude=" + VolumeFiles.STAGINGS,
+                        volume.files() + end, volume.incoming() + end)).flatMap(List::stream).toList(),
+                code -> code == 0);
+    }
+
     /** @param source {@link #SENDER}, or a folder of this machine with a final slash */
     private void receive(String source, String links, Set<Integer> successes)
             throws IOException, InterruptedException, StatusException {
-        List<String> arguments =
-                List.of("--archive", "--acls", "--xattrs", links, "--sparse", "--numeric-ids", "--delete",
-                        "--inplace", "--modify-window=-1", source,
-                        (order.getFile() ? volume.staging() : volume.incoming()) + "/");
+        List<String> arguments = Stream.concat(OPTIONS.stream(),
+                Stream.of(links, source, (order.getFile() ? volume.staging() : volume.incoming()) + "/")).toList();
         if (source.equals(SENDER)) {
             connect(Stream.concat(Stream.of("sh", "-c", CLIENT, "sh"), arguments.stream()).toList(),
                     successes::contains);

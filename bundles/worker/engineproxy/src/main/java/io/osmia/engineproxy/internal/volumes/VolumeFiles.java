@@ -32,6 +32,8 @@ record VolumeFiles(String name, Path files, String operationId) {
 
     private static final String INCOMING = "osmia-incoming-";
     private static final String REPLACED = "osmia-replaced-";
+    /** A pattern for the incoming files of bound folders, which may lie in another bound folder. */
+    static final String STAGINGS = "*." + INCOMING + "*";
     private static final int SAMPLED_FILES = 500;
 
     /** The newest change among some files near the top; the epoch if there are none, or if they cannot be read. */
@@ -75,6 +77,10 @@ record VolumeFiles(String name, Path files, String operationId) {
                 && Files.getFileStore(folder).equals(Files.getFileStore(parent)));
     }
 
+    static boolean isStaging(Path file) {
+        return file.getFileName().toString().contains("." + INCOMING);
+    }
+
     Path parent() {
         return Objects.requireNonNull(files.getParent());
     }
@@ -86,6 +92,24 @@ record VolumeFiles(String name, Path files, String operationId) {
 
     Path incoming() {
         return staging().resolve(files.getFileName());
+    }
+
+    /** Takes a whole snapshot, before {@link #adopt}. */
+    Path snapshot() {
+        return staging().resolve(files.getFileName() + ".snapshot");
+    }
+
+    /** Makes an absolute path of the {@link #snapshot} the incoming files. */
+    void adopt(String path) throws IOException {
+        AtomicFiles.rename(snapshot().resolve(path.substring(1)), incoming());
+    }
+
+    /** Makes an empty folder the incoming files, with the owner and the mode of the present one. */
+    void empty() throws IOException {
+        Files.createDirectory(incoming());
+        for (String attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
+            Files.setAttribute(incoming(), attribute, Files.getAttribute(files, attribute));
+        }
     }
 
     /** A bound folder shares its parent with others. */

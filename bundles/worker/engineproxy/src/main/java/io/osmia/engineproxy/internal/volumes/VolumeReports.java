@@ -6,6 +6,8 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.osmia.agent.ContainerRuntime;
+import io.osmia.agent.TaskFreezes;
+import io.osmia.api.executor.ExecutorException;
 import io.osmia.engineproxy.internal.engine.NodeEngine;
 import io.osmia.engineproxy.internal.engine.VolumeHolder;
 import io.osmia.roles.loops.Defects;
@@ -49,6 +51,7 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     private final Channel manager;
     private final NodeEngine engine;
     private final ContainerRuntime runtime;
+    private final TaskFreezes freezes;
 
     /** The leader's last records for this node. They outlast the call. */
     private final AtomicReference<List<LocalData>> told;
@@ -62,19 +65,20 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     /** Only the reporting thread uses it. */
     private @Nullable List<String> held;
 
-    private VolumeReports(Channel manager, NodeEngine engine, ContainerRuntime runtime,
+    private VolumeReports(Channel manager, NodeEngine engine, ContainerRuntime runtime, TaskFreezes freezes,
             AtomicReference<List<LocalData>> told) {
         this.runtime = runtime;
+        this.freezes = freezes;
         this.told = told;
         this.manager = manager;
         this.engine = engine;
     }
 
-    public static StandingCall begin(Channel manager, NodeEngine engine, ContainerRuntime runtime,
+    public static StandingCall begin(Channel manager, NodeEngine engine, ContainerRuntime runtime, TaskFreezes freezes,
             AtomicReference<List<LocalData>> told) {
         return StandingCall.begin("volume-calls", Pauses.doubling(Duration.ofMillis(500), Duration.ofSeconds(15)),
                 () -> {
-                    VolumeReports call = new VolumeReports(manager, engine, runtime, told);
+                    VolumeReports call = new VolumeReports(manager, engine, runtime, freezes, told);
                     VolumeOrdersGrpc.newStub(manager).attend(call);
                     return call;
                 });
@@ -163,9 +167,9 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
                 runtime.mark(order.getCopiesList());
                 due.release(); // for a report with the new marks
             } else {
-                report.setOutput(new OrderRun(order, engine.of(order.getEngine()), engine, manager).run());
+                report.setOutput(new OrderRun(order, engine.of(order.getEngine()), engine, manager, freezes).run());
             }
-        } catch (IOException | StatusException | InterruptedException | RuntimeException e) {
+        } catch (IOException | StatusException | ExecutorException | InterruptedException | RuntimeException e) {
             report.setError(Ascii.truncate(
                     Strings.isNullOrEmpty(e.getMessage()) ? e.toString() : String.valueOf(e.getMessage()),
                     LONGEST_ERROR, "..."));
