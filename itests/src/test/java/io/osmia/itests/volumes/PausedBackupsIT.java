@@ -10,6 +10,7 @@ import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.ProbeResults;
 import io.osmia.itests.harness.Node;
+import io.osmia.itests.network.Images;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -179,6 +180,26 @@ class PausedBackupsIT {
         assertThat(hosts.osmia("volume backup " + name + ".1")).contains("was paused");
         assertThat(hosts.in(host, name, "ls ..")).isEqualTo("_data");
         hosts.osmia("service rm " + name);
+    }
+
+    @Test
+    void aProxyDoesNotSeeTheUnhealthyStatusThatDockerGivesAfterAPause() throws Exception {
+        Images images = new Images(hosts.engine(1), dir);
+        images.build("curl", images.with("curl", "curl"), "sleep", "100000");
+        hosts.create("proxy",
+                "--stop-signal KILL --constraint node.hostname==n1 --bind /var/run/docker.sock:/var/run/docker.sock",
+                "curl", "sleep 100000");
+        String container = create("checked", 1, "--health-cmd true --health-interval 40s").getStatus().getContainer()
+                .getContainerId();
+        hosts.task("proxy");
+
+        hosts.osmia("volume backup checked.1");
+
+        assertThat(hosts.engine(1).get("/containers/" + container + "/json")).contains("\"Status\":\"unhealthy\"");
+        assertThat(cluster.osmia("task", "exec", "proxy.1", "curl", "-sS", "--unix-socket", "/var/run/docker.sock",
+                "http://engine/containers/" + container + "/json"))
+                .contains("\"Status\":\"healthy\"");
+        hosts.osmia("service rm proxy checked");
     }
 
     private boolean isPaused(int host, Task task) throws IOException {

@@ -41,8 +41,9 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
 
     /** Lets restic find other files at a path, in a mount namespace of its own. */
     public ResticProcess seeing(Path files, Path at) {
-        return new ResticProcess(variables, folder, timeLimit, List.of("unshare", "--mount", "sh", "-c",
-                "mount --bind \"$1\" \"$2\" && shift 2 && exec \"$@\"", "sh", files.toString(), at.toString()));
+        return new ResticProcess(variables, folder, timeLimit,
+                List.of("unshare", "--mount", "--propagation", "slave", "sh", "-c",
+                        "mount --bind \"$1\" \"$2\" && shift 2 && exec \"$@\"", "sh", files.toString(), at.toString()));
     }
 
     /** Removes the locks of killed runs, or creates a missing repository if that is allowed. */

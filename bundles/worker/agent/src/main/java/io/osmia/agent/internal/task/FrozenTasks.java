@@ -139,7 +139,7 @@ public final class FrozenTasks implements TaskFreezes, AutoCloseable {
         } catch (ExecutionException | TimeoutException e) {
             throw ExecutorException.temporary("a task is still paused; see the log of its node");
         }
-        return Duration.ofNanos(System.nanoTime() - pause.begun());
+        return pause.running().isEmpty() ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - pause.begun());
     }
 
     /** Tries until the task is thawed or gone. Its executor may be away, as after a start of the node. */

@@ -104,54 +104,54 @@ final class FileMirror {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        Path name = original.getFileName();
         try {
+            Map<String, Object> unix = Files.readAttributes(original, ATTRIBUTES, NOFOLLOW_LINKS);
+            Optional<BasicFileAttributes> present = attributes(copy);
+            if (present.filter(one -> one.isRegularFile() && one.lastAccessTime().equals(stamp(unix))).isPresent()) {
+                return;
+            }
+            Path name = original.getFileName();
             BasicFileAttributes seen =
                     parent.getFileAttributeView(name, BasicFileAttributeView.class, NOFOLLOW_LINKS).readAttributes();
-            if (!seen.isDirectory() && !seen.isRegularFile()) {
-                return;
+            if (!(seen.isDirectory() || seen.isRegularFile()) || !seen.fileKey().equals(unix.get("fileKey"))) {
+                return; // it is rsync's, or has just been replaced
             }
-            Map<String, Object> unix = Files.readAttributes(original, ATTRIBUTES, NOFOLLOW_LINKS);
-            if (!seen.fileKey().equals(unix.get("fileKey"))) {
-                return; // it has just been replaced
+            if (present.isPresent() && !isReusable(copy, present.get(), seen)) {
+                MoreFiles.deleteRecursively(copy);
             }
-            FileTime stamp = stamp(seen, unix);
-            boolean hasSettled = unix.get("ctime") instanceof FileTime changed && changed.toInstant().isBefore(settled);
-            Optional<BasicFileAttributes> present = present(copy, seen);
             if (seen.isDirectory()) {
-                folder(parent, original, present.isPresent() ? copy : Files.createDirectory(copy), threads);
-            } else if (present.filter(one -> one.lastAccessTime().equals(stamp)).isEmpty()) {
-                file(parent, name, copy, seen.size(), threads);
+                folder(parent, original, Files.createDirectories(copy), threads);
             } else {
-                return;
+                file(parent, name, copy, seen.size(), threads);
             }
-            setAttributes(copy, unix, seen.lastModifiedTime(), hasSettled ? stamp : NO_STAMP);
+            boolean hasSettled = unix.get("ctime") instanceof FileTime changed && changed.toInstant().isBefore(settled);
+            setAttributes(copy, unix, seen.lastModifiedTime(), hasSettled ? stamp(unix) : NO_STAMP);
         } catch (NoSuchFileException | NotDirectoryException gone) {
             // A running task has deleted or replaced it. No task runs during the last pass.
         }
     }
 
     /** It is the same for an unchanged file, and any change of the content or the name sets the change time. */
-    private static FileTime stamp(BasicFileAttributes seen, Map<String, Object> unix) {
+    private static FileTime stamp(Map<String, Object> unix) {
         FileTime changed = (FileTime) unix.getOrDefault("ctime", NO_STAMP);
         long hash = Hashing.farmHashFingerprint64().newHasher().putLong((Long) unix.getOrDefault("ino", 0L))
-                .putLong(changed.to(TimeUnit.NANOSECONDS)).putLong(seen.size()).hash().asLong();
+                .putLong(changed.to(TimeUnit.NANOSECONDS)).hash().asLong();
         return FileTime.from(hash >>> 4, TimeUnit.NANOSECONDS); // every file system stores a time before 2007
     }
 
-    /** Deletes a copy of another type. */
-    private static Optional<BasicFileAttributes> present(Path copy, BasicFileAttributes original) throws IOException {
-        if (!Files.exists(copy, NOFOLLOW_LINKS)) {
+    private static Optional<BasicFileAttributes> attributes(Path copy) throws IOException {
+        try {
+            return Optional.of(Files.readAttributes(copy, BasicFileAttributes.class, NOFOLLOW_LINKS));
+        } catch (NoSuchFileException absent) {
             return Optional.empty();
         }
-        BasicFileAttributes present = Files.readAttributes(copy, BasicFileAttributes.class, NOFOLLOW_LINKS);
-        boolean shared = present.isRegularFile() && !Files.getAttribute(copy, "unix:nlink").equals(1);
-        if (!shared && present.isDirectory() == original.isDirectory()
-                && present.isRegularFile() == original.isRegularFile()) {
-            return Optional.of(present);
-        }
-        MoreFiles.deleteRecursively(copy);
-        return Optional.empty();
+    }
+
+    /** A write to a hard link, which rsync has made in an earlier pause, would change its other names too. */
+    private static boolean isReusable(Path copy, BasicFileAttributes present, BasicFileAttributes original)
+            throws IOException {
+        return original.isDirectory() ? present.isDirectory()
+                : present.isRegularFile() && Files.getAttribute(copy, "unix:nlink").equals(1);
     }
 
     private void folder(SecureDirectoryStream<Path> parent, Path original, Path copy, ExecutorService threads)

@@ -106,6 +106,9 @@ record VolumeFiles(String name, Path files, String operationId) {
 
     /** Makes an empty folder the incoming files, with the owner and the mode of the present one. */
     void empty() throws IOException {
+        if (!Files.isDirectory(files)) {
+            throw new IOException(files + " is not a folder; give a volume or a bound folder");
+        }
         Files.createDirectory(incoming());
         for (String attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
             Files.setAttribute(incoming(), attribute, Files.getAttribute(files, attribute));
