@@ -153,6 +153,24 @@ class PausedBackupsIT {
         assertThat(cluster.hosts().sh(2, "cd " + folder + "; " + tree).strip()).isEqualTo(before);
     }
 
+    @Test
+    void aFolderHasTheVolumesThatAreMountedInItAndOtherPathsAreNotFilled() throws Exception {
+        Path file = Files.writeString(dir.resolve("settings"), "bound");
+        create("nested", 1, "--volume inner:/data/inner --bind " + file + ":/data/settings");
+        cluster.osmia("task", "exec", "nested.1", "sh", "-c", "echo outer >/data/a; echo inner >/data/inner/b");
+        hosts.osmia("volume backup nested.1");
+
+        assertThat(hosts.osmia("volume files nested.1 /data").lines().map(line -> line.replaceAll(".* ", "")))
+                .containsExactlyInAnyOrder("/data", "/data/a", "/data/inner", "/data/inner/b", "/data/settings");
+        assertThat(hosts.script("cd $(mktemp -d); osmia volume cat nested.1 /data | tar -x; cat a inner/b settings"))
+                .isEqualTo("outer\ninner\nbound");
+
+        hosts.create("other", "--stop-signal KILL --volume other:/srv", "touch /srv/file; sleep 100000");
+        hosts.task("other");
+        assertThat(hosts.refusal("volume restore --overwrite --into other.1 nested.1")).contains("at the same paths");
+        hosts.osmia("service rm nested other");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void probesAndHealthChecksOutlastThePauseAndANodeThatDiesInItThawsTheTask(int host) throws Exception {
@@ -199,6 +217,11 @@ class PausedBackupsIT {
         assertThat(cluster.osmia("task", "exec", "proxy.1", "curl", "-sS", "--unix-socket", "/var/run/docker.sock",
                 "http://engine/containers/" + container + "/json"))
                 .contains("\"Status\":\"healthy\"");
+        String list = "curl -gsS --unix-socket /var/run/docker.sock 'http://engine/containers/json%s'";
+        assertThat(cluster.osmia("task", "exec", "proxy.1", "sh", "-c", list.formatted(""))).contains(container)
+                .doesNotContain("unhealthy");
+        assertThat(cluster.osmia("task", "exec", "proxy.1", "sh", "-c",
+                list.formatted("?filters={\"health\":[\"unhealthy\"]}"))).doesNotContain(container);
         hosts.osmia("service rm proxy checked");
     }
 

@@ -13,7 +13,6 @@ import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,7 +54,6 @@ class RecipesIT {
 
     private VolumeHosts hosts;
     private HostCluster cluster;
-    private final List<SmallDisk> disks = new ArrayList<>();
 
     @BeforeAll
     void start() throws Exception {
@@ -71,7 +69,6 @@ class RecipesIT {
     @AfterAll
     void close() {
         if (hosts != null) {
-            disks.forEach(SmallDisk::close);
             hosts.close();
         }
     }
@@ -131,13 +128,13 @@ class RecipesIT {
 
     /** Saves the service on a disk without room for a copy, and follows the steps that its restore prints. */
     private void loadDump(String service) throws Exception {
+        int mebibytes = Integer.parseInt(hosts.in(1, service, "du -sm . | cut -f1"));
         hosts.osmia("service stop --wait " + service + ".1");
-        disks.add(
-                SmallDisk.under(hosts, service, 3 * Integer.parseInt(hosts.in(1, service, "du -sm . | cut -f1")) / 2));
+        SmallDisk disk = SmallDisk.under(hosts, service, 3 * mebibytes / 2); // it ends with its machine
         hosts.osmia("service start --wait " + service + ".1");
         awaitSuccess(service, "netstat -ltn | grep -q ':5432\\|:3306'");
         assertThat(hosts.osmia("volume backup " + service + ".1")).contains("not consistent");
-        disks.getLast().grow();
+        disk.grow();
         List<String> steps = hosts.osmia("volume restore --overwrite " + service + ".1").lines()
                 .filter(line -> line.startsWith("  osmia volume")).toList();
         assertThat(cluster.running(service)).isEmpty();

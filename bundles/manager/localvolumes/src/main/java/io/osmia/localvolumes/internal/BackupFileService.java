@@ -83,7 +83,11 @@ public final class BackupFileService extends BackupFilesGrpc.BackupFilesImplBase
                     to.send(BackupFileBytes.newBuilder().setData(ByteString.copyFrom(bytes, offset, length)).build());
                 }
             }, BYTES_PER_MESSAGE);
-            files.write(request.getPath(), isFolder, out);
+            if (isFolder) {
+                files.writeFolder(request.getPath(), out);
+            } else {
+                files.writeFile(request.getPath(), out);
+            }
             out.flush();
         });
     }

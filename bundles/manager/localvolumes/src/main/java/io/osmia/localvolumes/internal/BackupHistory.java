@@ -52,13 +52,14 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
     /** The backup whose id begins so, or else the slot's newest. Refuses if the newest may be the wrong choice. */
     VolumeBackup toRestore(BackupSubject subject, String id) {
         List<VolumeBackup> found = (id.isEmpty() ? inherited(subject) : complete()).stream()
-                .filter(backup -> backup.getId().startsWith(id) && subject.hasVolumeOf(backup)).toList();
+                .filter(backup -> hasId(backup, id) && subject.hasVolumeOf(backup)).toList();
         if (found.size() > 1 && found.stream().anyMatch(subject::isIn)) { // the id may be that of a run
             found = found.stream().filter(subject::isIn).toList();
         }
         if (found.isEmpty() || (!id.isEmpty() && found.size() > 1)) {
             throw refusal(subject.slot() + " has no "
-                    + (id.isEmpty() ? "backup of this cluster" : "single backup '" + id + "'")
+                    + (id.isEmpty() ? "backup of this cluster"
+                            : (found.isEmpty() ? "backup '" : "single backup '") + id + "'")
                     + (subject.volumes().isEmpty() ? "" : " with its " + NamedVolumes.text(subject.volumes())));
         }
         if (id.isEmpty()) {
@@ -93,6 +94,13 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
 
     private Optional<VolumeBackup> partOf(String run, BackupSubject slot) {
         return complete().stream().filter(backup -> slot.isIn(backup) && runOf(backup.getId()).equals(run)).findFirst();
+    }
+
+    /** The id of its run may be shortened, also before the number of the backup. */
+    private static boolean hasId(VolumeBackup backup, String given) {
+        String run = runOf(backup.getId());
+        return run.startsWith(runOf(given))
+                && backup.getId().startsWith(given.substring(runOf(given).length()), run.length());
     }
 
     /** The id of a backup's run: the part of its own id before the dot. */

@@ -38,7 +38,8 @@ record RestoreSources(View view, BackupHistory history) {
         Map<String, String> sourcePaths =
                 VolumeSlot.named(view, source).map(slot -> slot.mountPaths(view)).orElse(Map.of());
         Map<String, String> targetPaths = target.mountPaths(view);
-        boolean hasOneEach = backup.getSnapshotsCount() == 1 && targetPaths.size() == 1;
+        // The paths of a removed service are not known.
+        boolean hasOneEach = sourcePaths.isEmpty() && backup.getSnapshotsCount() == 1 && targetPaths.size() == 1;
         VolumeBackup.Builder renamed = backup.toBuilder().clearSnapshots().clearBytes().clearPaths().clearConsistent();
         targetPaths.forEach((own, path) -> backup.getSnapshotsMap().keySet().stream()
                 .filter(saved -> hasOneEach || path.equals(sourcePaths.get(saved))).forEach(saved -> {

@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.osmia.control.Refusal;
 import io.osmia.control.RefusedException;
+import io.osmia.restic.ResticRepository;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.SavedFile;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -43,30 +45,43 @@ record SavedFiles(BackupRepository repository, VolumeBackup backup, SortedMap<St
 
     /** Visits the files at and below the path, each folder before its content. */
     void list(String path, Visitor visitor) {
-        String above = normalized(path).replaceFirst("/?$", "/");
-        List<Place> places = locate(path).map(List::of).orElseGet(() -> shown.keySet().stream()
-                .filter(volume -> path.isEmpty() || shown.getOrDefault(volume, "").startsWith(above))
-                .map(volume -> new Place(volume, "")).toList());
-        if (places.stream().filter(place -> list(place, visitor)).toList().isEmpty()) {
+        if (places(path).stream().filter(place -> list(place, visitor)).toList().isEmpty()) {
             throw missing(path);
         }
     }
 
+    /** The place of the path, and the volumes that are mounted below it. */
+    private List<Place> places(String path) {
+        Optional<Place> own = locate(path);
+        String above = own.map(this::shownPath).orElse(normalized(path)).replaceFirst("/?$", "/");
+        return Stream.concat(own.stream(), shown.keySet().stream().map(volume -> new Place(volume, ""))
+                .filter(place -> path.isEmpty() || shownPath(place).startsWith(above))).toList();
+    }
+
+    private String shownPath(Place place) {
+        return shown.get(place.volume()) + place.inside();
+    }
+
+    /** The path that the user knows for one in the snapshot; empty if another volume is mounted over it. */
+    private Optional<String> visiblePath(Place place, String inSnapshot) {
+        String path = shown.get(place.volume()) + inSnapshot.substring(backup.getPathsOrThrow(place.volume()).length());
+        return below(path, shown::get).filter(top -> top.volume().equals(place.volume())).map(_ -> path);
+    }
+
     /** Returns whether the place exists. */
     private boolean list(Place place, Visitor visitor) {
-        String root = backup.getPathsOrThrow(place.volume());
         return repository.read(output -> {
             BufferedReader lines = new BufferedReader(new InputStreamReader(output, UTF_8));
             boolean exists = false;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 JsonElement node = JsonParser.parseString(line);
                 String path = GoJson.text(node, "path");
-                if ((path + "/").startsWith(inSnapshot(place) + "/")) {
+                if ((path + "/").startsWith(inSnapshot(place) + "/")
+                        && visiblePath(place, path).orElse(null) instanceof String visible) {
                     exists = true;
-                    if (!visitor.visit(
-                            SavedFile.newBuilder().setPath(shown.get(place.volume()) + path.substring(root.length()))
-                                    .setType(GoJson.text(node, "type")).setBytes(GoJson.number(node, "size"))
-                                    .setModified(Times.of(Instant.parse(GoJson.text(node, "mtime")))).build())) {
+                    if (!visitor.visit(SavedFile.newBuilder().setPath(visible)
+                            .setType(GoJson.text(node, "type")).setBytes(GoJson.number(node, "size"))
+                            .setModified(Times.of(Instant.parse(GoJson.text(node, "mtime")))).build())) {
                         break;
                     }
                 }
@@ -77,38 +92,65 @@ record SavedFiles(BackupRepository repository, VolumeBackup backup, SortedMap<St
 
     /** Whether the path is a folder. Refuses anything but a file or a folder. */
     boolean isFolder(String path) {
-        List<SavedFile> first = new ArrayList<>();
-        if (!list(locate(path).orElseThrow(() -> missing(path)), file -> !first.add(file))) {
-            throw missing(path);
-        }
-        String type = first.getFirst().getType();
+        String type = top(locate(path).orElseThrow(() -> missing(path))).orElseThrow(() -> missing(path)).getType();
         if (!List.of("file", "dir").contains(type)) {
             throw Refusal.precondition(path + " is a " + type + "; give a file, or the folder that has it").exception();
         }
         return type.equals("dir");
     }
 
-    /** Writes a file, or a folder as tar. */
-    void write(String path, boolean isFolder, OutputStream out) {
-        Place place = locate(path).orElseThrow(() -> missing(path));
-        repository.read(output -> isFolder ? rename(output, inSnapshot(place), out) : output.transferTo(out),
-                "dump", "--no-lock", backup.getSnapshotsOrThrow(place.volume()), inSnapshot(place));
+    private Optional<SavedFile> top(Place place) {
+        List<SavedFile> first = new ArrayList<>();
+        list(place, file -> !first.add(file));
+        return first.stream().findFirst();
     }
 
-    /** Makes the names of the archive relative to its folder. restic puts the whole path of the snapshot in front. */
-    private static long rename(InputStream archive, String folder, OutputStream out) throws IOException {
-        TarArchiveInputStream from = new TarArchiveInputStream(archive, UTF_8.name());
+    void writeFile(String path, OutputStream out) {
+        dump(locate(path).orElseThrow(() -> missing(path)), output -> output.transferTo(out));
+    }
+
+    /** Writes the folder as tar, with names that are relative to it. */
+    void writeFolder(String path, OutputStream out) throws IOException {
+        List<Place> places = places(path);
+        String folder = shownPath(places.getFirst());
         TarArchiveOutputStream to = new TarArchiveOutputStream(out, UTF_8.name());
         to.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
         to.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-        for (TarArchiveEntry entry = from.getNextEntry(); entry != null; entry = from.getNextEntry()) {
-            entry.setName("." + ("/" + entry.getName()).substring(folder.length()));
-            entry.clearExtraPaxHeaders(); // the library would damage binary attributes
+        dump(places.getFirst(), archive -> append(archive, places.getFirst(), folder, to));
+        for (Place nested : places.subList(1, places.size())) {
+            SavedFile top = top(nested).orElseThrow(() -> missing(shownPath(nested)));
+            boolean isFile = top.getType().equals("file");
+            TarArchiveEntry entry =
+                    new TarArchiveEntry("." + top.getPath().substring(folder.length()) + (isFile ? "" : "/"));
+            entry.setSize(top.getBytes());
             to.putArchiveEntry(entry);
-            from.transferTo(to);
+            if (isFile) {
+                dump(nested, output -> output.transferTo(to));
+            }
             to.closeArchiveEntry();
+            if (!isFile) {
+                dump(nested, archive -> append(archive, nested, folder, to));
+            }
         }
         to.finish();
+    }
+
+    private void dump(Place place, ResticRepository.Reader<Long> reader) {
+        repository.read(reader, "dump", "--no-lock", backup.getSnapshotsOrThrow(place.volume()), inSnapshot(place));
+    }
+
+    /** restic's names have the whole path in the snapshot. */
+    private long append(InputStream archive, Place place, String folder, TarArchiveOutputStream to) throws IOException {
+        TarArchiveInputStream from = new TarArchiveInputStream(archive, UTF_8.name());
+        for (TarArchiveEntry entry = from.getNextEntry(); entry != null; entry = from.getNextEntry()) {
+            if (visiblePath(place, "/" + entry.getName()).orElse(null) instanceof String path) {
+                entry.setName("." + path.substring(folder.length()));
+                entry.clearExtraPaxHeaders(); // the library would damage binary attributes
+                to.putArchiveEntry(entry);
+                from.transferTo(to);
+                to.closeArchiveEntry();
+            }
+        }
         return archive.transferTo(OutputStream.nullOutputStream());
     }
 

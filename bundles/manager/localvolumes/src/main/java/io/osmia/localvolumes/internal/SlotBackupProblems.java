@@ -63,7 +63,7 @@ final class SlotBackupProblems {
         return record.getBackupDoubt().isEmpty() ? null
                 : warning(VOLUME_BACKUP_SUSPECT, view, slot,
                         "The last backup of " + name + " is suspect: " + record.getBackupDoubt() + ".")
-                        .next("Fix the backup command or restore the data, and save again. If the data are right, run"
+                        .next("Fix the cause or restore the data, and save again. If the data are right, run"
                                 + " 'osmia volume backup --accept " + name + "'.", "osmia volume backups " + name);
     }
 

@@ -193,4 +193,12 @@ class BackupHistoryTest {
         assertThat(history.displacedBy(shared("c", "web.1 web.2", "uploads"), _ -> 2)).extracting(VolumeBackup::getId)
                 .containsExactlyInAnyOrder("a1", "a2");
     }
+
+    @Test
+    void takesTheIdsThatATerminalShows() {
+        BackupHistory history = of(shared("abcdef.001", "db.1", "rows"), shared("abcdef.002", "web.1", "uploads"));
+
+        assertThat(history.toRestore(BackupSubject.named("removed.1"), "abc.002").getId()).isEqualTo("abcdef.002");
+        assertThat(history.toRestore(BackupSubject.named("web.1"), "abc").getId()).isEqualTo("abcdef.002");
+    }
 }

@@ -21,11 +21,11 @@ import java.util.stream.IntStream;
 final class NarrowTable {
 
     /** The columns that may be dropped, in the order of dropping. */
-    private static final List<String> GIVE_WAY = List.of("Membership", "Desired State", "File", "Kind");
+    private static final List<String> GIVE_WAY = List.of("Membership", "Desired State", "File", "Kind", "Origin");
 
     private static final Set<String> REASONS = Set.of("Error", "Message", "Why Not");
     private static final Set<String> IDS = Set.of("ID", "Task ID");
-    private static final Pattern LONG_ID = Pattern.compile("([0-9a-z]{12})[0-9a-z]{13}( \\*)?");
+    private static final Pattern LONG_ID = Pattern.compile("([0-9a-z]{12})[0-9a-z]{13}( \\*|\\.\\d{3})?");
     private static final Pattern DIGEST = Pattern.compile("@sha256:[0-9a-f]{64}$");
     private static final int LEAST = 8;
     private static final String INDENT = "    ";
@@ -62,6 +62,9 @@ final class NarrowTable {
         }
         if (table.header().containsAll(List.of("ID", "Name", "Manager Status"))) {
             narrow.leaveOutNodeIds();
+        }
+        if (table.header().containsAll(List.of("Time", "Volumes"))) {
+            narrow.leaveOut("Volumes"); // a backup is chosen by its slot and its time
         }
         narrow.cut();
         narrow.print(out);

@@ -12,6 +12,8 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -62,7 +64,9 @@ final class TaskContainers {
         JsonArray shown = new JsonArray();
         for (JsonElement container : reply.json().getAsJsonArray()) {
             if (label(container.getAsJsonObject(), PAUSES_FOR).isEmpty()
-                    && label(container.getAsJsonObject(), ContainerTasks.PAUSE_LABEL).isEmpty()) {
+                    && label(container.getAsJsonObject(), ContainerTasks.PAUSE_LABEL).isEmpty()
+                    && !(correctStatus(container.getAsJsonObject())
+                            && URLDecoder.decode(query, StandardCharsets.UTF_8).contains("\"unhealthy\""))) {
                 shown.add(asTask(container.getAsJsonObject(), tasks));
             }
         }
@@ -117,6 +121,20 @@ final class TaskContainers {
                     GoJson.list(health, "Log").stream().anyMatch(check -> GoJson.number(check, "ExitCode") == 0);
             health.addProperty("Status", hasPassed ? "healthy" : "starting");
         }
+    }
+
+    /** As {@link #showHealth}, for an entry of a list. Returns whether it was wrongly unhealthy, for which some tools restart it. */
+    private boolean correctStatus(JsonObject entry) throws IOException {
+        String status = GoJson.text(entry, "Status");
+        if (!status.endsWith("(unhealthy)") || label(entry, TASK_ID).isEmpty()) {
+            return false;
+        }
+        Reply inspected = inspect(GoJson.text(entry, "Id"), "");
+        String health = inspected.isOk()
+                ? GoJson.text(GoJson.member(GoJson.member(inspected.json(), "State"), "Health"), "Status")
+                : "unhealthy";
+        entry.addProperty("Status", status.replace("unhealthy", health));
+        return !health.equals("unhealthy");
     }
 
     /** Traefik recognizes replicas by these labels. On the real container they would make Compose take it for its own. */
