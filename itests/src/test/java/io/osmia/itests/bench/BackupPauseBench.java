@@ -41,11 +41,12 @@ public final class BackupPauseBench {
         String name = "db" + gigabytes;
         hosts.osmia("service create --wait --no-resolve-image --stop-signal INT --name %1$s --volume %1$s:%2$s %3$s"
                 .formatted(name, PostgresImage.DATA, PostgresImage.NAME));
-        exec(cluster, name, "until pg_isready -qh 127.0.0.1; do sleep 1; done; (pgbench -U postgres -iq -I dtGp -s "
-                + SCALE * gigabytes
-                + " && psql -U postgres -c checkpoint && : >/tmp/filled && cd /tmp && pgbench -U postgres -n -c 4 -R 500 -T 100000) >/tmp/log 2>&1 &");
+        exec(cluster, name,
+                "until pg_isready -qh 127.0.0.1; do sleep 1; done; export PGUSER=postgres PGDATABASE=postgres;"
+                        + " (pgbench -iq -I dtGp -s " + SCALE * gigabytes + " && psql -c checkpoint && : >/tmp/filled"
+                        + " && pgbench -n -c 4 -R 500 -T 100000; : >/tmp/ended) >/tmp/log 2>&1 &");
         Awaitility.await().atMost(Duration.ofMinutes(30)).pollInterval(Duration.ofSeconds(2))
-                .until(() -> exec(cluster, name, "ls /tmp").contains("filled"));
+                .until(() -> exec(cluster, name, "[ ! -e /tmp/ended ] && ls /tmp").contains("filled"));
         List<Double> pauses = new ArrayList<>();
         List<Double> totals = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
@@ -60,6 +61,8 @@ public final class BackupPauseBench {
                 break;
             }
         }
+        System.out.println(
+                "pgbench: " + exec(cluster, name, "[ -e /tmp/ended ] && tail -3 /tmp/log || pidof pgbench || :"));
         System.out.println("the volume has " + hosts.in(1, name, "du -sm . | cut -f1") + " MiB");
         if (!pauses.isEmpty()) {
             Figures.print("pause with " + gigabytes + " GB", pauses, "s");

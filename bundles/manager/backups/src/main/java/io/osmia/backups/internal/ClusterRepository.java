@@ -15,7 +15,6 @@ import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.BackupLedger;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -22,6 +22,7 @@ import io.osmia.wire.TaskCondition;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.ListProblemsRequest;
 import io.osmia.wire.osmia.ListProblemsResponse;
+import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
@@ -134,12 +135,14 @@ public final class StatusCommand extends SessionCommand {
         Optional<ListProblemsResponse> list = OptionalQueries.problems(session, false);
         if (list.isPresent()) {
             if (list.get().getProblemsList().stream().noneMatch(StatusCommand::isNoLeader)) {
-                new VolumeOperations(session).backups(services, tasks).ifPresent(
+                VolumeOperations volumes = new VolumeOperations(session);
+                List<SlotVolumes> slots = volumes.glance(services);
+                volumes.backups(slots, tasks).ifPresent(
                         summary -> print(ofCluster.isPresent() ? " ".repeat(10) : "Backups:  ", "volumes: " + summary));
                 if (services.stream().anyMatch(StatusCommand::isInStack)) {
                     printNotes("Deployments:", DeploymentNotes.ask(session));
                 }
-                printNotes("Volumes:", new VolumeOperations(session).moves(services));
+                printNotes("Volumes:", volumes.moves(slots, services));
                 printNotes("Transfers:", TransferNotes.lines(TransferNotes.ask(session), nodes));
             }
             print(list.get());

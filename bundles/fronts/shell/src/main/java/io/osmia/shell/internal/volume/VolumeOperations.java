@@ -42,23 +42,23 @@ public record VolumeOperations(NodeConnection session) {
 
     private static final Comparator<Timestamp> BY_TIME = Comparator.comparingLong(Timestamp::getSeconds);
 
-    /** A line for each move that is under way; none if the leader does not answer in time. */
-    public List<String> moves(List<Service> services) {
+    /** A line for each move that is under way. */
+    public List<String> moves(List<SlotVolumes> slots, List<Service> services) {
         Map<String, String> names = services.stream()
                 .filter(service -> NamedVolumes.anyMounted(service.getSpec().getTask()))
                 .collect(Collectors.toMap(Service::getId, service -> service.getSpec().getAnnotations().getName()));
-        return glance(services).stream().filter(slot -> isMoving(slot) && names.containsKey(slot.getServiceId()))
+        return slots.stream().filter(slot -> isMoving(slot) && names.containsKey(slot.getServiceId()))
                 .map(slot -> names.get(slot.getServiceId()) + "." + slot.getSlot() + ": " + progress(slot)
                         + amount(slot))
                 .toList();
     }
 
-    /** How many of the volumes that these tasks write have a backup; empty without volumes, or if the leader does not answer in time. */
-    public Optional<String> backups(List<Service> services, List<Task> tasks) {
+    /** How many of the volumes that these tasks write have a backup; empty without volumes. */
+    public Optional<String> backups(List<SlotVolumes> slots, List<Task> tasks) {
         Set<String> wanted = tasks.stream().filter(TaskFacts::isWanted)
                 .map(task -> task.getServiceId() + "." + task.getSlot()).collect(Collectors.toSet());
         Map<List<String>, Timestamp> newest = new HashMap<>();
-        for (SlotVolumes slot : glance(services)) {
+        for (SlotVolumes slot : slots) {
             if (wanted.contains(slot.getServiceId() + "." + slot.getSlot()) && !slot.getNodeId().isEmpty()) {
                 slot.getVolumesList().forEach(volume -> newest.merge(List.of(slot.getNodeId(), volume),
                         slot.getBackedUp(), BinaryOperator.maxBy(BY_TIME)));
@@ -72,7 +72,8 @@ public record VolumeOperations(NodeConnection session) {
                                         + Age.of(saved.getFirst(), session.now())));
     }
 
-    private List<SlotVolumes> glance(List<Service> services) {
+    /** The slots for {@code osmia status}; none if the leader does not answer in time. */
+    public List<SlotVolumes> glance(List<Service> services) {
         if (services.stream().noneMatch(service -> NamedVolumes.anyMounted(service.getSpec().getTask()))) {
             return List.of();
         }
