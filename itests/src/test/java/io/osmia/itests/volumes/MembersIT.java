@@ -101,8 +101,8 @@ class MembersIT {
             HostCluster.await("the release", () -> cluster.manager().cli("volume", "release", missing).code() == 0);
             hosts.awaitOutput("task exec " + missing + " env", "OSMIA_REJOIN=1");
             hosts.osmia("node activate n1");
-            HostCluster.await("a backup stops a survivor",
-                    () -> cluster.running("wiki_db").stream().filter(task -> tasks.contains(task.getId())).count() < 2);
+            HostCluster.await("another backup of a survivor", () -> backupsOf(survivor) > 1);
+            assertThat(cluster.running("wiki_db")).filteredOn(task -> tasks.contains(task.getId())).hasSize(2);
         });
     }
 
@@ -140,6 +140,11 @@ class MembersIT {
     private static Task memberOn(int host) {
         return cluster.running("wiki_db").stream().filter(task -> cluster.hostOf(task) == host).findFirst()
                 .orElseThrow();
+    }
+
+    private static long backupsOf(String slot) {
+        return cluster.manager().cli("volume", "backups", slot).out().lines().filter(line -> line.contains(slot))
+                .count();
     }
 
     /** Requires that no member stops during the work. */
