@@ -205,7 +205,7 @@ class PausedBackupsIT {
         Images images = new Images(hosts.engine(1), dir);
         images.build("curl", images.with("curl", "curl"), "sleep", "100000");
         hosts.create("proxy",
-                "--stop-signal KILL --constraint node.hostname==n1 --bind /var/run/docker.sock:/var/run/docker.sock",
+                "--stop-signal KILL --constraint node.hostname==n1 --label osmia.docker-socket=swarm --bind /var/run/docker.sock:/var/run/docker.sock",
                 "curl", "sleep 100000");
         String container = create("checked", 1, "--health-cmd true --health-interval 40s").getStatus().getContainer()
                 .getContainerId();
