@@ -155,7 +155,6 @@ class UnattendedUpdatesIT {
         awaitImage("db", next);
         assertThat(osmia.runs("volume backups db")).contains("db.1");
 
-        // Without a command, the backup stops the task.
         push("files", "1");
         osmia.runs("service create --name files --wait --auto-update deploy --stop-signal KILL --backup @yearly"
                 + " --mount type=volume,src=files,dst=/data " + registry.address() + "/files", "sh", "-c",

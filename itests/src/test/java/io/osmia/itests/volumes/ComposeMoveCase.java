@@ -172,7 +172,7 @@ abstract class ComposeMoveCase {
     private void restore() throws Exception {
         Task database = hosts.task("shop_db-main");
         hosts.osmia("volume backup shop_db-main.1");
-        database = hosts.task("shop_db-main", database);
+        assertThat(hosts.task("shop_db-main").getId()).isEqualTo(database.getId());
         hasData("tea\nmilk");
         in("web", "psql -c 'delete from orders'");
         hosts.osmia("volume restore --overwrite shop_db-main.1");

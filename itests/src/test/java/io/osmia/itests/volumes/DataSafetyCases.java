@@ -108,8 +108,9 @@ abstract class DataSafetyCases {
                         + ":/link",
                 WRITER);
         Task first = hosts.task("site");
+        await("the first line", () -> Files.exists(folder.resolve("log")));
         assertThat(hosts.osmia("volume backup site.1")).contains("in place of " + dir.resolve("link"));
-        assertThat(hosts.task("site", first).getNodeId()).isEqualTo(first.getNodeId());
+        assertThat(hosts.task("site").getId()).isEqualTo(first.getId());
 
         hosts.osmia("service scale site=0");
         await("the task is gone", () -> tasks().noneMatch(task -> task.getServiceId().equals(first.getServiceId())));
@@ -117,7 +118,8 @@ abstract class DataSafetyCases {
         hosts.osmia("service scale site=1");
         awaitReason("lost the files of folder " + folder);
         hosts.osmia("volume restore site.1");
-        assertThat(folder.resolve("log")).content().startsWith("begin\nend");
+        await("the line of the backup, and that of the new task",
+                () -> Files.readString(folder.resolve("log")).equals("begin\nbegin\n"));
 
         Task restored = hosts.task("site");
         hosts.osmia("service update --volume-add later:/later site");

@@ -148,7 +148,10 @@ class DataUpgradeIT {
 
             for (String slot : List.of("moved.1", "shop_db.1")) {
                 hosts.osmia("task exec " + slot + " rm /data/rows");
-                hosts.osmia("volume restore " + slot);
+                String restored = hosts.osmia("volume restore " + slot);
+                // The last release has copied the files beside a dump while they changed.
+                assertThat(restored.contains("stays stopped")).as(restored).isEqualTo(slot.equals("moved.1"));
+                hosts.osmia("service start --wait " + slot);
                 assertThat(hosts.osmia("task exec " + slot + " cat /data/rows")).isEqualTo("saved\n");
             }
             hosts.osmia("volume discard moved.1");

@@ -120,7 +120,7 @@ class FireDrillIT {
                 + sh("mkdir repository; age-keygen -o key.txt; age-keygen -y key.txt"));
 
         hosts.osmia("volume backup files.1");
-        hosts.task("files", files);
+        assertThat(hosts.task("files").getId()).isEqualTo(files.getId());
         hosts.osmia("cluster backup now"); // no copy is under way when old backups are deleted
         String unmarked = RESTIC + "backup --host files.1 --tag osmia-volume,backup=of-level-4,volume=";
         sh("mkdir _data; echo old >_data/note; " + unmarked + "files _data; " + unmarked + " /dev/null; rm -r _data");

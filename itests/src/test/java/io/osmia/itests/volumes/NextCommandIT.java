@@ -259,8 +259,8 @@ class NextCommandIT {
 
     private void backupAndRestore(String day) throws Exception {
         Task saved = hosts.task("shop_db");
-        shell("shop").sh("osmia volume backup shop_db.1");
-        hosts.task("shop_db", saved);
+        shell("shop").sh(REDIS + "save; osmia volume backup shop_db.1");
+        assertThat(hosts.task("shop_db").getId()).isEqualTo(saved.getId());
         awaitTea(day);
         run("shop", REDIS + "flushall; osmia volume restore --overwrite shop_db.1", 0, "shop_db");
         awaitTea(day);

@@ -60,7 +60,7 @@ class VolumeBackupsIT {
         assertThat(hosts.refusal("volume backup files.1")).contains("ended with code 1");
         backUpWith("files", "true");
         hosts.in(1, "files", "rm d.gz; head -c 2048 /dev/zero >rows");
-        String good = hosts.osmia("volume backup files.1").strip().replaceAll(".* ", "");
+        String good = hosts.osmia("volume backup files.1").lines().findFirst().orElseThrow().replaceAll(".* ", "");
         hosts.in(1, "files", "mv rows later; : >later");
         assertThat(hosts.osmia("volume backup files.1")).contains("it is empty");
         await("the problem", () -> problems().contains("volume-backup-suspect"));

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** Carries out the backups of one run in their order (rule 4.9.22). In an unattended run, the failure of one does not end the others. */
 final class BackupSteps {
 
-    /** A first pause can fail for a passing reason, such as a task that restarts. */
+    /** A first pause can fail for a temporary reason, such as a task that restarts. */
     private static final int ATTEMPTS = 2;
 
     private final JointRun joint;
