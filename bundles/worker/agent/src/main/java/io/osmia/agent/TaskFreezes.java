@@ -4,7 +4,7 @@ import io.osmia.api.executor.ExecutorException;
 import java.time.Duration;
 import java.util.List;
 
-/** Pauses tasks of this node for a backup (rule 6.14.13). Thread-safe. */
+/** Pauses tasks of this node for a backup (rule 6.14.14). Thread-safe. */
 public interface TaskFreezes {
 
     /** @throws ExecutorException when the executor of one of the tasks cannot pause it */
