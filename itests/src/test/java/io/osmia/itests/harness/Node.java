@@ -286,6 +286,10 @@ public final class Node implements AutoCloseable {
     /** Suspends all threads of the process until {@link #thaw}. */
     public void freeze() throws IOException, InterruptedException {
         signal("STOP");
+        // The signal is only queued, and a thread in a system call finishes that first.
+        List<String> states = List.of("ps", "-L", "-o", "state=", "-p", process().pid() + "");
+        Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30))
+                .until(() -> Distribution.run(Map.of(), states).out().lines().allMatch("T"::equals));
     }
 
     public void thaw() throws IOException, InterruptedException {
