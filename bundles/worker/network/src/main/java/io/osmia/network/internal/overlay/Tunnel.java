@@ -174,6 +174,8 @@ public final class Tunnel {
             command.addAll(
                     List.of("env", "WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1", "setsid", "wireguard-go", name));
             machine.run("", command);
+            // Its background process looks the device up by name, and exits if it has moved. It answers only after that.
+            machine.run("wg", "show", name, "listen-port");
         }
         machine.run("ip", "link", "set", name, "netns", Gateway.NAMESPACE);
         return name;
