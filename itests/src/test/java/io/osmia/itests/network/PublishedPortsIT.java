@@ -130,7 +130,8 @@ class PublishedPortsIT {
     @Order(1)
     void ipv6IsClosedUntilTheClusterOpensIt() throws Exception {
         assertThat(ask("[2001:db8::2]:8080") + ask("[2001:db8::2]:7011")).isEmpty();
-        awaitServed("10.0.5.2:7011");
+        awaitServed("10.0.5.2:8080");
+        assertThat(ask("10.0.5.2:7011")).as("a port for IPv6 alone").isEmpty();
         assertThat(cluster.manager().cli("cluster", "update", "--label-add", "osmia.publish-ipv6=yes").err())
                 .contains("is true or false");
 

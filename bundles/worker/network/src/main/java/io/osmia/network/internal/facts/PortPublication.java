@@ -63,11 +63,6 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
             return addresses.contains(PortAddresses.IPV6);
         }
 
-        /** In a cluster without IPv6, a port with only {@code [::]} would be closed altogether. */
-        private Port withIpv4Fallback() {
-            return addresses.equals(List.of(PortAddresses.IPV6)) ? on(List.of()) : this;
-        }
-
         /** Only counts in a cluster that publishes on IPv6. */
         public boolean isOpenOnIpv6() {
             return (addresses.isEmpty() || namesIpv6()) && !protocol.equals("sctp");
@@ -172,10 +167,7 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
         }
         all.addAll(ofTasks);
         Set<String> seen = new HashSet<>();
-        // A node learns the cluster's setting with its networks.
-        boolean ipv6IsOff = !networks.isEmpty() && !isIpv6On(networks);
-        all.replaceAll(one -> new PortPublication(one.name, one.ports.stream().filter(port -> seen.add(port.key()))
-                .map(port -> ipv6IsOff ? port.withIpv4Fallback() : port).toList(), one.backends, one.ownTargets));
+        all.replaceAll(one -> new PortPublication(one.name, one.ports.stream().filter(port -> seen.add(port.key())).toList(), one.backends, one.ownTargets));
         all.removeIf(one -> one.ports.isEmpty());
         return all;
     }
