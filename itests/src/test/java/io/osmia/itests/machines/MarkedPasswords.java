@@ -24,12 +24,11 @@ final class MarkedPasswords {
               marked: {external: true}
             """;
 
-    /** A node keeps the environment of its tasks, as its engine does. The files of secrets are in memory. */
+    /** The files of secrets are in memory. */
     private static final String SEARCH = """
-            grep -rlsa -D skip --exclude-dir=marked --exclude='*.task' %1$s /etc /root /home /tmp /var/tmp /var/log /var/lib/osmia /srv/backups || true
-            grep -rlsa %2$s /var/lib/osmia/worker/tasks || true
+            grep -rlsa -D skip --exclude-dir=marked %1$s /etc /root /home /tmp /var/tmp /var/log /var/lib/osmia /srv/backups || true
             journalctl --all | grep -a %1$s || true
-            """.formatted("-e " + MARK + inBase64(), "-e '" + MARK + "-of-[^e]'" + inBase64());
+            """.formatted("-e " + MARK + inBase64());
 
     private final GuideCluster cluster;
     private final Machine author;

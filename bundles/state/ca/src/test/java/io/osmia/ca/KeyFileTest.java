@@ -175,6 +175,19 @@ class KeyFileTest {
     }
 
     @Test
+    void aKeyFileWithoutAJournalKeyGetsOneThatAutolockProtects() throws Exception {
+        create(false);
+        Files.writeString(file(), Files.readString(file()).replaceAll("osmia-journal-key: .*\n", ""));
+        NodeCertificates node = load(Optional.empty());
+        SecretKey key = node.journalKey();
+        assertThat(load(Optional.empty()).journalKey()).isEqualTo(key);
+
+        node.unlockKey(ONE, 4);
+        assertThat(file()).content().doesNotContain(java.util.Base64.getEncoder().encodeToString(key.getEncoded()));
+        assertThat(load(ONE).journalKey()).isEqualTo(key);
+    }
+
+    @Test
     void logKeysAreUnderTheUnlockKeyAndSurviveItsChange() throws Exception {
         NodeCertificates node = create(false);
         node.logKeys().learn(1, LOG_KEY);

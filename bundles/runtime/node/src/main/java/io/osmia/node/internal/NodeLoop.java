@@ -11,6 +11,7 @@ import io.osmia.raft.node.RaftState;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.JournalKey;
 import io.osmia.roles.LogKeys;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.SessionNews;
@@ -139,6 +140,7 @@ final class NodeLoop implements AutoCloseable {
         roles.hold(Credentials.class, certificates);
         roles.hold(Channels.class, certificates.channels());
         roles.hold(LogKeys.class, certificates.logKeys());
+        roles.hold(JournalKey.class, certificates::journalKey);
         roles.hold(KeyFile.class, certificates);
         roles.hold(Remotes.class, remotes);
         roles.follow(StartFailure.class, failure -> events.add(new NodeEvent.Failed(failure.message())));

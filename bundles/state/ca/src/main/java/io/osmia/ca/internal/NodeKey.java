@@ -1,25 +1,31 @@
 package io.osmia.ca.internal;
 
 import io.osmia.ca.CaException;
+import io.osmia.model.Gcm;
 import java.security.PrivateKey;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a key file (rules 7.12.2 to 7.12.4). Immutable.
  *
+ * @param journalKey encrypts the task journal; null in a file of 1.3.0 or earlier
  * @param others unknown headers, which are preserved
  */
-public record NodeKey(PrivateKey key, Kek kek, LogKeyRing logKeys, Map<String, String> others) {
+public record NodeKey(PrivateKey key, Kek kek, LogKeyRing logKeys, @Nullable SecretKey journalKey, Map<String, String> others) {
 
     private static final String KEK_VERSION = "kek-version";
+    private static final String JOURNAL_KEY = "osmia-journal-key";
     private static final String LOCKED = "node is locked, and needs a valid unlock key";
     private static final String REMEDY =
             "; give the one that 'osmia cluster unlock-key' printed when it was locked, with --unlock-key";
 
     public NodeKey(PrivateKey key, Kek kek) {
-        this(key, kek, LogKeyRing.EMPTY, Map.of());
+        this(key, kek, LogKeyRing.EMPTY, Gcm.newKey(), Map.of());
     }
 
     public NodeKey {
@@ -27,20 +33,24 @@ public record NodeKey(PrivateKey key, Kek kek, LogKeyRing logKeys, Map<String, S
     }
 
     public NodeKey with(PrivateKey newKey) {
-        return new NodeKey(newKey, kek, logKeys, others);
+        return new NodeKey(newKey, kek, logKeys, journalKey, others);
     }
 
     public NodeKey with(Kek newKek) {
-        return new NodeKey(key, newKek, logKeys, others);
+        return new NodeKey(key, newKek, logKeys, journalKey, others);
     }
 
     NodeKey with(LogKeyRing newLogKeys) {
-        return new NodeKey(key, kek, newLogKeys, others);
+        return new NodeKey(key, kek, newLogKeys, journalKey, others);
+    }
+
+    public NodeKey withJournalKey() {
+        return journalKey == null ? new NodeKey(key, kek, logKeys, Gcm.newKey(), others) : this;
     }
 
     /** The same key for a worker: without the secrets of managers (rule 7.5.5). */
     public NodeKey ofWorker() {
-        return new NodeKey(key, Kek.NONE, LogKeyRing.EMPTY, others);
+        return new NodeKey(key, Kek.NONE, LogKeyRing.EMPTY, journalKey, others);
     }
 
     /** The bytes of the file. */
@@ -48,6 +58,9 @@ public record NodeKey(PrivateKey key, Kek kek, LogKeyRing logKeys, Map<String, S
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(KEK_VERSION, Long.toString(kek.version()));
         headers.putAll(logKeys.headers(kek.key()));
+        if (journalKey != null) {
+            headers.put(JOURNAL_KEY, KeyHeader.encode(JOURNAL_KEY, journalKey.getEncoded(), kek.key()));
+        }
         headers.putAll(others);
         byte[] pkcs8 = key.getEncoded();
         Pem block = kek.key()
@@ -73,10 +86,11 @@ public record NodeKey(PrivateKey key, Kek kek, LogKeyRing logKeys, Map<String, S
                 : PrivateKeys.parse(block.der());
         Map<String, String> others = new LinkedHashMap<>(block.headers());
         String version = others.remove(KEK_VERSION);
+        String journalKey = others.remove(JOURNAL_KEY);
         others.keySet().removeIf(name -> name.startsWith(LogKeyRing.PREFIX));
         return new NodeKey(
                 key, new Kek(kek, version(version == null ? "0" : version)), LogKeyRing.parse(block.headers(), kek),
-                others);
+                journalKey == null ? null : new SecretKeySpec(KeyHeader.parse(JOURNAL_KEY, journalKey, kek), "AES"), others);
     }
 
     private static PrivateKey unlock(byte[] der, byte[] unlockKey) {

@@ -39,9 +39,11 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import javax.crypto.SecretKey;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -198,6 +200,12 @@ public final class NodeCertificates implements Credentials, KeyFile {
     /** The log keys in the key file. */
     public LogKeys logKeys() {
         return logKeys;
+    }
+
+    /** @throws CaException when the key file has none yet, and cannot be written */
+    public SecretKey journalKey() {
+        rewriteKey(NodeKey::withJournalKey);
+        return Objects.requireNonNull(state.key().journalKey());
     }
 
     /**

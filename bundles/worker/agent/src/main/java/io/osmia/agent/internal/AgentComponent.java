@@ -28,6 +28,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.ExecutorExchange;
 import io.osmia.roles.ExecutorValidation;
+import io.osmia.roles.JournalKey;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.NodeInstance;
@@ -86,6 +87,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
             BundleContext bundle,
             @Reference WorkerRole role,
             @Reference Credentials credentials,
+            @Reference JournalKey journalKey,
             @Reference Remotes remotes,
             @Reference Channels channels,
             @Reference NodeSettings settings,
@@ -111,7 +113,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         agent = new Agent(
                 role.nodeId(),
                 remotes,
-                new TaskJournal(journal, BootRecord.lastReboot(journal.resolveSibling("boot"), clock.now())),
+                new TaskJournal(journal, journalKey.get(), BootRecord.lastReboot(journal.resolveSibling("boot"), clock.now())),
                 host,
                 describer,
                 channels,

@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.seal;
 
+import io.osmia.model.Gcm;
 import java.nio.ByteBuffer;
 
 /**

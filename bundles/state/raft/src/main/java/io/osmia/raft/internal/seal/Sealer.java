@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.seal;
 
+import io.osmia.model.Gcm;
 import io.osmia.raft.MissingKey;
 import io.osmia.raft.internal.disk.RecordFormat;
 import io.osmia.roles.LogKeys;

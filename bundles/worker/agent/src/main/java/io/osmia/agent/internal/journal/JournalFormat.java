@@ -2,6 +2,7 @@ package io.osmia.agent.internal.journal;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.model.Gcm;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.ByteArrayInputStream;
@@ -11,20 +12,31 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.CRC32C;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/** Byte format of the journal's files: {magic, format, body, CRC-32C of everything before}. */
+/**
+ * Byte format of the journal's files: {magic, format, body}. The body is encrypted and bound to the first two, since the
+ * environment and the command of a task often have passwords.
+ */
 final class JournalFormat {
 
     private static final int TASK = 0x4f534d54; // OSMT
     private static final int STATUS = 0x4f534d53; // OSMS
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
+    private static final int HEADER = 2 * Integer.BYTES;
     private static final int LARGEST = 64 << 20;
 
-    private JournalFormat() {}
+    private final SecretKey key;
 
-    static byte[] task(Task task, boolean assigned, @Nullable TaskHandle handle) {
+    JournalFormat(SecretKey key) {
+        this.key = key;
+    }
+
+    byte[] task(Task task, boolean assigned, @Nullable TaskHandle handle) {
         return seal(TASK, out -> {
             out.writeBoolean(assigned);
             bytes(out, task.toBuilder().clearStatus().build().toByteArray());
@@ -39,12 +51,12 @@ final class JournalFormat {
         });
     }
 
-    static byte[] status(TaskStatus status) {
+    byte[] status(TaskStatus status) {
         return seal(STATUS, out -> bytes(out, status.toByteArray()));
     }
 
     /** Reads the task file; the status of the entry is null. */
-    static JournalEntry readTask(byte[] file) throws IOException {
+    JournalEntry readTask(byte[] file) throws IOException {
         DataInputStream in = open(TASK, file);
         boolean assigned = in.readBoolean();
         Task task = Task.parseFrom(bytes(in));
@@ -54,7 +66,7 @@ final class JournalFormat {
         return new JournalEntry(task, assigned, handle, null);
     }
 
-    static TaskStatus readStatus(byte[] file) throws IOException {
+    TaskStatus readStatus(byte[] file) throws IOException {
         try {
             return TaskStatus.parseFrom(bytes(open(STATUS, file)));
         } catch (InvalidProtocolBufferException e) {
@@ -67,42 +79,51 @@ final class JournalFormat {
         void write(DataOutputStream out) throws IOException;
     }
 
-    private static byte[] seal(int magic, Body body) {
+    private byte[] seal(int magic, Body body) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeInt(magic);
-            out.writeInt(FORMAT);
             body.write(out);
-            out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
         } catch (IOException e) {
             throw new IllegalStateException("memory does not fail to write", e);
         }
-        return bytes.toByteArray();
+        return seal(magic, bytes.toByteArray());
     }
 
-    private static DataInputStream open(int magic, byte[] file) throws IOException {
-        int body = file.length - Integer.BYTES;
-        if (body < 2 * Integer.BYTES) {
-            throw new IOException("too short: " + file.length + " bytes");
-        }
-        if (ByteBuffer.wrap(file).getInt(body) != checksum(file, body)) {
-            throw new IOException("checksum does not match");
-        }
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(Arrays.copyOf(file, body)));
-        if (in.readInt() != magic) {
+    private byte[] seal(int magic, byte[] body) {
+        byte[] header = ByteBuffer.allocate(HEADER).putInt(magic).putInt(FORMAT).array();
+        byte[] file = Arrays.copyOf(header, HEADER + body.length + Gcm.OVERHEAD);
+        Gcm.seal(key, header, body, body.length, file, HEADER);
+        return file;
+    }
+
+    private DataInputStream open(int magic, byte[] file) throws IOException {
+        ByteBuffer in = ByteBuffer.wrap(file);
+        if (file.length < HEADER || in.getInt() != magic) {
             throw new IOException("not a file of the task journal");
         }
-        int format = in.readInt();
+        int format = in.getInt();
         if (format != FORMAT) {
             throw new IOException("format " + format + ", this version reads " + FORMAT);
         }
-        return in;
+        try {
+            return new DataInputStream(new ByteArrayInputStream(Gcm.open(key, Arrays.copyOf(file, HEADER), in)));
+        } catch (AEADBadTagException e) {
+            throw new IOException("it is damaged, or belongs to another key file", e);
+        }
     }
 
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
+    /** Converts an intact file of format 1, which is {magic, 1, body in clear, CRC-32C of all that}. Empty for any other file. */
+    Optional<byte[]> converted(byte[] file) {
+        ByteBuffer in = ByteBuffer.wrap(file);
+        int end = file.length - Integer.BYTES;
+        if (end < HEADER || in.getInt(Integer.BYTES) != 1) {
+            return Optional.empty();
+        }
+        CRC32C checksum = new CRC32C();
+        checksum.update(file, 0, end);
+        return in.getInt(end) == (int) checksum.getValue()
+                ? Optional.of(seal(in.getInt(0), Arrays.copyOfRange(file, HEADER, end)))
+                : Optional.empty();
     }
 
     private static void bytes(DataOutputStream out, byte[] bytes) throws IOException {

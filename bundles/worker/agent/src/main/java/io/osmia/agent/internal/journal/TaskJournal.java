@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
+import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +46,6 @@ public final class TaskJournal {
     private static final String PROBES = ".probes";
     private static final String FROZEN = ".frozen";
     private static final String TEMPORARY = ".tmp";
-    /** Only the owner may read the files: a task has the environment of its service, which may contain secrets. */
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rw-------");
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
@@ -54,6 +54,7 @@ public final class TaskJournal {
     private static final int WRITERS = 8;
 
     private final Path directory;
+    private final JournalFormat format;
     private final Instant reboot;
     /**
      * A virtual thread keeps its carrier thread while it uses a file. Thousands of tasks that start together would take all
@@ -63,14 +64,14 @@ public final class TaskJournal {
 
     private final SharedSync renames = new SharedSync(this::syncDirectory);
 
-    /** Creates the directory when it does not exist. */
-    public TaskJournal(Path directory) throws IOException {
-        this(directory, Instant.EPOCH);
-    }
-
-    /** @param reboot from {@link BootRecord} */
-    public TaskJournal(Path directory, Instant reboot) throws IOException {
+    /**
+     * Creates the directory when it does not exist.
+     *
+     * @param reboot from {@link BootRecord}
+     */
+    public TaskJournal(Path directory, SecretKey key, Instant reboot) throws IOException {
         this.reboot = reboot;
+        this.format = new JournalFormat(key);
         this.directory = DurableFiles.createDirectories(directory);
     }
 
@@ -101,7 +102,7 @@ public final class TaskJournal {
 
     private void load(Path file, List<JournalEntry> entries) {
         try {
-            JournalEntry entry = JournalFormat.readTask(Files.readAllBytes(file));
+            JournalEntry entry = format.readTask(read(file));
             entries.add(new JournalEntry(
                     entry.task(), entry.assigned(), entry.handle(), status(entry.task().getId(), entry.handle())));
         } catch (IOException e) {
@@ -118,32 +119,46 @@ public final class TaskJournal {
     private @Nullable TaskStatus status(String taskId, @Nullable TaskHandle handle) {
         Path file = directory.resolve(taskId + STATUS);
         try {
-            return Files.exists(file) ? JournalFormat.readStatus(Files.readAllBytes(file)) : null;
+            return Files.exists(file) ? format.readStatus(read(file)) : null;
         } catch (IOException e) {
             LOG.warn("task journal: {} cannot be read ({}); the workload itself is asked", file, e.getMessage());
             return handle == null ? null : TaskStatus.newBuilder().setState(TaskState.STARTING).build();
         }
     }
 
+    /** Also encrypts a file of 1.3.0 or earlier. */
+    private byte[] read(Path file) throws IOException {
+        byte[] stored = Files.readAllBytes(file);
+        Optional<byte[]> converted = format.converted(stored);
+        if (converted.isPresent()) {
+            try {
+                replace(file.getFileName().toString(), converted.get(), true);
+            } catch (IOException e) {
+                LOG.warn("task journal: {} stays unencrypted until the next start: {}", file, e.getMessage());
+            }
+        }
+        return converted.orElse(stored);
+    }
+
     /** Writes the task and its handle. */
     public void task(Task task, boolean assigned, @Nullable TaskHandle handle, boolean durable) throws IOException {
-        replace(task.getId() + TASK, JournalFormat.task(task, assigned, handle), durable);
+        replace(task.getId() + TASK, format.task(task, assigned, handle), durable);
     }
 
     /** Writes the status as the agent knows it. */
     public void status(String taskId, TaskStatus status, boolean durable) throws IOException {
-        replace(taskId + STATUS, JournalFormat.status(status), durable);
+        replace(taskId + STATUS, format.status(status), durable);
     }
 
     /** Writes the results of the task's probes. A failure leaves none, since outdated ones would misdirect traffic. */
     public void probes(String taskId, TaskStatus results) throws IOException {
         Files.deleteIfExists(directory.resolve(taskId + PROBES));
-        replace(taskId + PROBES, JournalFormat.status(results), false);
+        replace(taskId + PROBES, format.status(results), false);
     }
 
     public Optional<TaskStatus> probes(String taskId) {
         try {
-            return Optional.of(JournalFormat.readStatus(Files.readAllBytes(directory.resolve(taskId + PROBES))));
+            return Optional.of(format.readStatus(read(directory.resolve(taskId + PROBES))));
         } catch (IOException missing) {
             return Optional.empty();
         }

@@ -19,7 +19,7 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.agent.internal.task.Reports;
 import io.osmia.agent.internal.task.Tasks;
@@ -104,7 +104,7 @@ class ExecServingTest {
         way = InProcessChannelBuilder.forName(name).build();
         executors.add(executor);
         worker = new Worker(
-                new TaskData.Node("n1", "", "", ""), new TaskJournal(directory), new TaskHost(executors), new Nobody(),
+                new TaskData.Node("n1", "", "", ""), Journals.in(directory), new TaskHost(executors), new Nobody(),
                 () -> Instant.EPOCH, Duration.ofMillis(20));
         worker.start();
         worker.update(Tasks.assigned("t1"));

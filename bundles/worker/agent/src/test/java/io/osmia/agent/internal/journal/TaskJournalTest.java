@@ -1,15 +1,22 @@
 package io.osmia.agent.internal.journal;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.model.Gcm;
+import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -22,6 +29,8 @@ class TaskJournalTest {
             TaskStatus.newBuilder().setState(TaskState.RUNNING).setMessage("started").build();
     private static final Task TASK =
             Task.newBuilder().setId("t1").setServiceId("s").setStatus(RUNNING).build();
+    private static final Task WITH_PASSWORD = Task.newBuilder().setId("t1")
+            .setSpec(TaskSpec.newBuilder().setContainer(ContainerSpec.newBuilder().addEnv("PASSWORD=hunter2"))).build();
     private static final TaskHandle HANDLE = new TaskHandle("t1", "digest", "process", 3, new byte[] {1, 2});
 
     @TempDir
@@ -31,11 +40,11 @@ class TaskJournalTest {
 
     @BeforeEach
     void open() throws IOException {
-        journal = new TaskJournal(directory.resolve("tasks"));
+        journal = Journals.in(directory.resolve("tasks"));
     }
 
     private JournalEntry only() throws IOException {
-        return new TaskJournal(directory.resolve("tasks")).load().getFirst();
+        return Journals.in(directory.resolve("tasks")).load().getFirst();
     }
 
     @Test
@@ -54,6 +63,36 @@ class TaskJournalTest {
             assertThat(files).hasSize(2).allSatisfy(file -> assertThat(
                     PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------"));
         }
+    }
+
+    @Test
+    void aPasswordIsInNoFileAndNeedsTheKey() throws IOException {
+        journal.task(WITH_PASSWORD, true, HANDLE, true);
+        assertThat(directory.resolve("tasks/t1.task")).content(ISO_8859_1).doesNotContain("hunter2");
+        assertThat(only().task()).isEqualTo(WITH_PASSWORD);
+        assertThat(new TaskJournal(directory.resolve("tasks"), Gcm.newKey(), Instant.EPOCH).load()).isEmpty();
+    }
+
+    @Test
+    void filesOfFormat1AreReadAndEncrypted() throws IOException {
+        byte[] task = WITH_PASSWORD.toByteArray();
+        byte[] status = RUNNING.toByteArray();
+        Path file = directory.resolve("tasks/t1.task");
+        Files.write(file, format1("OSMT",
+                ByteBuffer.allocate(task.length + 6).put((byte) 1).putInt(task.length).put(task).array()));
+        Files.write(directory.resolve("tasks/t1.status"),
+                format1("OSMS", ByteBuffer.allocate(status.length + 4).putInt(status.length).put(status).array()));
+        JournalEntry expected = new JournalEntry(WITH_PASSWORD, true, null, RUNNING);
+        assertThat(only()).isEqualTo(expected);
+        assertThat(file).content(ISO_8859_1).doesNotContain("hunter2");
+        assertThat(only()).isEqualTo(expected);
+    }
+
+    private static byte[] format1(String magic, byte[] body) {
+        ByteBuffer file = ByteBuffer.allocate(body.length + 12).put(magic.getBytes(ISO_8859_1)).putInt(1).put(body);
+        CRC32C checksum = new CRC32C();
+        checksum.update(file.array(), 0, file.position());
+        return file.putInt((int) checksum.getValue()).array();
     }
 
     @Test

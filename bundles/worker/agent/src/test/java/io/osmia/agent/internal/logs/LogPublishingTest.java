@@ -18,7 +18,7 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.agent.internal.task.Reports;
@@ -92,7 +92,7 @@ class LogPublishingTest {
             executors.add(executor);
             worker = new Worker(
                     new TaskData.Node(nodeId, "", "", ""),
-                    new TaskJournal(directory.resolve(nodeId)),
+                    Journals.in(directory.resolve(nodeId)),
                     new TaskHost(executors),
                     new Nobody(),
                     () -> Instant.EPOCH,

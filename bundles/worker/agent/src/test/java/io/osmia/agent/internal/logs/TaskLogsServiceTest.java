@@ -12,7 +12,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.agent.internal.task.Reports;
@@ -64,7 +64,7 @@ class TaskLogsServiceTest {
             public void forget(String taskId) {}
         };
         worker = new Worker(
-                new TaskData.Node("me", "", "", ""), new TaskJournal(directory), new TaskHost(executors), nobody,
+                new TaskData.Node("me", "", "", ""), Journals.in(directory), new TaskHost(executors), nobody,
                 () -> Instant.EPOCH, Duration.ofMillis(20));
         worker.start();
         worker.update(Tasks.assigned("a", "b"));

@@ -14,7 +14,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.agent.internal.task.Tasks;
@@ -120,7 +120,7 @@ class AgentTest {
         return new Agent(
                 "me",
                 remotes,
-                new TaskJournal(directory),
+                Journals.in(directory),
                 host,
                 describer,
                 this::connect,

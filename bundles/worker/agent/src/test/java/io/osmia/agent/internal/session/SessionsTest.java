@@ -7,7 +7,7 @@ import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.agent.internal.task.Tasks;
@@ -75,7 +75,7 @@ class SessionsTest {
         agent = new Agent(
                 "me",
                 remotes,
-                new TaskJournal(directory),
+                Journals.in(directory),
                 host,
                 new NodeDescriber("host", "0.1.0", Resources.getDefaultInstance(), node, host),
                 this::connect,
@@ -415,7 +415,7 @@ class SessionsTest {
         assertThat(agent.leave(Duration.ofSeconds(10))).isTrue();
 
         assertThat(machine.verbs()).contains("shutdown t", "remove t");
-        assertThat(new TaskJournal(directory).load()).isEmpty();
+        assertThat(Journals.in(directory).load()).isEmpty();
     }
 
     @Test

@@ -12,7 +12,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.agent.internal.task.Tasks;
@@ -109,7 +109,7 @@ class VolumeCircleTest {
         agent = new Agent(
                 "me",
                 new FakeRemotes(),
-                new TaskJournal(folder.resolve("tasks")),
+                Journals.in(folder.resolve("tasks")),
                 host,
                 new NodeDescriber("host", "0.1.0", Resources.getDefaultInstance(), new FakeNode("me"), host),
                 (address, name) -> InProcessChannelBuilder.forName(server).directExecutor().build(),

@@ -3,7 +3,7 @@ package io.osmia.agent.internal.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class CrashPointTest {
         ExecutorRegistry executors = new ExecutorRegistry();
         executors.add(new FakeExecutor(machine, "1"));
         RecordingReports reports = new RecordingReports();
-        worker = new Worker(Tasks.ME, new TaskJournal(directory), new TaskHost(executors), reports, () -> Instant.EPOCH,
+        worker = new Worker(Tasks.ME, Journals.in(directory), new TaskHost(executors), reports, () -> Instant.EPOCH,
                 Duration.ofMillis(20), watcher, Worker.DepartureTimeouts.DEFAULT);
         worker.start();
         return reports;
@@ -102,6 +102,6 @@ class CrashPointTest {
         worker.assign(List.of());
         assertThat(worker.awaitRemovals(BOUND)).isTrue();
         assertThat(machine.pid("t")).isZero();
-        assertThat(new TaskJournal(directory).load()).isEmpty();
+        assertThat(Journals.in(directory).load()).isEmpty();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.DescribedExecutor;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.agent.internal.task.Worker.DepartureTimeouts;
 import io.osmia.api.executor.Recovery;
 import io.osmia.roles.ExecutorExchange.Exchange;
@@ -51,7 +51,7 @@ class HandOverTest {
     }
 
     private void begin(DepartureTimeouts departure) throws IOException {
-        worker = new Worker(Tasks.ME, new TaskJournal(directory), new TaskHost(executors), reports, () -> Instant.EPOCH,
+        worker = new Worker(Tasks.ME, Journals.in(directory), new TaskHost(executors), reports, () -> Instant.EPOCH,
                 Duration.ofMillis(20), CrashPoint.Watcher.NOBODY, departure);
         worker.start();
         handOver = new HandOver(executors, worker);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskFile;
 import io.osmia.templates.TaskData;
@@ -243,7 +243,7 @@ class PayloadCacheTest {
         ExecutorRegistry executors = new ExecutorRegistry();
         executors.add(new FakeExecutor(machine, "1"));
         Worker worker =
-                new Worker(new TaskData.Node("me", "", "", ""), new TaskJournal(directory), new TaskHost(executors),
+                new Worker(new TaskData.Node("me", "", "", ""), Journals.in(directory), new TaskHost(executors),
                         reports, () -> Instant.EPOCH, retry);
         worker.start();
         return worker;

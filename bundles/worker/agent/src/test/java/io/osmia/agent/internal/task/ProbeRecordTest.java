@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.agent.internal.probes.ProbeOutcome;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.ProbeDetails;
@@ -59,7 +59,7 @@ class ProbeRecordTest extends WithWorker {
                 worker.statuses().get("t").toBuilder().setTimestamp(Times.of(Instant.ofEpochSecond(1))).build(), false);
         journal.probes("t", PRIMARY.in(TaskStatus.getDefaultInstance()));
 
-        journal = new TaskJournal(directory, Instant.ofEpochSecond(2));
+        journal = Journals.in(directory, Instant.ofEpochSecond(2));
         worker = worker(BOUND);
         worker.start();
 

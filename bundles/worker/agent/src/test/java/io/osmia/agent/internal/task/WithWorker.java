@@ -2,6 +2,7 @@ package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.Worker.DepartureTimeouts;
 import io.osmia.wire.swarmkit.TaskState;
@@ -35,7 +36,7 @@ abstract class WithWorker {
     }
 
     private void startWorker() throws IOException {
-        journal = new TaskJournal(directory);
+        journal = Journals.in(directory);
         worker = worker(Duration.ofMillis(20));
         worker.start();
     }

@@ -3,7 +3,7 @@ package io.osmia.agent.internal.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.BootRecord;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.Recovery;
@@ -76,7 +76,7 @@ class WorkerInterruptionsTest extends WithWorker {
 
     private void restart(Instant now, Instant reboot) throws IOException {
         worker.close();
-        worker = new Worker(new TaskData.Node("me", "", "", ""), new TaskJournal(directory, reboot),
+        worker = new Worker(new TaskData.Node("me", "", "", ""), Journals.in(directory, reboot),
                 new TaskHost(executors), reports, () -> now,
                 Duration.ofMillis(20));
         worker.start();

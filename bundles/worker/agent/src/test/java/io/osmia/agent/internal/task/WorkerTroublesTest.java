@@ -3,7 +3,7 @@ package io.osmia.agent.internal.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.TaskHost;
-import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.journal.Journals;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
 import io.osmia.wire.swarmkit.Task;
@@ -43,7 +43,7 @@ class WorkerTroublesTest {
     }
 
     private void startWorker(CrashPoint.Watcher watcher) throws IOException {
-        worker = new Worker(Tasks.ME, new TaskJournal(directory.resolve("tasks")), new TaskHost(executors), reports,
+        worker = new Worker(Tasks.ME, Journals.in(directory.resolve("tasks")), new TaskHost(executors), reports,
                 () -> Instant.EPOCH,
                 Duration.ofMillis(20), watcher, Worker.DepartureTimeouts.DEFAULT);
         worker.start();

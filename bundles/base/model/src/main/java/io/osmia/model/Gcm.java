@@ -1,4 +1,4 @@
-package io.osmia.raft.internal.seal;
+package io.osmia.model;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -8,16 +8,18 @@ import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * AES-256-GCM with a random nonce of 96 bits before the ciphertext. The associated data ("bound" to it) is needed to open it,
  * and is not stored with it.
  */
-final class Gcm {
+public final class Gcm {
 
-    static final int NONCE_BYTES = 12;
-    static final int TAG_BYTES = 16;
-    static final int OVERHEAD = NONCE_BYTES + TAG_BYTES;
+    public static final int KEY_BYTES = 32;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BYTES = 16;
+    public static final int OVERHEAD = NONCE_BYTES + TAG_BYTES;
 
     /** The JDK uses the processor's instructions for GCM only after thousands of calls, which few large entries never make. */
     private static final int PIECE_BYTES = 2048;
@@ -26,8 +28,20 @@ final class Gcm {
 
     private Gcm() {}
 
+    public static SecretKey newKey() {
+        byte[] key = new byte[KEY_BYTES];
+        RANDOM.nextBytes(key);
+        return new SecretKeySpec(key, "AES");
+    }
+
+    public static byte[] seal(SecretKey key, byte[] bound, byte[] clear) {
+        byte[] sealed = new byte[clear.length + OVERHEAD];
+        seal(key, bound, clear, clear.length, sealed, 0);
+        return sealed;
+    }
+
     /** Writes nonce, ciphertext and tag into {@code out} from {@code at} on; there must be room. */
-    static void seal(SecretKey key, byte[] bound, byte[] clear, int length, byte[] out, int at) {
+    public static void seal(SecretKey key, byte[] bound, byte[] clear, int length, byte[] out, int at) {
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         System.arraycopy(nonce, 0, out, at, NONCE_BYTES);
@@ -45,7 +59,10 @@ final class Gcm {
     }
 
     /** @throws AEADBadTagException when it was sealed with another key or other associated data, or was changed since */
-    static byte[] open(SecretKey key, byte[] bound, ByteBuffer sealed) throws AEADBadTagException {
+    public static byte[] open(SecretKey key, byte[] bound, ByteBuffer sealed) throws AEADBadTagException {
+        if (sealed.remaining() < OVERHEAD) {
+            throw new AEADBadTagException("too short");
+        }
         byte[] nonce = new byte[NONCE_BYTES];
         byte[] rest = new byte[sealed.remaining() - NONCE_BYTES];
         sealed.duplicate().get(nonce).get(rest);
@@ -67,7 +84,7 @@ final class Gcm {
     }
 
     /** The associated data: kind of record, cluster, key version. */
-    static byte[] bound(String kind, String clusterId, int version) {
+    public static byte[] bound(String kind, String clusterId, int version) {
         byte[] text = (kind + '\0' + clusterId + '\0').getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(text.length + Integer.BYTES).put(text).putInt(version).array();
     }
