@@ -259,7 +259,7 @@ class NextCommandIT {
 
     private void backupAndRestore(String day) throws Exception {
         Task saved = hosts.task("shop_db");
-        shell("shop").sh(REDIS + "save; osmia volume backup shop_db.1");
+        shell("shop").sh("osmia volume backup shop_db.1");
         assertThat(hosts.task("shop_db").getId()).isEqualTo(saved.getId());
         awaitTea(day);
         run("shop", REDIS + "flushall; osmia volume restore --overwrite shop_db.1", 0, "shop_db");

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -256,6 +257,62 @@ class PausedBackupsIT {
             hosts.task("full", second);
             hosts.osmia("service rm full");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void redisSavesBeforeThePauseOrIsStopped(int host) throws Exception {
+        new Images(hosts.engine(host), Files.createDirectory(dir.resolve("redis" + host))).buildRedis();
+        assertThat(backUpRedis("locked", host, "--requirepass", "word")).contains("was paused");
+        assertThat(hosts.script("osmia volume cat locked" + host + ".1 /data/dump.rdb | grep -ao confirmed"))
+                .contains("confirmed");
+
+        assertThat(backUpRedis("appends", host, "--requirepass", "word", "--appendonly", "yes")).contains("was paused");
+        assertThat(hosts.osmia("volume files appends" + host + ".1")).contains(".aof").doesNotContain("dump.rdb");
+
+        assertThat(backUpRedis("cache", host, "--requirepass", "word", "--save", "")).contains("was paused");
+        assertThat(hosts.osmia("volume files cache" + host + ".1")).doesNotContain("dump.rdb");
+
+        assertThat(backUpRedis("hidden", host, "--user", "default", "on", ">word", "~*", "+@all"))
+                .contains("was stopped meanwhile", "REDISCLI_AUTH");
+        assertThat(hosts.script("osmia volume cat hidden" + host + ".1 /data/dump.rdb | grep -ao confirmed"))
+                .contains("confirmed");
+        hosts.osmia("service rm locked%1$d appends%1$d cache%1$d hidden%1$d".formatted(host));
+    }
+
+    private String backUpRedis(String kind, int host, String... options) throws Exception {
+        String name = kind + host;
+        cluster.osmia(Stream.concat(Stream.of("service", "create", "--name", name, "--wait", "--no-resolve-image",
+                "--volume", name + ":/data", "--constraint", "node.hostname==n" + host, "--image", "redis",
+                "--args=redis-server", "--args=--dir", "--args=/data"),
+                Stream.of(options).map(option -> "--args=" + option)).toArray(String[]::new));
+        await("the write", () -> cluster.manager()
+                .cli("task", "exec", name + ".1", "redis-cli", "-a", "word", "set", "row", "confirmed").out()
+                .contains("OK"));
+        return hosts.osmia("volume backup " + name + ".1");
+    }
+
+    @Test
+    void aWriterThatIsNoTaskMakesTheBackupInconsistent() throws Exception {
+        create("inbox", 1, "");
+        hosts.in(1, "inbox", "echo kept >notes.osmia-incoming-mail");
+        Process writer = new ProcessBuilder("nsenter", "-t", cluster.on(1).process().pid() + "", "-m", "sh", "-c",
+                "while :; do echo row >$0/row; done", hosts.in(1, "inbox", "pwd")).start();
+        try {
+            assertThat(hosts.osmia("volume backup inbox.1"))
+                    .contains("a program that was not paused wrote to volume inbox");
+        } finally {
+            writer.destroyForcibly().waitFor();
+        }
+        hosts.awaitOutput("problem ls", "volume-backup-suspect");
+        assertThat(hosts.osmia("volume restore --overwrite inbox.1")).contains("stays stopped",
+                "service start inbox.1");
+        hosts.osmia("service start --wait inbox.1");
+
+        assertThat(hosts.osmia("volume backup inbox.1")).doesNotContain("suspect");
+        assertThat(hosts.osmia("volume backups inbox")).containsOnlyOnce("inconsistent");
+        assertThat(hosts.osmia("volume cat inbox.1 /data/notes.osmia-incoming-mail")).isEqualTo("kept\n");
+        hosts.osmia("service rm inbox");
     }
 
     @Test

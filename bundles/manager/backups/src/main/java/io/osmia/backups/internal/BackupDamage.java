@@ -10,15 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers, also over a restart, that a verification has found the newest backup or copy damaged. The next backup ends that: it is read
- * back when it is written, and so is its copy. Thread-safe.
+ * Remembers, also over a restart, that a verification has found the newest backup or copy damaged. The next backup or copy ends
+ * that, since each is read back when it is written. Thread-safe.
  */
 final class BackupDamage {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupDamage.class);
 
     private final Path file;
-    /** The path of the newest backup at the verification, and the finding; empty for none. */
+    /** The path of the newest backup at the verification, and the finding, which begins with the damaged path; empty for none. */
     private volatile List<String> noted;
 
     BackupDamage(Path file) {
@@ -44,6 +44,18 @@ final class BackupDamage {
                 .findFirst()
                 .map(damaged -> List.of(own.getLast().getPath(), damaged.getPath() + ": " + damaged.getError()))
                 .orElse(List.of());
+        store();
+    }
+
+    /** Call it when the copies of this backup have succeeded. */
+    synchronized void copied(String backup) {
+        if (!noted.isEmpty() && !noted.getFirst().equals(backup)) {
+            noted = List.of();
+            store();
+        }
+    }
+
+    private void store() {
         try {
             if (noted.isEmpty()) {
                 Files.deleteIfExists(file);
@@ -55,9 +67,18 @@ final class BackupDamage {
         }
     }
 
-    /** The finding; empty if there is none, or if a backup was written since. */
-    String of(List<StoredBackup> own) {
+    /**
+     * The finding; empty if there is none, or if the damaged file has a successor.
+     *
+     * @param copies whether this manager makes the copies
+     */
+    String of(List<StoredBackup> own, boolean copies) {
         List<String> last = noted;
-        return last.size() > 1 && !own.isEmpty() && own.getLast().getPath().equals(last.getFirst()) ? last.get(1) : "";
+        if (last.size() < 2 || own.isEmpty()) {
+            return "";
+        }
+        boolean isOfCopy = !last.get(1).startsWith(last.getFirst() + ": ");
+        boolean isOpen = isOfCopy ? copies : own.getLast().getPath().equals(last.getFirst());
+        return isOpen ? last.get(1) : "";
     }
 }

@@ -182,6 +182,9 @@ final class LocalBackups {
         } finally {
             copyingSince = Instant.MAX;
         }
+        if (copied.error().isEmpty()) {
+            damage.copied(backup);
+        }
         if (copied.error().isEmpty() && !copies.settings().restic().isEmpty()
                 && (!backup.equals(lastCopied) || clock.now().isAfter(trimDue))) {
             lastCopied = backup;
@@ -214,7 +217,7 @@ final class LocalBackups {
         ManagerBackups.Builder status =
                 ManagerBackups.newBuilder().addAllBackups(folder.list()).setCopies(settings().copies())
                         .setWriteError(written.error()).setCopyError(copyError());
-        status.setDamage(damage.of(status.getBackupsList()));
+        status.setDamage(damage.of(status.getBackupsList(), copies().isPresent()));
         // While the last attempt is recent and has not failed, an overdue backup is just being written.
         Instant longAgo = clock.now().minus(STALE_AFTER);
         boolean stuck = !written.error().isEmpty() || (written.time().isBefore(longAgo) && started.isBefore(longAgo));

@@ -131,5 +131,10 @@ class LocalBackupsTest {
         Files.write(copy, Arrays.copyOf(Files.readAllBytes(copy), (int) Files.size(copy) - 1));
         assertThat(backups.verify().getBackupsList()).extracting(StoredBackup::getError).containsExactly("",
                 "it is damaged or cut off");
+
+        Path unmounted = Files.move(target, dir.resolve("unmounted"));
+        assertThat(after(Duration.ofDays(1)).getDamage()).as("while the next copy fails").contains(copy.toString());
+        Files.move(unmounted, target);
+        assertThat(after(Duration.ofMinutes(1)).getDamage()).isEmpty();
     }
 }

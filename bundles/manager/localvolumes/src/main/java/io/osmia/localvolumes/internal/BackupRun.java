@@ -1,8 +1,10 @@
 package io.osmia.localvolumes.internal;
 
+import com.google.common.collect.Maps;
 import io.osmia.control.Refusal;
 import io.osmia.control.RefusedException;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.SlotVolumes;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Supplier;
 import static io.osmia.localvolumes.internal.VolumeNodes.order;
 
 /** The work of the nodes for one backup. A {@link BackupSteps} calls the steps. */
@@ -33,6 +36,8 @@ final class BackupRun {
     /** Each volume, with the first slot that has it. */
     private final SequencedMap<String, OperationRun> volumes = new LinkedHashMap<>();
     private final List<OperationRun> stopped = new ArrayList<>();
+    /** The volumes that a program has written although their tasks were paused or stopped. */
+    private final List<String> withOtherWriter = new ArrayList<>();
 
     /** Why the writers cannot be paused; empty if they can. */
     private String obstacle = "";
@@ -77,6 +82,11 @@ final class BackupRun {
 
     /** @param duringCommand called often while a backup command runs */
     void dump(Runnable duringCommand) {
+        volumes.forEach((volume, run) -> {
+            if (group.withoutDump(view()).contains(run.begun())) {
+                saveRedis(volume, run, duringCommand);
+            }
+        });
         for (OperationRun run : runs) {
             VolumeSlot slot = VolumeSlot.of(run.begun());
             String command = ServiceSettings.BACKUP_COMMAND.of(slot.spec(view()));
@@ -87,12 +97,54 @@ final class BackupRun {
                     slot.tasks(view(), task -> TaskFacts.isRunning(task) && task.getNodeId().equals(group.nodeId()));
             slot.refuseIf(view(), running.isEmpty(), "has no running task for its backup command");
             String container = running.getFirst().getStatus().getContainer().getContainerId();
+            exec(order(Action.EXEC, "", container, PIPEFAIL + command)
+                    .setEngine(run.engineOf(run.begun().getVolumesList().getLast())), run, duringCommand);
+        }
+    }
+
+    /** A Redis that cannot be made to save is stopped, which does. */
+    private void saveRedis(String volume, OperationRun run, Runnable duringCommand) {
+        String port = unlessRefused(() -> run.onSource(order(Action.FIND_REDIS, volume))).orElse("");
+        if (port.isEmpty()) {
+            return;
+        }
+        for (Task writer : group.writers(view())) {
+            if (TaskFacts.isRunning(writer) && NamedVolumes.written(writer).contains(volume)
+                    && attemptSave(RedisSave.order(writer, port).setEngine(run.engineOf(volume)), run, duringCommand)) {
+                return;
+            }
+        }
+        giveUpPause(RedisSave.FAILED);
+    }
+
+    private boolean attemptSave(VolumeOrder.Builder save, OperationRun run, Runnable duringCommand) {
+        try {
+            exec(save, run, duringCommand);
+            return true;
+        } catch (RefusedException e) {
             run.check();
-            orders.run(group.nodeId(), order(Action.EXEC, "", container, PIPEFAIL + command)
-                    .setEngine(run.engineOf(run.begun().getVolumesList().getLast())), () -> {
-                        run.check();
-                        duringCommand.run();
-                    });
+            return false;
+        }
+    }
+
+    private void exec(VolumeOrder.Builder command, OperationRun run, Runnable duringCommand) {
+        run.check();
+        orders.run(group.nodeId(), command, () -> {
+            run.check();
+            duringCommand.run();
+        });
+    }
+
+    /** Gives the pause up if the node refuses a step towards it. */
+    private Optional<String> unlessRefused(Supplier<String> step) {
+        try {
+            return canPause() ? Optional.of(step.get()) : Optional.empty();
+        } catch (RefusedException e) {
+            if (VolumeNodes.isOutage(e)) {
+                throw e;
+            }
+            giveUpPause(e.refusal().text());
+            return Optional.empty();
         }
     }
 
@@ -104,14 +156,8 @@ final class BackupRun {
     void copyLive() {
         String[] writers = group.writers(view()).stream().map(Task::getId).toArray(String[]::new);
         hasCopy = true;
-        try {
-            volumes.forEach((volume, run) -> run.onSource(order(Action.MIRROR, volume, writers).setOperationId(id)));
-        } catch (RefusedException e) {
-            if (VolumeNodes.isOutage(e)) {
-                throw e;
-            }
-            giveUpPause(e.refusal().text());
-        }
+        volumes.forEach((volume,
+                run) -> unlessRefused(() -> run.onSource(order(Action.MIRROR, volume, writers).setOperationId(id))));
     }
 
     /** The orders that complete the copies during the pause. */
@@ -158,7 +204,7 @@ final class BackupRun {
     void saveStopped() {
         volumes.forEach((volume, run) -> {
             if (isAtRest(volume)) {
-                run.onSource(save(volume, true).setUrgent(true));
+                upload(run, save(volume, true).setUrgent(true));
             }
         });
         stopped.forEach(run -> run.edit(edits -> edits.resume(run.begun())));
@@ -168,10 +214,16 @@ final class BackupRun {
     void saveRunning() {
         volumes.forEach((volume, run) -> {
             if (!isAtRest(volume)) {
-                run.onSource(save(volume, canPause()).setOperationId(canPause() ? id : ""));
+                upload(run, save(volume, canPause()).setOperationId(canPause() ? id : ""));
             }
         });
         deleteCopy();
+    }
+
+    private void upload(OperationRun run, VolumeOrder.Builder save) {
+        if (!run.onSource(save).isEmpty()) {
+            withOtherWriter.add(save.getVolume());
+        }
     }
 
     private VolumeOrder.Builder save(String volume, boolean consistent) {
@@ -201,7 +253,8 @@ final class BackupRun {
         String doubt = accepted ? ""
                 : history.doubt(saved, group.slots().stream().anyMatch(SlotVolumes::getBeganAnew),
                         repository::withSizes);
-        VolumeBackup made = saved.toBuilder().setSuspect(!doubt.isEmpty()).build();
+        VolumeBackup made = saved.toBuilder().setSuspect(!doubt.isEmpty())
+                .putAllConsistent(Maps.toMap(withOtherWriter, _ -> false)).build();
         repository.markComplete(made, orders.access().clock().now());
         runs.forEach(run -> run.note(record -> note(record, made, doubt.isEmpty() ? gap(run) : doubt)));
         repository.forget(history.displacedBy(made, name -> keep(name, made)));
@@ -227,7 +280,11 @@ final class BackupRun {
                 .map(slot -> ServiceSettings.BACKUP_KEEP.of(slot.spec(view()))).orElse(0);
     }
 
-    private static String gap(OperationRun run) {
+    private String gap(OperationRun run) {
+        if (!withOtherWriter.isEmpty()) {
+            return "a program that was not paused wrote to " + NamedVolumes.text(withOtherWriter)
+                    + " meanwhile, so the files may not match; run that program as a service";
+        }
         return run.unsaved().isEmpty() ? ""
                 : "its node saves no link or mount point, so bind a plain folder in place of "
                         + String.join(", ", run.unsaved());

@@ -17,6 +17,7 @@ import java.util.SequencedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Writes and reads the tags of snapshots. The facts about a backup are in the repository, so that they outlive the cluster. */
@@ -27,6 +28,7 @@ final class BackupTags {
 
     private static final String SUSPECT = "suspect";
     private static final String CONSISTENT = "consistent";
+    private static final String BYTES = "bytes";
     private static final String SLOT = "slot";
 
     private BackupTags() {}
@@ -44,12 +46,13 @@ final class BackupTags {
         StringJoiner tags = new StringJoiner(",").add(of(backup.getOrigin(), backup.getId(), END_MARKER))
                 .add(ResticSnapshot.ENDED + "=" + now);
         backup.getSlotsList().forEach(slot -> tags.add(SLOT + "=" + slot));
-        backup.getBytesMap().forEach((volume, bytes) -> tags.add(sizeKey(volume) + "=" + bytes));
+        backup.getBytesMap().forEach((volume, bytes) -> tags.add(key(BYTES, volume) + "=" + bytes));
+        backup.getConsistentMap().forEach((volume, consistent) -> tags.add(key(CONSISTENT, volume) + "=" + consistent));
         return (backup.getSuspect() ? tags.add(SUSPECT) : tags).toString();
     }
 
-    private static String sizeKey(String volume) {
-        return "bytes:" + URLEncoder.encode(volume, UTF_8);
+    private static String key(String fact, String volume) {
+        return fact + ":" + URLEncoder.encode(volume, UTF_8);
     }
 
     /**
@@ -88,8 +91,10 @@ final class BackupTags {
             if (!volume.equals(END_MARKER)) {
                 backup.putPaths(volume, snapshot.root());
             }
-            snapshot.values(CONSISTENT).forEach(value -> backup.putConsistent(volume, Boolean.parseBoolean(value)));
-            if (Longs.tryParse(end.value(sizeKey(volume))) instanceof Long bytes) {
+            // The end marker has the last word, since another writer is only found after the upload.
+            Stream.concat(snapshot.values(CONSISTENT).stream(), end.values(key(CONSISTENT, volume)).stream())
+                    .forEach(value -> backup.putConsistent(volume, Boolean.parseBoolean(value)));
+            if (Longs.tryParse(end.value(key(BYTES, volume))) instanceof Long bytes) {
                 backup.putBytes(volume, bytes);
             }
         });

@@ -55,7 +55,8 @@ record LogKeyRing(int current, Map<Integer, byte[]> keys) {
             return headers;
         }
         headers.put(CURRENT, Integer.toString(current));
-        new TreeMap<>(keys).forEach((version, key) -> headers.put(PREFIX + version, KeyHeader.encode(PREFIX + version, key, kek)));
+        new TreeMap<>(keys)
+                .forEach((version, key) -> headers.put(PREFIX + version, KeyHeader.encode(PREFIX + version, key, kek)));
         return headers;
     }
 

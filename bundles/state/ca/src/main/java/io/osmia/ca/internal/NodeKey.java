@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param journalKey encrypts the task journal; null in a file of 1.3.0 or earlier
  * @param others unknown headers, which are preserved
  */
-public record NodeKey(PrivateKey key, Kek kek, LogKeyRing logKeys, @Nullable SecretKey journalKey, Map<String, String> others) {
+public record NodeKey(PrivateKey key, Kek kek, LogKeyRing logKeys, @Nullable SecretKey journalKey,
+        Map<String, String> others) {
 
     private static final String KEK_VERSION = "kek-version";
     private static final String JOURNAL_KEY = "osmia-journal-key";
@@ -90,7 +91,8 @@ public record NodeKey(PrivateKey key, Kek kek, LogKeyRing logKeys, @Nullable Sec
         others.keySet().removeIf(name -> name.startsWith(LogKeyRing.PREFIX));
         return new NodeKey(
                 key, new Kek(kek, version(version == null ? "0" : version)), LogKeyRing.parse(block.headers(), kek),
-                journalKey == null ? null : new SecretKeySpec(KeyHeader.parse(JOURNAL_KEY, journalKey, kek), "AES"), others);
+                journalKey == null ? null : new SecretKeySpec(KeyHeader.parse(JOURNAL_KEY, journalKey, kek), "AES"),
+                others);
     }
 
     private static PrivateKey unlock(byte[] der, byte[] unlockKey) {

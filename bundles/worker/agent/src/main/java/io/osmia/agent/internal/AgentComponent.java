@@ -113,7 +113,8 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         agent = new Agent(
                 role.nodeId(),
                 remotes,
-                new TaskJournal(journal, journalKey.get(), BootRecord.lastReboot(journal.resolveSibling("boot"), clock.now())),
+                new TaskJournal(journal, journalKey.get(),
+                        BootRecord.lastReboot(journal.resolveSibling("boot"), clock.now())),
                 host,
                 describer,
                 channels,

@@ -6,6 +6,7 @@ import io.osmia.text.QuotedWords;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,10 +33,16 @@ record DumpSteps(ServiceSpec saved, String source, Task target, String targetNam
     List<String> lines() {
         String command = ServiceSettings.BACKUP_COMMAND.of(saved);
         String start = "osmia service start " + targetName;
-        for (Mount mount : NamedVolumes.mounts(target, true)) {
-            Matcher dump =
-                    Pattern.compile(Pattern.quote(NamedVolumes.normalized(mount.getTarget())) + "/[^\\s'\";|&)]+")
-                            .matcher(command);
+        if (command.isBlank()) {
+            return List.of("To use the files as they are:", "  " + start, "Or restore an earlier backup with --from.");
+        }
+        List<Mount> innermostFirst = NamedVolumes.mounts(target, true).stream()
+                .sorted(Comparator.comparingInt(mount -> -mount.getTarget().length())).toList();
+        for (Mount mount : innermostFirst) {
+            Matcher dump = Pattern
+                    .compile("(?<![\\w./])" + Pattern.quote(NamedVolumes.normalized(mount.getTarget()))
+                            + "/[^\\s'\";|&)]+")
+                    .matcher(command);
             if (!mount.getReadonly() && dump.find()) {
                 return List.of("Stop its clients, and load the dump into an empty volume:",
                         "  osmia volume restore --overwrite --empty "

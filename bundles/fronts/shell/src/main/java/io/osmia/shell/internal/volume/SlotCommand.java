@@ -121,9 +121,9 @@ abstract class SlotCommand extends SessionCommand {
             for (SlotVolumes slot : operations
                     .awaitRun(session.localVolumes().backUpVolumes(
                             slotOrStack("").setAccept(accept).setAllowUnavailable(override.isAsked()).build()))) {
-                operations.print(slot, "is saved as backup " + slot.getOperation().getBackupId());
+                operations.print(slot, "is saved as backup " + backupId(slot.getOperation()));
                 session.out().flush();
-                method(slot.getOperation())
+                method(slot)
                         .ifPresent(text -> session.err().println(VisibleText.line(operations.name(slot) + " " + text)));
                 if (!slot.getBackupDoubt().isEmpty()) {
                     session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()
@@ -132,12 +132,19 @@ abstract class SlotCommand extends SessionCommand {
             }
         }
 
-        private static Optional<String> method(VolumeOperation backup) {
+        /** The slots that share a volume have one backup. Otherwise its id is that of the operation. */
+        private static String backupId(VolumeOperation backup) {
+            return backup.getBackupId().isEmpty() ? backup.getId() : backup.getBackupId();
+        }
+
+        private static Optional<String> method(SlotVolumes slot) {
+            VolumeOperation backup = slot.getOperation();
             if (backup.getUnpaused().isEmpty()) {
                 return Optional.of(String.format(Locale.ROOT, "was paused for %.1f s", backup.getPauseMillis() / 1e3))
                         .filter(_ -> backup.getPauseMillis() > 0);
             }
-            return Optional.of((backup.getInconsistentVolumesCount() == 0 ? "was stopped meanwhile"
+            return Optional.of((!slot.getBackupStoppedFor().isEmpty() || backup.getInconsistentVolumesCount() == 0
+                    ? "was stopped meanwhile"
                     : "has a good dump, but its other files are not consistent")
                     + ", since it could not be paused: " + backup.getUnpaused());
         }

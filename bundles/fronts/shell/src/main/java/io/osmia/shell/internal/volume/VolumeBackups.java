@@ -10,6 +10,8 @@ import io.osmia.wire.osmia.VolumeBackup;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -32,12 +34,12 @@ final class VolumeBackups extends SessionCommand {
         List<VolumeBackup> backups =
                 session.volumeBackups().listVolumeBackups(ListVolumeBackupsRequest.getDefaultInstance())
                         .getBackupsList().stream()
-                        .filter(backup -> name.isEmpty() || backup.getSlotsList().stream()
+                        .filter(backup -> name.isEmpty() || slots(backup)
                                 .anyMatch(slot -> (slot + ".").startsWith(name + ".") || slot.startsWith(name + "_")))
                         .toList();
         if (!output.printedJson(session.out(), backups)) {
             TextTable table = new TextTable("ID", "Slot", "Time", "Volumes", "Size", "Origin", "State");
-            backups.forEach(backup -> table.row(backup.getId(), String.join(",", backup.getSlotsList()),
+            backups.forEach(backup -> table.row(backup.getId(), slots(backup).collect(Collectors.joining(",")),
                     Instant.ofEpochSecond(backup.getTime().getSeconds()).toString(),
                     String.join(",", new TreeSet<>(backup.getSnapshotsMap().keySet())),
                     backup.getBytesCount() == 0 ? ""
@@ -48,5 +50,9 @@ final class VolumeBackups extends SessionCommand {
                             + (backup.getSuspect() ? "suspect" : "")).strip()));
             table.print(session.out());
         }
+    }
+
+    private static Stream<String> slots(VolumeBackup backup) {
+        return Stream.concat(Stream.of(backup.getSlot()), backup.getSlotsList().stream()).distinct();
     }
 }

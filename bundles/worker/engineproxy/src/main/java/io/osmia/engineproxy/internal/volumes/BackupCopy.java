@@ -45,8 +45,20 @@ record BackupCopy(VolumeFiles volume, Rsync rsync) {
 
     /** Call it while no task writes. There is no time for a flush, so this pass stamps no file. */
     void copyRest() throws IOException, InterruptedException {
+        Instant begun = Instant.now();
         pass(Instant.MIN);
         rsync.completeCopy();
+        Files.write(pauseTimes(), List.of(begun.toString(), Instant.now().toString()));
+    }
+
+    /** Whether a program that was not paused has written during the last pass. The copy has the times of the files, so this needs no pause. */
+    boolean wasWrittenInPause() throws IOException, InterruptedException {
+        List<Instant> times = Files.readAllLines(pauseTimes()).stream().map(Instant::parse).toList();
+        return VolumeFiles.wasWritten(volume.incoming(), times.getFirst(), times.getLast());
+    }
+
+    private Path pauseTimes() {
+        return volume.incoming().resolveSibling(volume.files().getFileName() + ".pause");
     }
 
     private Duration pass(Instant settled) throws IOException, InterruptedException {

@@ -95,9 +95,14 @@ record EngineVolumes(LocalEngine engine) {
     }
 
     /** Runs a shell command in a container. The error has no output, which viewers would read. */
-    void exec(String container, String command) throws IOException, InterruptedException {
+    void exec(String container, String command, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        List<String> variables =
+                environment.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList();
         Reply created = engine.ask(post("/containers/" + container + "/exec",
-                Map.of("Cmd", List.of("sh", "-c", command), "AttachStdout", true, "AttachStderr", true)).build());
+                Map.of("Cmd", List.of("sh", "-c", command), "Env", variables, "AttachStdout", true, "AttachStderr",
+                        true))
+                .build());
         created.requireSuccess();
         String exec = "/exec/" + GoJson.text(created.json(), "Id");
         try (HttpCall call = engine.open(post(exec + "/start", Map.of()).build())) {

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,8 +80,15 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
                 new VolumeHolder(node).release(order.getVolume());
                 engine().remove(order.getVolume());
             }
-            case EXEC -> engine().exec(order.getArguments(0), order.getArguments(1));
-            case RESTIC -> runRestic(resticArguments().toArray(String[]::new));
+            case EXEC -> engine().exec(order.getArguments(0), order.getArguments(1), order.getEnvironmentMap());
+            case RESTIC -> {
+                Instant begun = Instant.now();
+                runRestic(resticArguments().toArray(String[]::new));
+                return hasOtherWriter(begun) ? "written" : "";
+            }
+            case FIND_REDIS -> {
+                return new RedisServers(Path.of("/proc")).withUnsavedData(files().files()).orElse("");
+            }
             case RESTORE -> restore("/" + files().files().getFileName());
             case RESTORE_PATH -> restore(order.getArguments(1));
             case EMPTY -> files().empty();
@@ -140,6 +148,18 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
         files.flush();
     }
 
+    /** An urgent order is one for which the writers are stopped. */
+    private boolean hasOtherWriter(Instant since) throws IOException, InterruptedException {
+        if (savesCopy()) {
+            return backupCopy().wasWrittenInPause();
+        }
+        return order.getUrgent() && VolumeFiles.wasWritten(files().files(), since, Instant.now());
+    }
+
+    private boolean savesCopy() {
+        return order.getAction() == VolumeOrder.Action.RESTIC && !order.getOperationId().isEmpty();
+    }
+
     private BackupCopy backupCopy() throws IOException {
         VolumeFiles files = files();
         return new BackupCopy(files, new Rsync(files, manager, order));
@@ -172,12 +192,11 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
 
     private Restic restic(Duration timeLimit) throws IOException {
         VolumeFiles files = files();
-        boolean savesCopy = order.getAction() == VolumeOrder.Action.RESTIC && !order.getOperationId().isEmpty();
         if (!order.getImage().isEmpty()) {
-            return new ResticContainer(order, node, files, savesCopy ? files.incoming() : files.files());
+            return new ResticContainer(order, node, files, savesCopy() ? files.incoming() : files.files());
         }
         ResticProcess restic = new ResticProcess(order.getEnvironmentMap(), files.parent(), timeLimit);
-        return savesCopy ? restic.seeing(files.incoming(), files.files()) : restic;
+        return savesCopy() ? restic.seeing(files.incoming(), files.files()) : restic;
     }
 
     private Optional<Path> path() throws IOException {

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,8 +33,11 @@ record VolumeFiles(String name, Path files, String operationId) {
 
     private static final String INCOMING = "osmia-incoming-";
     private static final String REPLACED = "osmia-replaced-";
-    /** A pattern for the incoming files of bound folders, which may lie in another bound folder. */
-    static final String STAGINGS = "*." + INCOMING + "*";
+    /** Part of the name of a bound folder's incoming files, which may lie in another bound folder. The id of an operation has 25 digits. */
+    private static final String STAGING = INCOMING + "[0-9a-z]".repeat(25);
+    private static final Pattern STAGING_NAME = Pattern.compile("\\." + STAGING);
+    /** The same as a pattern of rsync and find. */
+    static final String STAGINGS = "*." + STAGING + "*";
     private static final int SAMPLED_FILES = 500;
 
     /** The newest change among some files near the top; the epoch if there are none, or if they cannot be read. */
@@ -78,7 +82,14 @@ record VolumeFiles(String name, Path files, String operationId) {
     }
 
     static boolean isStaging(Path file) {
-        return file.getFileName().toString().contains("." + INCOMING);
+        return STAGING_NAME.matcher(file.getFileName().toString()).find();
+    }
+
+    /** Whether a file was last modified between these times. A nested bound folder may get its incoming files meanwhile. */
+    static boolean wasWritten(Path files, Instant from, Instant to) throws IOException, InterruptedException {
+        return !VolumeTools.run(List.of("find", files.toString(), "-name", STAGINGS, "-prune", "-o", "!", "-type", "d",
+                "-newermt", from.toString(), "!", "-newermt", to.toString(), "-printf", "x", "-quit"),
+                code -> code <= 1).isEmpty();
     }
 
     Path parent() {

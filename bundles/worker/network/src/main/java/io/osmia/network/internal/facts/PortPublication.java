@@ -167,7 +167,8 @@ public record PortPublication(String name, List<Port> ports, List<String> backen
         }
         all.addAll(ofTasks);
         Set<String> seen = new HashSet<>();
-        all.replaceAll(one -> new PortPublication(one.name, one.ports.stream().filter(port -> seen.add(port.key())).toList(), one.backends, one.ownTargets));
+        all.replaceAll(one -> new PortPublication(one.name,
+                one.ports.stream().filter(port -> seen.add(port.key())).toList(), one.backends, one.ownTargets));
         all.removeIf(one -> one.ports.isEmpty());
         return all;
     }
