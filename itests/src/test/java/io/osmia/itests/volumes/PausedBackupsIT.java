@@ -282,7 +282,7 @@ class PausedBackupsIT {
 
     private String backUpRedis(String kind, int host, String... options) throws Exception {
         String name = kind + host;
-        cluster.osmia(Stream.concat(Stream.of("service", "create", "--name", name, "--wait", "--no-resolve-image",
+        cluster.osmia(Stream.concat(Stream.of("service", "create", "--name", name, "--no-resolve-image",
                 "--volume", name + ":/data", "--constraint", "node.hostname==n" + host, "--image", "redis",
                 "--args=redis-server", "--args=--dir", "--args=/data"),
                 Stream.of(options).map(option -> "--args=" + option)).toArray(String[]::new));
