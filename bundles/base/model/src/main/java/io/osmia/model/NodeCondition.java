@@ -1,6 +1,7 @@
 package io.osmia.model;
 
 import io.osmia.wire.swarmkit.Node;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -13,6 +14,10 @@ public enum NodeCondition {
     DISK_FULL("osmia.condition.disk-full"),
     /** The node gets no new tasks. */
     DISK_STALLED("osmia.condition.disk-stalled"),
+    /** The node gets no new tasks, and starts none. */
+    DISK_UNWRITABLE("osmia.condition.disk-unwritable"),
+    /** Tasks of networks avoid the node. The leader finds this from the reports of several nodes; the others are measured. */
+    CUT_OFF("osmia.condition.cut-off"),
     LOOP_FAILING("osmia.condition.loop-failing"),
     DEGRADED("osmia.condition.degraded"),
     /** The other conditions are out of date. */
@@ -34,6 +39,22 @@ public enum NodeCondition {
 
     public boolean holds(Node node) {
         return node.getDescription().getEngine().containsLabels(label);
+    }
+
+    public static boolean hasUnusableDisk(Node node) {
+        return DISK_FULL.holds(node) || DISK_STALLED.holds(node) || DISK_UNWRITABLE.holds(node);
+    }
+
+    /** The node with the measured conditions among these labels. */
+    public static Node measured(Node node, Map<String, String> labels) {
+        return CUT_OFF.in(set(node, labels), CUT_OFF.holds(node));
+    }
+
+    /** The node with or without this condition, which gets no text. */
+    public Node in(Node node, boolean holds) {
+        Map<String, String> labels = new HashMap<>(node.getDescription().getEngine().getLabelsMap());
+        labels.compute(label, (_, _) -> holds ? "" : null);
+        return set(node, labels);
     }
 
     /** The node with exactly the conditions among these labels; without any if it is a stock worker, which would not end them. */

@@ -27,6 +27,7 @@ public enum StopCause {
     RUN_ENDED("the end of its job's run"),
     DATA_REPLACED("a restore or release, or another change of its volumes"),
     UNSUITABLE("a node or volume that no longer suits it"),
+    NODE_FAULT("a fault of its node, before it had started"),
     NODE_LOST("the loss of its node"),
     INTERRUPTION("an interruption on its machine"),
     OWN_END("its own exit or failure");

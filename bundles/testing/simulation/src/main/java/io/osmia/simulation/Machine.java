@@ -44,6 +44,7 @@ final class Machine {
     private boolean running;
     private boolean cutOff;
     private boolean engineFrozen;
+    private boolean unwritable;
 
     Machine(SimulatedCluster cluster, String id) {
         this.cluster = cluster;
@@ -156,6 +157,18 @@ final class Machine {
     /** As the engine of that task sees it. */
     Disk diskOf(Task task) {
         return Objects.requireNonNull(jobs.get(task.getId())).disk();
+    }
+
+    boolean isUnwritable() {
+        return unwritable;
+    }
+
+    /** While its journal cannot be written, the agent prepares and starts no task (rule 6.12.1). */
+    void setUnwritable(boolean so) {
+        unwritable = so;
+        if (running) {
+            allTasks().forEach(SimulatedTask::goOn);
+        }
     }
 
     boolean isEngineFrozen() {

@@ -6,6 +6,7 @@ import io.osmia.dispatcher.internal.networks.NetworkFacts;
 import io.osmia.localvolumes.internal.DataProblems;
 import io.osmia.localvolumes.internal.SlotGaps;
 import io.osmia.model.DataClaims;
+import io.osmia.model.NodeCondition;
 import io.osmia.model.StopCause;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
@@ -72,7 +73,7 @@ public final class Script {
      * machine a hides|shows files      in between, its volumes are reported as empty, as if they had got their files later
      * machine a loses data             it reboots without that volume or folder of a running writer
      * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns
-     * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|stalled|free
+     * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|stalled|unwritable|free, node a paths blocked|open
      * image steady-1 deleted|pushed    in between, only the machines that have pulled it can prepare its tasks
      * service web replicas=3 ...       create; 'global' for one on each node
      * service sum completions=9 ...    a job; also: concurrent=2, 'global-job' for one on each node
@@ -258,6 +259,7 @@ public final class Script {
             case "busy" -> cluster.load().setMachine(name, Integer.parseInt(more.get(1)));
             case "remove" -> users.removeNode(name);
             case "disk" -> users.disk(name, more);
+            case "paths" -> users.condition(name, NodeCondition.CUT_OFF, more.contains("blocked"));
             default -> users.change(
                     name,
                     spec -> spec.setAvailability(Availability.valueOf(more.getFirst().toUpperCase(Locale.ROOT))));

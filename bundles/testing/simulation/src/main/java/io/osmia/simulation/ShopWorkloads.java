@@ -43,6 +43,8 @@ final class ShopWorkloads {
     private final SortedMap<String, Workload> running = new TreeMap<>();
     private final Set<Workload> wedged = new HashSet<>();
     private Predicate<Workload> isOutOfOrder = _ -> false;
+    private String cutOff = "";
+    private Instant cutOffKnown = Instant.MAX;
     private int schema;
     private String primaryId = "";
     private Instant cacheDownUntil = Instant.EPOCH;
@@ -65,7 +67,16 @@ final class ShopWorkloads {
                     .forEach(process -> running.computeIfAbsent(process.task().getId(), _ -> begin(process)));
         }
         boolean hasDatabase = hasDatabase();
-        List.copyOf(running.values()).forEach(workload -> step(workload, hasDatabase));
+        List.copyOf(running.values()).forEach(workload -> step(workload, hasDatabase && !workload.machine().equals(cutOff)));
+    }
+
+    /**
+     * @param machine its workloads do not reach the database; empty for none
+     * @param known from when on the cluster has to know that
+     */
+    void cutOff(String machine, Instant known) {
+        cutOff = machine;
+        cutOffKnown = known;
     }
 
     private Workload begin(SimulatedTask process) {
@@ -100,6 +111,8 @@ final class ShopWorkloads {
 
     /** A migration that fails by itself leaves the schema as it was. */
     private void migrate(Workload job, boolean hasDatabase, boolean isDue) {
+        Rules.require(!job.machine().equals(cutOff) || job.began.isBefore(cutOffKnown),
+                "no migration is sent to a machine that is cut off", job.machine());
         int wanted = job.release.number();
         if (!hasDatabase || (wanted < schema && refusesNewerSchema)) {
             exit(job, 1);

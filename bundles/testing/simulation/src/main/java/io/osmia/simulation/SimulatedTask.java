@@ -133,6 +133,9 @@ final class SimulatedTask {
         if (next == Step.REST || (starts && !runs() && !machine.agent().admits(this))) {
             return;
         }
+        if (machine.isUnwritable() && (next == Step.ACCEPT || next == Step.BEGIN_START)) {
+            return;
+        }
         if (next == Step.PREPARE) {
             disk = machine.disk;
             if (!DataClaims.of(task).getCopiesList().stream().allMatch(disk::holds)) {

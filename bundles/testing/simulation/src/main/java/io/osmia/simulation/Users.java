@@ -173,8 +173,13 @@ final class Users {
         new TeamCalls(access()).set(SetTeamRequest.newBuilder().setTeam(team).build());
     }
 
-    void network(String name, boolean ingress) {
+    /** @param word the name; {@code tiny/28} also gives the length of its prefix */
+    void network(String word, boolean ingress) {
+        String name = word.split("/", 2)[0];
         CreateNetworkRequest.Builder network = CreateNetworkRequest.newBuilder();
+        if (!name.equals(word)) {
+            network.getSpecBuilder().getIpamBuilder().addConfigsBuilder().setSubnet("10.9.0.0" + word.substring(name.length()));
+        }
         network.getSpecBuilder().setIngress(ingress).getAnnotationsBuilder().setName(name);
         new NetworkCalls(access(name)).create(network.build());
     }
@@ -336,11 +341,16 @@ final class Users {
         cluster.removeMachine(name);
     }
 
-    /** Sets the condition as the leader does after a measurement. */
+    /** Sets the conditions as the leader does after a measurement. */
     void disk(String node, List<String> conditions) {
         Map<String, String> labels = new HashMap<>();
         conditions.forEach(condition -> labels.put("osmia.condition.disk-" + condition, ""));
-        write(tx -> tx.update(Table.NODES, NodeCondition.set(there(tx.get(Table.NODES, node), node), labels)));
+        cluster.machine(node).setUnwritable(conditions.contains("unwritable"));
+        write(tx -> tx.update(Table.NODES, NodeCondition.measured(there(tx.get(Table.NODES, node), node), labels)));
+    }
+
+    void condition(String node, NodeCondition condition, boolean holds) {
+        write(tx -> tx.update(Table.NODES, condition.in(there(tx.get(Table.NODES, node), node), holds)));
     }
 
     /** Sets the role directly, as the role manager eventually would; the simulation has no raft group. */

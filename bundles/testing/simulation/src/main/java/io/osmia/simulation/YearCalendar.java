@@ -4,6 +4,7 @@ import io.osmia.simulation.OutageOracle.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** The events of the simulated year. Each tells the oracle for how long the manual lets it fail requests, and of which services. */
 final class YearCalendar {
@@ -27,6 +28,7 @@ final class YearCalendar {
     private final ShopReleases releases;
     private final OutageOracle outages;
     private final VersionOracle versions;
+    private final BrokenMachines broken;
     private Instant lastCrash = Instant.EPOCH;
 
     YearCalendar(SimulatedCluster cluster, ShopWorkloads workloads, ShopClients clients, ShopReleases releases,
@@ -40,10 +42,11 @@ final class YearCalendar {
         this.releases = releases;
         this.outages = outages;
         this.versions = versions;
+        this.broken = new BrokenMachines(cluster, workloads, outages, versions);
     }
 
     void next() {
-        switch (chance.below(25)) {
+        switch (chance.below(27)) {
             case 0 -> wedgeServers();
             case 1 -> cluster.deployments().killLeaderAt(1 + chance.below(16));
             case 2, 3, 4 -> switchOff(chance.millis(10_000, 180_000));
@@ -54,6 +57,8 @@ final class YearCalendar {
             case 10 -> loseCache();
             case 11 -> scaleBesideWedgedWorker();
             case 12, 13 -> restartSlot();
+            case 14 -> breakMachine(broken::turnReadOnly);
+            case 15 -> breakMachine(broken::cutOffFromTasks);
             default -> releases.pushCommit();
         }
     }
@@ -69,7 +74,17 @@ final class YearCalendar {
     }
 
     private boolean allMachinesRun() {
-        return cluster.machines().stream().allMatch(Machine::running);
+        return cluster.machines().stream().allMatch(Machine::running) && !broken.any();
+    }
+
+    /** A commit follows once the leader can know of the fault. */
+    private void breakMachine(BiConsumer<Machine, Duration> fault) {
+        if (allMachinesRun()) {
+            Duration time = chance.millis(180_000, 480_000);
+            lastCrash = cluster.now().plus(time);
+            fault.accept(cluster.machine(chance.of(ShopStack.MACHINES)), time);
+            cluster.after(FAILOVER, releases::pushCommit);
+        }
     }
 
     /** A person may then give the remaining web servers more memory, and mistype the number. */

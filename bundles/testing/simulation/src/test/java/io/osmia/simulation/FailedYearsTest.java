@@ -6,18 +6,11 @@ import org.junit.jupiter.api.Test;
 /** Each seed of the year that has ever failed, apart from 1 and 2, which {@link RandomYearRunTest} plays. */
 class FailedYearsTest {
 
-    /** In this order: a rebalance that was reported as a blocked update, and a restart that took the spec of a waiting update. */
-    @Tag("slow")
-    @Test
-    void theLatestFailuresDoNotReturn() {
-        Seeds.check(new long[] {4_400_000_027L, 4_500_010_103L}, RandomYearRun::new);
-    }
-
     /** The calendar has changed since these failed, so they play other events now. */
     @Tag("long")
     @Test
     void earlierFailuresDoNotReturn() {
         Seeds.check(new long[] {3, 4, 5, 6, 9, 2_181_163_223L, 3_009_401_120L, 4_200_000_172L, 4_200_000_196L,
-            4_400_000_127L}, RandomYearRun::new);
+            4_400_000_127L, 4_400_000_027L, 4_500_010_103L}, RandomYearRun::new);
     }
 }

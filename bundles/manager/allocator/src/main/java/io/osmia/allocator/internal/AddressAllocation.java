@@ -34,7 +34,7 @@ final class AddressAllocation {
     /** The task with its addresses and its endpoint. An outdated task gets those of its own spec (rule 5.18). */
     static Allocation<Task> give(View view, Task task, AllocationIndex index) {
         if (AddressWait.is(task)) {
-            return AddressHandover.complete(task, index);
+            return AddressHandover.complete(view, task, index);
         }
         Service service = task.getServiceId().isEmpty() ? null : view.get(Table.SERVICES, task.getServiceId());
         List<NetworkAttachmentConfig> wanted = new ArrayList<>(task.getSpec().getNetworksList());
@@ -108,7 +108,7 @@ final class AddressAllocation {
         }
         String requested = config.getAddressesCount() == 0 ? "" : config.getAddresses(0);
         Optional<String> address = requested.isEmpty()
-                ? Optional.ofNullable(awaited).or(() -> AddressHandover.take(task, id, index))
+                ? Optional.ofNullable(awaited).or(() -> AddressHandover.take(view, task, id, index))
                 : index.address(AllocationIndex.task(task.getId()), id, requested);
         return address.<Allocation<NetworkAttachment>>map(given -> new Allocation.Given<>(NetworkAttachment.newBuilder()
                 .setNetwork(network)

@@ -50,12 +50,12 @@ final class AddressHandover {
     }
 
     /** The task with its slot's addresses where those are free, and otherwise with new ones. */
-    static Allocation<Task> complete(Task task, AllocationIndex index) {
+    static Allocation<Task> complete(View view, Task task, AllocationIndex index) {
         Task.Builder given = AddressWait.set(task.toBuilder(), List.of());
         for (NetworkAttachment.Builder attachment : given.getNetworksBuilderList()) {
             String network = attachment.getNetwork().getId();
             if (AddressWait.networks(task).contains(network)) {
-                Optional<String> address = index.allocated(network) ? take(task, network, index) : Optional.empty();
+                Optional<String> address = index.allocated(network) ? take(view, task, network, index) : Optional.empty();
                 if (address.isEmpty()) {
                     index.restore(task);
                     return new Allocation.Waits<>("network " + network + " has no address left");
@@ -67,9 +67,10 @@ final class AddressHandover {
     }
 
     /** Assigns the address of the task's slot if it has one that is free, and otherwise any. */
-    static Optional<String> take(Task task, String network, AllocationIndex index) {
+    static Optional<String> take(View view, Task task, String network, AllocationIndex index) {
         String owner = AllocationIndex.task(task.getId());
         return Optional.ofNullable(index.slots().of(task).get(network))
-                .flatMap(kept -> index.address(owner, network, kept)).or(() -> index.address(owner, network, ""));
+                .flatMap(kept -> index.address(owner, network, kept))
+                .or(() -> index.leavesEnoughForNodes(task, network, view.count(Table.NODES)) ? index.address(owner, network, "") : Optional.empty());
     }
 }

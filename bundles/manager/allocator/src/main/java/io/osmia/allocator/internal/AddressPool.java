@@ -21,6 +21,7 @@ final class AddressPool {
     private long latest;
     /** Number of assigned addresses within the range. */
     private long used;
+    private int nodes;
 
     /** @param range the part of the subnet from which addresses are chosen; a requested address may be outside it */
     AddressPool(Subnet subnet, Subnet range) {
@@ -32,6 +33,19 @@ final class AddressPool {
 
     PoolUsage.Use use() {
         return new PoolUsage.Use(used, last - first + 1);
+    }
+
+    long free() {
+        return last - first + 1 - used;
+    }
+
+    boolean has(String owner) {
+        return addresses.containsKey(owner);
+    }
+
+    /** How many nodes have an address. */
+    int nodes() {
+        return nodes;
     }
 
     Subnet subnet() {
@@ -85,6 +99,7 @@ final class AddressPool {
         owners.put(address, owner);
         addresses.put(owner, address);
         used += inRange(address);
+        nodes += AllocationIndex.isNode(owner) ? 1 : 0;
     }
 
     private int inRange(long address) {
@@ -99,6 +114,7 @@ final class AddressPool {
         }
         owners.remove(address);
         used -= inRange(address);
+        nodes -= AllocationIndex.isNode(owner) ? 1 : 0;
         return true;
     }
 }

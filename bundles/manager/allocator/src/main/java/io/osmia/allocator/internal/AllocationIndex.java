@@ -89,6 +89,10 @@ final class AllocationIndex {
         return "node " + id;
     }
 
+    static boolean isNode(String owner) {
+        return owner.startsWith("node ");
+    }
+
     void clear() {
         pools.clear();
         vnis.clear();
@@ -189,7 +193,7 @@ final class AllocationIndex {
         List<NetworkAttachment> attachments =
                 task == null || isOver(task) || AddressHandover.isCancelled(task) ? List.of() : AddressWait.owned(task);
         hold(task(taskId), addresses(attachments));
-        nodes.learn(taskId, task);
+        released |= nodes.learn(taskId, task);
     }
 
     /**
@@ -275,6 +279,17 @@ final class AllocationIndex {
         }
         members.computeIfAbsent(owner, any -> new HashSet<>()).add(networkId);
         return Optional.of(pool.subnet().with(address));
+    }
+
+    /**
+     * Whether the task can take any address of an allocated network. A task is useless unless its node gets one too, so one stays for each node
+     * that waits for it, and for each that a task without a node may still get (rule 5.5).
+     */
+    boolean leavesEnoughForNodes(Task task, String networkId, int nodesOfCluster) {
+        AddressPool pool = Objects.requireNonNull(pools.get(networkId), networkId);
+        boolean bringsNode = !nodes.networks(task.getNodeId()).contains(networkId);
+        long needed = Math.min(nodesOfCluster, nodes.mostNodes(networkId) + (bringsNode ? 1 : 0)) - pool.nodes();
+        return pool.has(task(task.getId())) || pool.free() > needed;
     }
 
     /** As {@link #address}, for a role of a service. */

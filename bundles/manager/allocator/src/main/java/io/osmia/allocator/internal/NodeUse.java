@@ -2,6 +2,7 @@ package io.osmia.allocator.internal;
 
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
+import io.osmia.model.TaskFacts;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
@@ -22,6 +23,8 @@ final class NodeUse {
 
     private final Map<String, TaskNetworkUse> places = new HashMap<>();
     private final Map<String, TreeMap<String, Integer>> uses = new HashMap<>();
+    /** By network: the nodes that use it, plus its tasks that have no node yet. */
+    private final Map<String, Integer> mostNodes = new HashMap<>();
     private final Map<String, Subnet> machines = new HashMap<>();
     /** The label with the routes of each node. */
     private final Map<String, String> routes = new HashMap<>();
@@ -30,23 +33,27 @@ final class NodeUse {
     void clear() {
         places.clear();
         uses.clear();
+        mostNodes.clear();
         machines.clear();
         routes.clear();
         changed.clear();
     }
 
-    void learn(String taskId, @Nullable Task task) {
+    /** Returns whether a task has ceased to wait for a node, so that {@link #mostNodes} may have fallen. */
+    boolean learn(String taskId, @Nullable Task task) {
         TaskNetworkUse next = task == null ? null : place(task);
         TaskNetworkUse former = next == null ? places.remove(taskId) : places.put(taskId, next);
         if (former == null ? next != null : !former.equals(next)) {
             count(next, 1);
             count(former, -1);
+            return former != null && former.node().isEmpty();
         }
+        return false;
     }
 
-    /** The node and the networks of a task; null when it has no node or no network, or has ended. */
+    /** The node and the networks of a task; null when it has no network, or has ended. The node is empty until it has one. */
     private static @Nullable TaskNetworkUse place(Task task) {
-        boolean uses = !task.getNodeId().isEmpty()
+        boolean uses = (!task.getNodeId().isEmpty() || TaskFacts.isWanted(task))
                 && task.getNetworksCount() > 0
                 && !Rejections.isOver(task);
         return uses
@@ -57,11 +64,17 @@ final class NodeUse {
     }
 
     private void count(@Nullable TaskNetworkUse place, int change) {
-        if (place != null) {
+        if (place != null && place.node().isEmpty()) {
+            place.networks().forEach(network -> countNodes(network, change));
+        } else if (place != null) {
             TreeMap<String, Integer> uses = this.uses.computeIfAbsent(place.node(), any -> new TreeMap<>());
             for (String network : place.networks()) {
+                if (!uses.containsKey(network)) {
+                    countNodes(network, 1);
+                }
                 if (uses.merge(network, change, Integer::sum) == 0) {
                     uses.remove(network);
+                    countNodes(network, -1);
                 }
             }
             changed.add(place.node());
@@ -69,6 +82,15 @@ final class NodeUse {
                 this.uses.remove(place.node());
             }
         }
+    }
+
+    private void countNodes(String network, int change) {
+        mostNodes.merge(network, change, (count, more) -> count + more == 0 ? null : count + more);
+    }
+
+    /** The most nodes that the present tasks of a network can need. */
+    int mostNodes(String networkId) {
+        return mostNodes.getOrDefault(networkId, 0);
     }
 
     /** Records the address and the routes of a node, and returns whether a route may have been removed. */

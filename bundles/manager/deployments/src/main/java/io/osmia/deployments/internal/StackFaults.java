@@ -97,7 +97,7 @@ final class StackFaults {
                 true;
             case UPDATE, UNATTENDED_UPDATE, ROLLBACK, REBALANCE ->
                 needed.contains(name(service)) && !suspects.contains(name(service));
-            case PREEMPTION, REMOVAL, CANCELLED, DISCARDED, RUN_ENDED, UNSUITABLE, OWN_END -> false;
+            case PREEMPTION, REMOVAL, CANCELLED, DISCARDED, RUN_ENDED, UNSUITABLE, NODE_FAULT, OWN_END -> false;
         });
     }
 

@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.pluginhost.CallTracker;
 import io.osmia.pluginhost.InstalledPlugin;
 import io.osmia.scheduler.FormerNodes;
@@ -70,10 +71,12 @@ record Ranker(Round round, Strategies.Ready strategy, CallTracker tracker, Funct
         return placed;
     }
 
-    /** The filters to try in turn: each gives up one more soft constraint. */
+    /** The filters to try in turn: each gives up one more soft constraint. A task of a network goes to a node that is cut off only after all that. */
     private List<Pipeline> relaxations(Group group, Pipeline pipeline) {
         List<String> constraints = group.sample().getSpec().getPlacement().getConstraintsList();
-        return pipeline.relaxed(round.plugins().current().compile(constraints, tracker), candidates, tracker);
+        List<Pipeline> relaxed = pipeline.relaxed(round.plugins().current().compile(constraints, tracker), candidates, tracker);
+        return PredefinedNetworks.overlays(group.sample()).isEmpty() ? relaxed
+                : Stream.concat(relaxed.stream().map(Pipeline::connected), relaxed.stream()).toList();
     }
 
     /** Gives the tasks the room of others (rule 4.7). */

@@ -70,6 +70,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 public final class AgentComponent implements Workloads, ExecutorExchange {
 
     private final Agent agent;
+    private final TaskJournal journal;
     private final TaskHost host;
     private final HandOver handOver;
     private final ServiceRegistration<?> questions;
@@ -97,7 +98,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
             throws IOException {
         this.host = host;
         EngineMemory.attach(settings.stateDir().resolve("worker").resolve("engine"), settings.get(EXECUTOR), host);
-        Path journal = settings.stateDir().resolve("worker").resolve("tasks");
+        Path tasks = settings.stateDir().resolve("worker").resolve("tasks");
         drivers = new StorageDrivers(StorageDrivers.folder(settings.stateDir()));
         volumes = new NodeVolumes(
                 settings.stateDir().resolve("worker").resolve("volumes"), drivers, this::driversChanged);
@@ -110,11 +111,11 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
                 .addAllGeneric(GenericResources.parse(settings.get(GENERIC_NODE_RESOURCES)))
                 .build();
         NodeDescriber describer = new NodeDescriber(settings.hostname(), version, resources, credentials, host);
+        journal = new TaskJournal(tasks, journalKey.get(), BootRecord.lastReboot(tasks.resolveSibling("boot"), clock.now()));
         agent = new Agent(
                 role.nodeId(),
                 remotes,
-                new TaskJournal(journal, journalKey.get(),
-                        BootRecord.lastReboot(journal.resolveSibling("boot"), clock.now())),
+                journal,
                 host,
                 describer,
                 channels,
@@ -207,6 +208,10 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
     /** The agent, for the other components of this bundle. */
     public Agent agent() {
         return agent;
+    }
+
+    public TaskJournal journal() {
+        return journal;
     }
 
     @Override

@@ -89,7 +89,7 @@ final class Images {
             }
         }
         Optional<Pulls.Failure> failure =
-                image.canBePulled() ? pulls.pull(image.full(), registryAuth) : Optional.empty();
+                image.canBePulled() ? pulls.pull(image.full(), registryAuth, () -> find(image).isPresent()) : Optional.empty();
         String why = failure.map(Pulls.Failure::why).orElse("");
         // Permanent, unless the pull was given up because Podman was silent: that says nothing about the image.
         return find(image).orElseThrow(() -> new ExecutorException("podman: image " + image.full()
@@ -132,7 +132,9 @@ final class Images {
             Optional<Pulls.Failure> failure = Optional.empty();
             BufferedSource lines = response.body().source();
             for (String line = lines.readUtf8Line(); line != null; line = lines.readUtf8Line()) {
-                progress.made();
+                if (!line.contains("Trying to pull ")) { // Podman prints this before it connects
+                    progress.made();
+                }
                 if (Json.parse(line).orElse(null) instanceof JsonObject report && !error(report).isEmpty()) {
                     failure = Optional.of(new Pulls.Failure(error(report), false));
                 }

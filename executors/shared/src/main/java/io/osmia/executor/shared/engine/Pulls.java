@@ -21,6 +21,9 @@ public final class Pulls {
 
     private static final Logger LOG = LoggerFactory.getLogger(Pulls.class);
 
+    /** How long a registry may take for its first answer, if the machine has the image already. */
+    private static final Duration FIRST_ANSWER = Duration.ofSeconds(10);
+
     private final Puller puller;
     private final Duration silence;
     private final Duration afterSuccess;
@@ -47,10 +50,15 @@ public final class Pulls {
 
     /** What a request reports while it runs. */
     public interface Progress {
+        /** The registry has sent something. */
         void made();
 
         /** Sets what ends the request, in addition to an interrupt. */
         void onCancel(Runnable abort);
+    }
+
+    public interface LocalImage {
+        boolean exists() throws ExecutorException, InterruptedException;
     }
 
     private record Key(String image, String registryAuth) {
@@ -70,9 +78,10 @@ public final class Pulls {
     /**
      * Pulls an image.
      *
+     * @param local asked if the registry is silent at first; with a local image the wait ends then
      * @return why it could not be pulled; empty on success
      */
-    public Optional<Failure> pull(String image, String registryAuth) throws ExecutorException, InterruptedException {
+    public Optional<Failure> pull(String image, String registryAuth, LocalImage local) throws ExecutorException, InterruptedException {
         pulls.values().removeIf(Pull::stale);
         Pull pull = pulls.compute(new Key(image, registryAuth), (key, running) -> {
             Pull shared = running == null || running.stale() ? new Pull(key) : running;
@@ -80,7 +89,7 @@ public final class Pulls {
             return shared;
         });
         try {
-            return pull.result();
+            return pull.result(local);
         } finally {
             pulls.computeIfPresent(pull.key, (key, running) -> {
                 if (running == pull && --pull.waiting == 0 && !pull.done.isDone()) {
@@ -101,6 +110,7 @@ public final class Pulls {
         private int waiting;
 
         private volatile long progress = System.nanoTime();
+        private volatile boolean answered;
         private volatile Runnable abort = () -> {};
 
         Pull(Key key) {
@@ -110,6 +120,7 @@ public final class Pulls {
 
         @Override
         public void made() {
+            answered = true;
             progress = System.nanoTime();
         }
 
@@ -146,11 +157,19 @@ public final class Pulls {
         }
 
         /** Checks every second whether there was progress. */
-        Optional<Failure> result() throws ExecutorException, InterruptedException {
+        Optional<Failure> result(LocalImage local) throws ExecutorException, InterruptedException {
+            boolean asked = false;
             while (true) {
                 try {
                     return done.get(1, TimeUnit.SECONDS);
                 } catch (TimeoutException e) {
+                    if (!answered && !asked && quietFor(FIRST_ANSWER)) {
+                        asked = true;
+                        if (local.exists()) {
+                            LOG.warn("image {}: its registry does not answer, so the local image is used", key);
+                            return Optional.of(new Failure("its registry does not answer", true));
+                        }
+                    }
                     if (quietFor(silence)) {
                         end(Optional.of(new Failure("no progress within " + silence.toSeconds() + " s", true)));
                         cancel();

@@ -65,7 +65,9 @@ final class NodeSummary {
 
     private void space(NodeSpace space) {
         space.getDisksList().forEach(disk -> summary.line("Disk", Amount.size(disk.getFreeBytes()) + " of "
-                + Amount.size(disk.getTotalBytes()) + " at " + VisibleText.line(disk.getPath())));
+                + Amount.size(disk.getTotalBytes()) + " at " + VisibleText.line(disk.getPath())
+                + (disk.getTotalInodes() == 0 ? ""
+                        : ", " + disk.getFreeInodes() * 100 / disk.getTotalInodes() + " % of the inodes")));
         summary.line("Memory", Amount.size(space.getAvailableMemoryBytes()));
     }
 

@@ -33,10 +33,12 @@ final class ConditionWatch implements AutoCloseable {
     private static final String UNMEASURED_CODE = "node-unmeasured";
     /** Problem: a node's disk is filling. */
     private static final String DISK_LOW_CODE = "disk-low";
-    /** Problem: a node has no space for new tasks. */
+    /** Problem: a node has no space or no inodes for new tasks. */
     private static final String DISK_FULL_CODE = "disk-full";
     /** Problem: a write to a node's state directory has not finished for 10 s. */
     private static final String DISK_STALLED_CODE = "disk-stalled";
+    /** Problem: a write to a node's state directory fails, as on a read-only file system. */
+    private static final String DISK_UNWRITABLE_CODE = "disk-unwritable";
     /** Problem: a node's memory is nearly used up. */
     private static final String MEMORY_LOW_CODE = "memory-low";
     /** Problem: a node's machine lacks CPU time, memory or disk bandwidth for long, or keeps killing processes for memory. */
@@ -85,10 +87,10 @@ final class ConditionWatch implements AutoCloseable {
     private Node updated(Node stored) {
         Map<String, String> measured = calls.of(stored.getId()).flatMap(MachineCall::conditions)
                 .orElse(stored.getDescription().getEngine().getLabelsMap());
-        Node node = NodeCondition.set(stored, measured);
+        Node node = NodeCondition.measured(stored, measured);
         if (!node.equals(stored)) {
             var _ = store.store().submit(store.term(), tx -> tx.get(Table.NODES, node.getId()) instanceof Node latest
-                    ? tx.update(Table.NODES, NodeCondition.set(latest, measured))
+                    ? tx.update(Table.NODES, NodeCondition.measured(latest, measured))
                     : node)
                     .whenComplete((_, failure) -> LOG.debug("node {} has the conditions {}", node.getId(), measured,
                             failure));
@@ -99,7 +101,13 @@ final class ConditionWatch implements AutoCloseable {
     private Stream<Problem> problems(Node node) {
         return Stream.of(NodeCondition.values())
                 .filter(condition -> condition.holds(node) && node.getStatus().getState() != NodeStatus.State.DOWN)
+                .filter(condition -> !hasOtherProblem(node, condition))
                 .map(condition -> problem(node, condition));
+    }
+
+    private static boolean hasOtherProblem(Node node, NodeCondition condition) {
+        return condition == NodeCondition.CUT_OFF
+                || (condition == NodeCondition.DISK_UNWRITABLE && NodeCondition.DISK_FULL.holds(node));
     }
 
     private Problem problem(Node node, NodeCondition condition) {
@@ -110,12 +118,18 @@ final class ConditionWatch implements AutoCloseable {
             case DISK_LOW -> Problem.warning(DISK_LOW_CODE, "node", id, name, cause)
                     .next("See why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
             case DISK_FULL ->
-                Problem.critical(DISK_FULL_CODE, "node", id, name, cause + ", so the node gets no new tasks")
-                        .next("See why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
+                Problem.critical(DISK_FULL_CODE, "node", id, name,
+                        withTaskNames(cause, name) + ". The node gets no new tasks")
+                        .next("Remove what has grown, see why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
             case DISK_STALLED ->
                 Problem.critical(DISK_STALLED_CODE, "node", id, name, cause + ", so the node gets no new tasks")
                         .next("Look for a frozen file system or lost storage on that machine. Its tasks may hang too.",
                                 "osmia node inspect " + id);
+            case DISK_UNWRITABLE ->
+                Problem.critical(DISK_UNWRITABLE_CODE, "node", id, name, cause + ", so the node gets no new tasks")
+                        .next("Look for disk errors on that machine, and repair or remount the file system.",
+                                "journalctl -k -p err");
+            case CUT_OFF -> throw new IllegalArgumentException("the dispatcher reports network-path-blocked");
             case LOOP_FAILING -> Problem.warning(LOOP_FAILING_CODE, "node", id, name, cause)
                     .next("The log of that node has the exception. Save a report there, and restart the node.",
                             "osmia node report report.txt");

@@ -22,7 +22,7 @@ class ConditionWatchTest {
     @ParameterizedTest
     @CsvSource({"LOOP_FAILING, loop-failing", "UNMEASURED, node-unmeasured", "PRESSURE, node-pressure",
         "DISK_LOW, disk-low", "DISK_FULL, disk-full", "DISK_STALLED, disk-stalled", "MEMORY_LOW, memory-low",
-        "CLOCK_OFF, clock-off"})
+        "CLOCK_OFF, clock-off", "DISK_UNWRITABLE, disk-unwritable"})
     void aConditionIsAProblemWhileTheNodeHasIt(NodeCondition condition, String code) {
         Node.Builder node = Node.newBuilder().setId("a");
         node.getDescriptionBuilder().getEngineBuilder().putLabels(condition.label(), "a cause");

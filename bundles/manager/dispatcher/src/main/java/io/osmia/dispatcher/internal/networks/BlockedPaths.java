@@ -4,14 +4,18 @@ import io.osmia.api.notification.Problem;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.SilentPath;
 import io.osmia.wire.swarmkit.Node;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -71,8 +75,11 @@ final class BlockedPaths {
         reports.put(nodeId, new Report(round, silent));
     }
 
-    /** The present problems; empty while those of the former leader should stand. */
-    synchronized Optional<List<Problem>> nextRound(View view) {
+    /** @param cutOff ids of the nodes that tasks of networks should avoid. All others reach each other */
+    record Verdict(List<Problem> problems, Set<String> cutOff) {}
+
+    /** Empty while the verdict of the former leader should stand. */
+    synchronized Optional<Verdict> nextRound(View view) {
         round++;
         reports.entrySet().removeIf(report -> round - report.getValue().round() > EXPIRY
                 || NetworkFacts.isDown(view.get(Table.NODES, report.getKey())));
@@ -82,12 +89,25 @@ final class BlockedPaths {
         // A path is listed once, at the end that has more of them: one machine's firewall is one problem.
         Comparator<Node> suspicion =
                 Comparator.comparingInt((Node node) -> -byNode.getOrDefault(node.getId(), List.of()).size())
+                        .thenComparing(node -> Times.of(node.getMeta().getCreatedAt()), Comparator.reverseOrder())
                         .thenComparing(BlockedPaths::name).thenComparing(Node::getId);
         List<Problem> problems = byNode.values().stream()
                 .map(paths -> paths.stream().filter(path -> suspicion.compare(path.from(), path.to()) < 0).toList())
                 .filter(paths -> !paths.isEmpty()).map(BlockedPaths::problem).toList();
         informed |= round >= EXPIRY || !problems.isEmpty();
-        return informed ? Optional.of(problems) : Optional.empty();
+        return informed ? Optional.of(new Verdict(problems, cutOff(byNode.values(), suspicion))) : Optional.empty();
+    }
+
+    /** The least suspect nodes are kept first, so a firewall between all nodes leaves one of them. */
+    private static Set<String> cutOff(Collection<List<Blocked>> byNode, Comparator<Node> suspicion) {
+        Set<String> kept = new HashSet<>();
+        Set<String> cutOff = new HashSet<>();
+        for (List<Blocked> paths : byNode.stream().filter(some -> !some.isEmpty())
+                .sorted(Comparator.comparing(some -> some.getFirst().from(), suspicion.reversed())).toList()) {
+            boolean missesKeptNode = paths.stream().anyMatch(path -> kept.contains(path.to().getId()));
+            (missesKeptNode ? cutOff : kept).add(paths.getFirst().from().getId());
+        }
+        return cutOff;
     }
 
     private Optional<Blocked> blocked(View view, String nodeId, Peer peer) {

@@ -10,9 +10,14 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeDescription;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BlockedPathsTest {
+
+    private static final BlockedPaths.Verdict NONE = new BlockedPaths.Verdict(List.of(), Set.of());
+
+    private BlockedPaths.Verdict verdict = NONE;
 
     private final Store store = new Simulation(Instant.EPOCH).store();
     private final BlockedPaths paths = new BlockedPaths();
@@ -26,16 +31,15 @@ class BlockedPathsTest {
 
     /** @param reports for each round; each is a node, followed by those that do not answer it */
     private List<String> after(int rounds, String... reports) {
-        List<Problem> problems = List.of();
         for (int round = 0; round < rounds; round++) {
             for (String report : reports) {
                 List<String> ids = List.of(report.split(" "));
                 paths.report(store.view(), ids.getFirst(), ids.stream().skip(1)
                         .map(id -> SilentPath.newBuilder().setNodeId(id).setPort(4789).build()).toList());
             }
-            problems = paths.nextRound(store.view()).orElse(List.of());
+            verdict = paths.nextRound(store.view()).orElse(NONE);
         }
-        return problems.stream().map(Problem::cause).toList();
+        return verdict.problems().stream().map(Problem::cause).toList();
     }
 
     @Test
@@ -50,6 +54,13 @@ class BlockedPathsTest {
     void theFirewallOfOneMachineIsOneProblem() {
         assertThat(after(3, "a c", "b c", "c a b"))
                 .containsExactly("Packets of tasks do not pass between c and a (UDP port 4789), b (UDP port 4789).");
+        assertThat(verdict.cutOff()).containsExactly("c");
+    }
+
+    @Test
+    void aFirewallBetweenAllMachinesLeavesOneForNewTasks() {
+        after(3, "a b c", "b a c", "c a b");
+        assertThat(verdict.cutOff()).hasSize(2);
     }
 
     @Test
@@ -69,6 +80,6 @@ class BlockedPathsTest {
     void aNewLeaderEndsNoProblemBeforeTheNodesCanHaveReported() {
         after(10);
         assertThat(paths.nextRound(store.view())).isEmpty();
-        assertThat(paths.nextRound(store.view())).contains(List.of());
+        assertThat(paths.nextRound(store.view())).contains(NONE);
     }
 }

@@ -17,6 +17,7 @@ import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Placement;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rejects the tasks of a changed node if it no longer satisfies their constraints or reservations (rule 3.9). Changed
  * constraints of a service are left to the updater: otherwise a constraint that no node meets would end, at the next
- * change of any node, the tasks that the update has not reached.
+ * change of any node, the tasks that the update has not reached. It also takes back the tasks that a node with a new {@link NodeFault} has not started.
  */
 public final class ConstraintEnforcer implements Reconciler {
 
@@ -85,6 +86,7 @@ public final class ConstraintEnforcer implements Reconciler {
                 Node former = nodes.remove(id);
                 if (node != null && former != null) {
                     enforce(view, node, former, edits);
+                    NodeFault.begun(former, node).forEach(fault -> takeBack(view, node, fault, edits));
                 }
             }
         }
@@ -108,6 +110,20 @@ public final class ConstraintEnforcer implements Reconciler {
             }
             if (remaining.exhausted()) {
                 return;
+            }
+        }
+    }
+
+    /** A task stays if no other node could take it, as when all have the fault. */
+    private void takeBack(View view, Node node, NodeFault fault, List<Edit> edits) {
+        List<Node> others = view.find(Table.NODES, By.ALL).stream()
+                .filter(other -> other.getStatus().getState() == NodeStatus.State.READY
+                        && other.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE && fault.spares(other))
+                .toList();
+        for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
+            if (holdsResources(task) && fault.releases(view, task)
+                    && others.stream().anyMatch(other -> meets(task.getSpec().getPlacement(), other))) {
+                edits.add(TaskEdits.takeBack(task.getId(), fault.text));
             }
         }
     }

@@ -42,6 +42,9 @@ public final class RestartRules {
         if (StopCause.PREEMPTION.explains(task) && !complete && !OneOffJobs.is(task.getSpec())) {
             return true; // rule 4.7.6
         }
+        if (StopCause.NODE_FAULT.explains(task)) {
+            return true; // rule 3.9.1
+        }
         if (!task.getSpec().hasRestart()) {
             return !(complete && Jobs.is(service));
         }

@@ -86,6 +86,15 @@ public final class TaskEdits {
         });
     }
 
+    /** Has a task replaced that its node cannot start, unless it has started meanwhile (rule 3.9.1). */
+    public static Edit takeBack(String taskId, String fault) {
+        return stop(taskId, StopCause.NODE_FAULT, (permit, task) -> {
+            if (TaskStates.runnable(task) && TaskStates.observed(task) < TaskState.STARTING_VALUE) {
+                permit.reject(task, Rejections.BY_CONSTRAINTS, fault);
+            }
+        });
+    }
+
     /** Ends a task whose node cannot report its end. */
     public static Edit orphan(String taskId, String message) {
         return Edit.of("end of lost task", taskId, tx -> {

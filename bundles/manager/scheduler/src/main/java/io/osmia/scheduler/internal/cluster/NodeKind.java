@@ -29,6 +29,7 @@ record NodeKind(
         boolean encrypts,
         boolean direct,
         boolean diskUnusable,
+        boolean cutOff,
         List<String> labels) {
 
     /** Hashes only the fields that are cheap to read: kinds are few, but one is looked up for every node. */
@@ -52,6 +53,7 @@ record NodeKind(
                 state.encrypts(),
                 state.isDirect(),
                 state.diskUnusable(),
+                state.isCutOff(),
                 Label.values(labels, state.facts()));
     }
 }

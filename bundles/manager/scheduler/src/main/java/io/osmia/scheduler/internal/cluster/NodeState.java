@@ -34,6 +34,7 @@ public final class NodeState {
     private long version;
     private boolean ready;
     private boolean diskUnusable;
+    private boolean cutOff;
     private boolean direct;
     private long cpus;
     private long memory;
@@ -78,6 +79,7 @@ public final class NodeState {
         version = original.version;
         ready = original.ready;
         diskUnusable = original.diskUnusable;
+        cutOff = original.cutOff;
         direct = original.direct;
         cpus = original.cpus;
         memory = original.memory;
@@ -118,7 +120,8 @@ public final class NodeState {
         version = newest.getMeta().getVersion().getIndex();
         ready = newest.getStatus().getState() == NodeStatus.State.READY
                 && newest.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;
-        diskUnusable = NodeCondition.DISK_FULL.holds(newest) || NodeCondition.DISK_STALLED.holds(newest);
+        diskUnusable = NodeCondition.hasUnusableDisk(newest);
+        cutOff = NodeCondition.CUT_OFF.holds(newest);
         direct = Underlay.isDirect(newest);
         cpus = newest.getDescription().getResources().getNanoCpus();
         memory = newest.getDescription().getResources().getMemoryBytes();
@@ -141,6 +144,10 @@ public final class NodeState {
 
     public boolean diskUnusable() {
         return diskUnusable;
+    }
+
+    public boolean isCutOff() {
+        return cutOff;
     }
 
     /** Compares the ids of two nodes. */

@@ -10,7 +10,7 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A node whose disk is nearly full or stalled gets no new tasks, apart from restarts. */
+/** A node whose disk is nearly full, stalled or not writable gets no new tasks, apart from restarts. */
 public record DiskFilter() implements Filter {
 
     public static final String NAME = "disk";
@@ -42,6 +42,10 @@ public record DiskFilter() implements Filter {
 
     @Override
     public String explain(List<NodeState> failing) {
+        if (failing.stream().allMatch(state -> NodeCondition.DISK_UNWRITABLE.holds(state.node())
+                && !NodeCondition.DISK_FULL.holds(state.node()))) {
+            return Filter.on("disk not writable", failing);
+        }
         boolean stalled = failing.stream().anyMatch(state -> NodeCondition.DISK_STALLED.holds(state.node()));
         return Filter.on(stalled ? "disk stalled or nearly full" : "disk nearly full", failing);
     }

@@ -154,6 +154,11 @@ public final class Pipeline {
         return relaxed;
     }
 
+    /** This pipeline for the nodes that are not cut off from the networks of the others. */
+    public Pipeline connected() {
+        return and(new CutOffFilter());
+    }
+
     /** Whether the node may get a task of the group. */
     public boolean passes(NodeState node) {
         return all(filters, node);

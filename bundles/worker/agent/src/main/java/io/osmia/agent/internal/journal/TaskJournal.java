@@ -19,8 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import javax.crypto.SecretKey;
@@ -33,8 +35,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Two small files per task: {@code ID.task} (the task and the handle of its workload) changes rarely; {@code
  * ID.status} changes with each step. A task with probes also has {@code ID.probes}, and a paused one {@code ID.frozen}. Each write replaces the whole file by means of a temporary file and a rename. So
- * there is nothing to compact or repair, and an administrator can remove a single task. A durable write is on disk when
- * the method returns; other writes survive a crash of this process, but not of the machine.
+ * there is nothing to compact or repair, and an administrator can remove a single task. 
+ *
+ * <p>Stopping, removing and reporting must work on a full or read-only disk. So a write that fails is kept in memory for
+ * {@link #catchUp}, unless it is {@link Need#REQUIRED}.
  *
  * <p>Thread-safe, except that each task must be written by one thread at a time.
  */
@@ -53,6 +57,19 @@ public final class TaskJournal {
     /** How many files are written at once. */
     private static final int WRITERS = 8;
 
+    public enum Need {
+        /** The write survives a crash of this process, but not of the machine. */
+        CACHED,
+        /** It is on disk when the method returns, if the disk works. */
+        DURABLE,
+        /** As {@link #DURABLE}, and a failure is thrown. */
+        REQUIRED
+    }
+
+    private interface Change {
+        void apply() throws IOException;
+    }
+
     private final Path directory;
     private final JournalFormat format;
     private final Instant reboot;
@@ -61,6 +78,9 @@ public final class TaskJournal {
      * carriers from the rest of the node.
      */
     private final Semaphore writers = new Semaphore(WRITERS);
+
+    /** By the name of a file, its last change if that has failed. */
+    private final Map<String, Change> backlog = new ConcurrentHashMap<>();
 
     private final SharedSync renames = new SharedSync(this::syncDirectory);
 
@@ -131,23 +151,19 @@ public final class TaskJournal {
         byte[] stored = Files.readAllBytes(file);
         Optional<byte[]> converted = format.converted(stored);
         if (converted.isPresent()) {
-            try {
-                replace(file.getFileName().toString(), converted.get(), true);
-            } catch (IOException e) {
-                LOG.warn("task journal: {} stays unencrypted until the next start: {}", file, e.getMessage());
-            }
+            write(file.getFileName().toString(), converted.get(), Need.DURABLE);
         }
         return converted.orElse(stored);
     }
 
     /** Writes the task and its handle. */
-    public void task(Task task, boolean assigned, @Nullable TaskHandle handle, boolean durable) throws IOException {
-        replace(task.getId() + TASK, format.task(task, assigned, handle), durable);
+    public void task(Task task, boolean assigned, @Nullable TaskHandle handle, Need need) throws IOException {
+        write(task.getId() + TASK, format.task(task, assigned, handle), need);
     }
 
     /** Writes the status as the agent knows it. */
-    public void status(String taskId, TaskStatus status, boolean durable) throws IOException {
-        replace(taskId + STATUS, format.status(status), durable);
+    public void status(String taskId, TaskStatus status, Need need) throws IOException {
+        write(taskId + STATUS, format.status(status), need);
     }
 
     /** Writes the results of the task's probes. A failure leaves none, since outdated ones would misdirect traffic. */
@@ -178,23 +194,60 @@ public final class TaskJournal {
     }
 
     /** Forgets the task. */
-    public void delete(String taskId) throws IOException {
-        thawed(taskId);
-        Files.deleteIfExists(directory.resolve(taskId + PROBES));
-        Files.deleteIfExists(directory.resolve(taskId + STATUS));
-        Files.deleteIfExists(directory.resolve(taskId + TASK));
+    public void delete(String taskId) {
+        for (String suffix : List.of(FROZEN, PROBES, STATUS, TASK)) {
+            change(taskId + suffix, () -> Files.deleteIfExists(directory.resolve(taskId + suffix)));
+        }
+    }
+
+    private void write(String name, byte[] bytes, Need need) throws IOException {
+        if (need == Need.REQUIRED) {
+            backlog.remove(name);
+            replace(name, bytes, true);
+        } else {
+            change(name, () -> replace(name, bytes, need == Need.DURABLE));
+        }
+    }
+
+    private void change(String name, Change change) {
+        backlog.remove(name); // waits for a repetition of the former change
+        if (!succeeds(change)) {
+            backlog.put(name, change);
+        }
+    }
+
+    /** Repeats the changes that have failed, until one fails again. */
+    public void catchUp() {
+        for (String name : backlog.keySet()) {
+            if (backlog.computeIfPresent(name, (_, change) -> succeeds(change) ? null : change) != null) {
+                return;
+            }
+        }
+    }
+
+    private static boolean succeeds(Change change) {
+        try {
+            change.apply();
+            return true;
+        } catch (IOException e) {
+            LOG.debug("task journal: a change is kept in memory: {}", e.toString());
+            return false;
+        }
     }
 
     private void replace(String name, byte[] bytes, boolean durable) throws IOException {
         writers.acquireUninterruptibly();
         try {
-            write(name, bytes, durable);
+            writeAndRename(name, bytes, durable);
+        } catch (IOException e) {
+            Files.deleteIfExists(directory.resolve(name + TEMPORARY));
+            throw e;
         } finally {
             writers.release();
         }
     }
 
-    private void write(String name, byte[] bytes, boolean durable) throws IOException {
+    private void writeAndRename(String name, byte[] bytes, boolean durable) throws IOException {
         Path temporary = directory.resolve(name + TEMPORARY);
         try (FileChannel file = FileChannel.open(
                 temporary,

@@ -56,6 +56,15 @@ record EngineImages(Path socket) {
         return ids("/containers/json?all=1", "ImageID");
     }
 
+    Set<String> containers() throws IOException {
+        return ids("/containers/json?all=1", "Id");
+    }
+
+    /** An empty object if the container is gone. */
+    JsonElement inspect(String container, boolean withSize) throws IOException {
+        return get("/containers/" + container + "/json?size=" + withSize, withSize ? REMOVING : READING).orElseGet(JsonObject::new);
+    }
+
     /** Never by force. Engines refuse the id of an image with several names, and remove the image with its last name. */
     void remove(PulledImage image) throws IOException {
         for (String name : image.getNamesList()) {

@@ -37,7 +37,7 @@ final class ImageCleaning {
         this.percent = percent;
     }
 
-    private Optional<EngineImages> engine() {
+    Optional<EngineImages> engine() {
         return runtime.executor().flatMap(choice -> EngineImages.of(choice.executor()));
     }
 

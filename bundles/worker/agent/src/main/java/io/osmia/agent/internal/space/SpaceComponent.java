@@ -93,6 +93,7 @@ public final class SpaceComponent implements TaskLeftovers {
     private final Clock clock;
     private final SpaceMeter meter;
     private final DiskProbe probe;
+    private final DiskGrowth growth;
     private final PressureWatch pressure;
     private final MemoryEviction eviction;
     private final long evictBytes;
@@ -118,7 +119,7 @@ public final class SpaceComponent implements TaskLeftovers {
         meter = new SpaceMeter(settings.stateDir(),
                 new SpaceMeter.Reserve(config.disk_reserve_percent(), config.disk_reserve_bytes()),
                 new SpaceMeter.Reserve(config.memory_reserve_percent(), config.memory_reserve_bytes()));
-        probe = new DiskProbe(settings.stateDir());
+        probe = new DiskProbe(settings.stateDir(), agent.journal()::catchUp);
         pressure = new PressureWatch(usage::samples);
         evictBytes = config.memory_evict_bytes();
         eviction = new MemoryEviction(evictBytes, Path.of("/"),
@@ -127,6 +128,7 @@ public final class SpaceComponent implements TaskLeftovers {
         pulls = new SharedWatches(ledger::watchPull);
         pruner = new ImagePruner(ledger, this.agent.worker()::tasks, clock);
         cleaning = new ImageCleaning(ledger, pruner, meter, runtime, config.prune_percent());
+        growth = new DiskGrowth(meter, cleaning::engine);
         output = new KeptOutput(settings.stateDir().resolve("worker/output"),
                 Duration.ofMinutes(config.output_minutes()), host.executors());
         call = new SessionCall(manager -> StandingCall.begin("machine-calls", PAUSES, () -> connect(manager)));
@@ -135,6 +137,7 @@ public final class SpaceComponent implements TaskLeftovers {
         // Separate threads, so that an engine that hangs does not hide a full disk.
         chores = new ArrayList<>(List.of(repeat("space", PERIOD, this::announceChanges),
                 repeat("images", PERIOD, () -> cleaning.look(leader)),
+                repeat("disk-growth", PERIOD, growth::look),
                 repeat("kept-output", Duration.ofMinutes(1), () -> output.expire(clock.now()))));
         if (config.pressure_seconds() > 0) {
             chores.add(new Ticker("pressure", Duration.ofSeconds(config.pressure_seconds()), pressure::look));
@@ -165,6 +168,10 @@ public final class SpaceComponent implements TaskLeftovers {
     private NodeSpace.Builder measure() {
         NodeSpace.Builder space = meter.measure();
         probe.stall().ifPresent(text -> space.putConditions(NodeCondition.DISK_STALLED.label(), text));
+        probe.failure().ifPresent(text -> space.putConditions(NodeCondition.DISK_UNWRITABLE.label(), text));
+        if (space.getConditionsMap().get(NodeCondition.DISK_FULL.label()) instanceof String text) {
+            space.putConditions(NodeCondition.DISK_FULL.label(), text + growth.text());
+        }
         eviction.condition().or(pressure::condition)
                 .ifPresent(text -> space.putConditions(NodeCondition.PRESSURE.label(), text));
         return space;

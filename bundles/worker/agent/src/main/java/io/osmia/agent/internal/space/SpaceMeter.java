@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,14 +22,17 @@ import org.slf4j.LoggerFactory;
 /** Measures the disks and the memory, and says what is short. Thread-safe. */
 final class SpaceMeter {
 
-    /** Limits as shares of small disks, and in bytes for large ones. */
-    record Reserve(int percent, long bytes) {
+    /** Limits as shares of small disks, and as amounts for large ones. */
+    record Reserve(int percent, long most) {
         long of(long total) {
-            return Math.min(total / 100 * percent, bytes);
+            return Math.min(total / 100 * percent, most);
         }
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceMeter.class);
+
+    /** A task needs some dozen inodes, and its image thousands. */
+    private static final Reserve INODES = new Reserve(1, 10_000);
 
     private final NodeFaults faults = NodeFaults.current();
     private final Path stateDir;
@@ -54,9 +58,12 @@ final class SpaceMeter {
     }
 
     synchronized NodeSpace.Builder measure() {
+        return judge(disks(), totalMemory > 0 ? MachineMemory.available() : 0);
+    }
+
+    private List<DiskSpace> disks() {
         Stream<Path> ofEngine = engine().flatMap(folders -> Stream.of(folders.data(), folders.images()));
-        return judge(disks(Stream.concat(Stream.of(stateDir), ofEngine)),
-                totalMemory > 0 ? MachineMemory.available() : 0);
+        return disks(Stream.concat(Stream.of(stateDir), ofEngine));
     }
 
     /** The texts have no measured amounts, because each change of them is a write to the cluster's state. */
@@ -66,10 +73,13 @@ final class SpaceMeter {
             long reserve = disk.of(one.getTotalBytes());
             String name = "the disk of " + one.getPath();
             // A full disk is also low, or receivers of alerts would hear that the shortage has ended.
-            check(found, NodeCondition.DISK_LOW, name, one.getFreeBytes(), 2 * reserve);
-            check(found, NodeCondition.DISK_FULL, name, one.getFreeBytes(), reserve);
+            check(found, NodeCondition.DISK_LOW, name, one.getFreeBytes(), 2 * reserve, SpaceMeter::space);
+            check(found, NodeCondition.DISK_FULL, name, one.getFreeBytes(), reserve, SpaceMeter::space);
+            long inodes = INODES.of(one.getTotalInodes());
+            check(found, NodeCondition.DISK_LOW, name, one.getFreeInodes(), 2 * inodes, SpaceMeter::inodes);
+            check(found, NodeCondition.DISK_FULL, name, one.getFreeInodes(), inodes, SpaceMeter::inodes);
         }
-        check(found, NodeCondition.MEMORY_LOW, "the memory", availableMemory, memory.of(totalMemory));
+        check(found, NodeCondition.MEMORY_LOW, "the memory", availableMemory, memory.of(totalMemory), SpaceMeter::space);
         faults.defects().ifPresent(defects -> found.put(NodeCondition.DEGRADED.label(), defects));
         engine().flatMap(folders -> folders.objectionTo(stateDir).stream())
                 .forEach(why -> found.merge(NodeCondition.DEGRADED.label(), why, (some, next) -> some + "; " + next));
@@ -80,11 +90,29 @@ final class SpaceMeter {
     }
 
     /** A condition ends a quarter above its limit, so that it does not flap. */
-    private void check(Map<String, String> found, NodeCondition condition, String name, long free, long limit) {
+    private void check(Map<String, String> found, NodeCondition condition, String name, long free, long limit, LongFunction<String> shortage) {
         if (free < (conditions.containsKey(condition.label()) ? limit + limit / 4 : limit)) {
             found.putIfAbsent(condition.label(),
-                    name + " is nearly full: free space fell below " + (limit >> 20) + " MiB");
+                    name + " is nearly full: " + shortage.apply(limit));
         }
+    }
+
+    private static String space(long limit) {
+        return "free space fell below " + (limit >> 20) + " MiB";
+    }
+
+    private static String inodes(long limit) {
+        return "free inodes fell below " + limit;
+    }
+
+    /** The disks that keep new tasks away, with a margin for those that are about to recover. */
+    List<DiskSpace> fullDisks() {
+        return !conditions.containsKey(NodeCondition.DISK_FULL.label()) ? List.of()
+                : disks().stream().filter(one -> one.getFreeBytes() < 2 * disk.of(one.getTotalBytes()) || lacksInodes(one)).toList();
+    }
+
+    static boolean lacksInodes(DiskSpace disk) {
+        return disk.getFreeInodes() < 2 * INODES.of(disk.getTotalInodes());
     }
 
     /** Whether more than this share of a disk with images is used. */
@@ -106,10 +134,11 @@ final class SpaceMeter {
             try {
                 File file = folder.toFile();
                 long free = file.getUsableSpace();
+                Inodes inodes = Inodes.of(folder);
                 byDevice.putIfAbsent(Files.getAttribute(folder, "unix:dev"),
                         DiskSpace.newBuilder().setPath(folder.toString())
                                 .setFreeBytes(free).setTotalBytes(file.getTotalSpace() - file.getFreeSpace() + free)
-                                .build());
+                                .setTotalInodes(inodes.total()).setFreeInodes(inodes.free()).build());
             } catch (IOException invisible) {
                 // The engine has other mounts than the node, as in a virtual machine.
             }

@@ -135,7 +135,7 @@ final class ExecutorBinder {
             failed = 0;
             lease.take(resolution.controller());
             if (handle == null) {
-                known.made(resolution.handle());
+                known.made(resolution.handle(), starts);
             }
             return true;
         } catch (ExecutorException e) {

@@ -19,14 +19,12 @@ import io.osmia.model.AddressWait;
 import io.osmia.pluginhost.PluginCode;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.OneOffJobs;
-import io.osmia.settings.UpdateTimes;
 import io.osmia.wire.Killed;
 import io.osmia.wire.LeftFiles;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,8 +44,6 @@ final class TaskLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(TaskLifecycle.class);
     private static final String EVICTED = "evicted, because its node was running out of memory";
 
-    private static final OptionalInt SIGKILL = OptionalInt.of(128 + 9);
-
     private final String id;
     private final RunnerContext context;
     private final RunnerRequests requests;
@@ -55,6 +51,7 @@ final class TaskLifecycle {
     private final TaskRecord known;
     private final ExecutorBinder binder;
     private final TaskRemoval removal;
+    private final TaskStop stop;
     /** The last temporary problem; empty when there is none. */
     private String problem = "";
 
@@ -67,7 +64,6 @@ final class TaskLifecycle {
     private volatile boolean endedWithEngine;
     private volatile boolean evicted;
     private volatile boolean attached;
-    private volatile boolean killed;
 
     /**
      * @param entry the task's journal entry
@@ -83,6 +79,7 @@ final class TaskLifecycle {
         this.known = new TaskRecord(entry, journalled, context, lease, changed);
         this.binder = new ExecutorBinder(known, context, requests, lease);
         this.removal = new TaskRemoval(known, context, requests, lease, binder);
+        this.stop = new TaskStop(known, context);
     }
 
     Task task() {
@@ -314,7 +311,7 @@ final class TaskLifecycle {
                 next = LeftFiles.set(next);
             }
         }
-        known.to(killed ? Killed.set(next) : next);
+        known.to(stop.wasKilled() ? Killed.set(next) : next);
     }
 
     /**
@@ -372,24 +369,10 @@ final class TaskLifecycle {
                 TaskExit exit = controller.await();
                 return new StepOutcome.Exited(evicted ? new TaskExit(exit.code(), EVICTED, exit.at(), false) : exit);
             }
-            case SHUTDOWN -> {
-                if (known.status().getState() == TaskState.RUNNING) {
-                    networks().drain(known.task());
-                }
-                Instant limit = known.now().plus(UpdateTimes.gracePeriod(known.task().getSpec()));
-                controller.shutdown();
-                killed = known.now().isAfter(limit) && hasEndedBySigkill();
-            }
+            case SHUTDOWN -> stop.stop(executor().executor(), controller);
             default -> throw new IllegalStateException(step + " is not a verb");
         }
         return new StepOutcome.Done();
-    }
-
-    private boolean hasEndedBySigkill() throws ExecutorException {
-        Executor executor = executor().executor();
-        return PluginCode
-                .call(() -> executor.recover(known.handle().orElseThrow()) instanceof Recovery.Exited(TaskExit exit)
-                        && exit.code().equals(SIGKILL), _ -> false);
     }
 
     /** A prune of the engine removes containers that have not started (rule 6.14.2). */
@@ -434,7 +417,7 @@ final class TaskLifecycle {
         return context.host().networks();
     }
 
-    /** Called when the journal cannot be written: the task makes no progress until it can. */
+    /** Called when the journal cannot be written: the task does not start until it can. */
     void journalFailed(IOException cause) {
         known.journalFailed(cause);
     }

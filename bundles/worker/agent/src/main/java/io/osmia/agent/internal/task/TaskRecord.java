@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.journal.JournalEntry;
+import io.osmia.agent.internal.journal.TaskJournal.Need;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The known state of one task. Each change goes to disk first, then to the manager. Changed only by the runner's
+ * The known state of one task. Each change goes to the journal first, then to the manager. Only a start needs the disk (rule 6.12.1). Changed only by the runner's
  * thread; fields that other threads read are volatile, and {@code changed} is called after each change.
  */
 final class TaskRecord {
@@ -47,7 +48,6 @@ final class TaskRecord {
 
     private boolean assigned;
     private boolean journalled;
-    private boolean unwritten;
 
     /**
      * @param journalled whether the entry is on disk already
@@ -141,25 +141,23 @@ final class TaskRecord {
         if (!other && assigned && journalled) {
             return false;
         }
-        context.journal().task(forDisk(wanted), true, handle, false);
+        context.journal().task(forDisk(wanted), true, handle, Need.CACHED);
         at(CrashPoint.TASK_JOURNALLED);
         task = wanted;
         assigned = true;
         journalled = true;
-        if (unwritten) {
-            unwritten = false;
-            problems.settle(status);
-        }
         return other;
     }
 
     /**
      * Stores the handle that the executor has made. It is on disk before STARTING is reported and before anything
      * starts.
+     *
+     * @param starts whether the workload may still be started
      */
-    void made(TaskHandle made) throws IOException, InterruptedException {
+    void made(TaskHandle made, boolean starts) throws IOException, InterruptedException {
         at(CrashPoint.HANDLE_MADE);
-        context.journal().task(forDisk(task), true, made, true);
+        context.journal().task(forDisk(task), true, made, starts ? Need.REQUIRED : Need.DURABLE);
         handle = made;
         at(CrashPoint.HANDLE_JOURNALLED);
     }
@@ -167,7 +165,7 @@ final class TaskRecord {
     /** Records that the task is being removed. */
     void unassigned() throws IOException, InterruptedException {
         if (assigned) {
-            context.journal().task(forDisk(task), false, handle, false);
+            context.journal().task(forDisk(task), false, handle, Need.CACHED);
             assigned = false;
             at(CrashPoint.REMOVAL_JOURNALLED);
         }
@@ -183,7 +181,7 @@ final class TaskRecord {
         changed.run();
     }
 
-    /** Writes and reports the status. STARTING and final states are on disk before they are reported. */
+    /** Writes and reports the status. */
     void to(TaskStatus next) throws IOException, InterruptedException {
         TaskStatus shown = next.toBuilder().setErr(withoutSecrets(next.getErr())).build();
         TaskStatus complete = context.host().networks().withPorts(id, withWorkload(shown));
@@ -191,19 +189,25 @@ final class TaskRecord {
             problems.settle(status);
             return;
         }
-        boolean durable = complete.getState() == TaskState.STARTING || TaskMachine.ended(complete.getState());
-        context.journal().status(id, complete, durable);
+        context.journal().status(id, complete, need(complete.getState()));
         boolean hadLogin = forDisk(task) == task;
         status = complete;
         if (hadLogin && forDisk(task) != task) {
-            context.journal().task(forDisk(task), assigned, handle, true);
+            context.journal().task(forDisk(task), assigned, handle, Need.DURABLE);
         }
-        unwritten = false;
         problems.forget();
         changed.run();
         at(complete, CrashPoint.STARTING_JOURNALLED, CrashPoint.RUNNING_JOURNALLED, CrashPoint.END_JOURNALLED);
         problems.report(complete);
         at(complete, CrashPoint.STARTING_REPORTED, CrashPoint.RUNNING_REPORTED, CrashPoint.END_REPORTED);
+    }
+
+    /** Without STARTING on the disk, a restart of the node could start a workload for the second time. */
+    private Need need(TaskState next) {
+        if (next == TaskState.STARTING) {
+            return status.getState() == TaskState.STARTING ? Need.DURABLE : Need.REQUIRED;
+        }
+        return TaskMachine.ended(next) ? Need.DURABLE : Need.CACHED;
     }
 
     /** The login for a registry is kept only until the image is pulled (rule 6.9.12). */
@@ -248,9 +252,8 @@ final class TaskRecord {
         return context.clock().now();
     }
 
-    /** Called when the journal cannot be written: the task makes no progress until it can. */
+    /** Called when the journal cannot be written: the task does not start until it can. */
     void journalFailed(IOException cause) {
-        unwritten = true;
         complain("the task journal cannot be written, trying again: " + cause);
     }
 

@@ -83,6 +83,7 @@ final class TaskRemoval {
             }
             return true;
         } catch (ExecutorException e) {
+            TaskStop.reportLeftover(known, context, "remove");
             known.trouble("its workload cannot be removed, trying again: " + ExecutorCall.text(e));
             requests.awaitChange(request.version(), context.retry());
             return false;

@@ -2,6 +2,7 @@ package io.osmia.agent.internal.journal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.agent.internal.journal.TaskJournal.Need;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.model.Gcm;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -49,16 +50,16 @@ class TaskJournalTest {
 
     @Test
     void whatIsWrittenIsReadAgainWithoutTheTasksOwnStatus() throws IOException {
-        journal.task(TASK, true, HANDLE, true);
-        journal.status("t1", RUNNING, true);
+        journal.task(TASK, true, HANDLE, Need.REQUIRED);
+        journal.status("t1", RUNNING, Need.REQUIRED);
         assertThat(only())
                 .isEqualTo(new JournalEntry(TASK.toBuilder().clearStatus().build(), true, HANDLE, RUNNING));
     }
 
     @Test
     void nobodyElseReadsWhatATaskIsGiven() throws IOException {
-        journal.task(TASK, true, HANDLE, true);
-        journal.status("t1", RUNNING, false);
+        journal.task(TASK, true, HANDLE, Need.REQUIRED);
+        journal.status("t1", RUNNING, Need.CACHED);
         try (Stream<Path> files = Files.list(directory.resolve("tasks"))) {
             assertThat(files).hasSize(2).allSatisfy(file -> assertThat(
                     PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------"));
@@ -67,7 +68,7 @@ class TaskJournalTest {
 
     @Test
     void aPasswordIsInNoFileAndNeedsTheKey() throws IOException {
-        journal.task(WITH_PASSWORD, true, HANDLE, true);
+        journal.task(WITH_PASSWORD, true, HANDLE, Need.REQUIRED);
         assertThat(directory.resolve("tasks/t1.task")).content(ISO_8859_1).doesNotContain("hunter2");
         assertThat(only().task()).isEqualTo(WITH_PASSWORD);
         assertThat(new TaskJournal(directory.resolve("tasks"), Gcm.newKey(), Instant.EPOCH).load()).isEmpty();
@@ -97,14 +98,14 @@ class TaskJournalTest {
 
     @Test
     void aTaskMayHaveNeitherHandleNorStatusNorAssignment() throws IOException {
-        journal.task(TASK, false, null, false);
+        journal.task(TASK, false, null, Need.CACHED);
         assertThat(only()).isEqualTo(new JournalEntry(TASK.toBuilder().clearStatus().build(), false, null, null));
     }
 
     @Test
     void aDeletedTaskLeavesNothing() throws IOException {
-        journal.task(TASK, true, HANDLE, true);
-        journal.status("t1", RUNNING, false);
+        journal.task(TASK, true, HANDLE, Need.REQUIRED);
+        journal.status("t1", RUNNING, Need.CACHED);
         journal.delete("t1");
         journal.delete("t1");
         try (Stream<Path> files = Files.list(directory.resolve("tasks"))) {
@@ -114,15 +115,15 @@ class TaskJournalTest {
 
     @Test
     void aWriteThatWasCutOffLeavesTheFormerOne() throws IOException {
-        journal.task(TASK, true, HANDLE, true);
+        journal.task(TASK, true, HANDLE, Need.REQUIRED);
         Files.write(directory.resolve("tasks/t1.task.tmp"), new byte[] {1, 2, 3});
         assertThat(only().handle()).isEqualTo(HANDLE);
     }
 
     @Test
     void aDamagedTaskIsPassedOverAndTheOthersAreRead() throws IOException {
-        journal.task(TASK, true, HANDLE, true);
-        journal.task(TASK.toBuilder().setId("t2").build(), true, null, true);
+        journal.task(TASK, true, HANDLE, Need.REQUIRED);
+        journal.task(TASK.toBuilder().setId("t2").build(), true, null, Need.REQUIRED);
         Path file = directory.resolve("tasks/t1.task");
         byte[] bytes = Files.readAllBytes(file);
         bytes[bytes.length / 2] ^= 1;
@@ -133,7 +134,7 @@ class TaskJournalTest {
 
     @Test
     void aDamagedStatusCountsAsStartingWhereThereMayBeAWorkload() throws IOException {
-        journal.task(TASK, true, HANDLE, true);
+        journal.task(TASK, true, HANDLE, Need.REQUIRED);
         Files.write(directory.resolve("tasks/t1.status"), new byte[20]);
         assertThat(only().status()).isEqualTo(TaskStatus.newBuilder().setState(TaskState.STARTING).build());
         assertThat(only().handle()).isEqualTo(HANDLE);
@@ -141,7 +142,7 @@ class TaskJournalTest {
 
     @Test
     void aDamagedStatusCountsAsNoneWhereThereCanBeNoWorkload() throws IOException {
-        journal.task(TASK, true, null, true);
+        journal.task(TASK, true, null, Need.REQUIRED);
         Files.write(directory.resolve("tasks/t1.status"), new byte[20]);
         assertThat(only().status()).isNull();
     }

@@ -52,6 +52,15 @@ class SpaceTest {
     }
 
     @Test
+    void aDiskWithoutInodesIsFull() throws IOException {
+        SpaceMeter meter = new SpaceMeter(dir, new SpaceMeter.Reserve(5, 1 << 30), new SpaceMeter.Reserve(0, 0));
+        DiskSpace.Builder disk = DiskSpace.newBuilder().setTotalBytes(4L << 30).setFreeBytes(4L << 30);
+        assertThat(meter.judge(List.of(disk.build()), 0).getConditionsMap()).as("without a limit").isEmpty();
+        assertThat(meter.judge(List.of(disk.setTotalInodes(260_000).setFreeInodes(9).build()), 0)
+                .getConditionsOrThrow(NodeCondition.DISK_FULL.label())).endsWith("free inodes fell below 2600");
+    }
+
+    @Test
     void keptOutputIsFoundByItsServiceUntilItExpires() throws IOException {
         KeptOutput kept = new KeptOutput(dir, Duration.ofHours(1), new ExecutorRegistry());
         for (String name : List.of("web.a", "web.b", "webs.c")) {

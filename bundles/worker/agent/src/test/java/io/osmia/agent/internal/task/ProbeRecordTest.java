@@ -2,6 +2,7 @@ package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.journal.Journals;
+import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.probes.ProbeOutcome;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.ProbeDetails;
@@ -56,7 +57,7 @@ class ProbeRecordTest extends WithWorker {
         run("t");
         worker.close();
         journal.status("t",
-                worker.statuses().get("t").toBuilder().setTimestamp(Times.of(Instant.ofEpochSecond(1))).build(), false);
+                worker.statuses().get("t").toBuilder().setTimestamp(Times.of(Instant.ofEpochSecond(1))).build(), TaskJournal.Need.CACHED);
         journal.probes("t", PRIMARY.in(TaskStatus.getDefaultInstance()));
 
         journal = Journals.in(directory, Instant.ofEpochSecond(2));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.BootRecord;
 import io.osmia.agent.internal.journal.Journals;
+import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.Recovery;
@@ -147,7 +148,7 @@ class WorkerInterruptionsTest extends WithWorker {
     @Test // rule 6.4.11
     void aPossibleCopyStartsTheTasksOfItsJournalOnlyAfterAManagerHasSentThem() throws Exception {
         worker.close();
-        journal.task(Tasks.task("t", TaskState.RUNNING), true, null, false);
+        journal.task(Tasks.task("t", TaskState.RUNNING), true, null, TaskJournal.Need.CACHED);
         worker = worker(Duration.ofMillis(20));
         worker.deferStarts();
         worker.start();

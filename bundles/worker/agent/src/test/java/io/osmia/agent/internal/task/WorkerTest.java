@@ -6,6 +6,7 @@ import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.wire.Killed;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -265,16 +266,39 @@ class WorkerTest extends WithWorker {
     }
 
     @Test
-    void whileTheJournalCannotBeWrittenTheTaskSaysSoAndThenGoesOn() throws Exception {
-        run("t");
+    void withoutItsJournalANodeReportsStopsAndRemovesTasksAndStartsNone() throws Exception {
+        run("exits", "stops", "goes");
         Path away = directory.resolveSibling(directory.getFileName() + "-away");
         Files.move(directory, away);
-        machine.exit("t", 4);
-        TaskStatus stuck = reports.awaitErrStarting("t", "the task journal cannot be written, trying again: ");
-        assertThat(stuck.getState()).isEqualTo(TaskState.RUNNING);
-        assertThat(reports.states("t")).doesNotContain(TaskState.FAILED);
+        Files.createFile(directory);
+        machine.exit("exits", 4);
+        worker.update(Tasks.update(Tasks.task("stops", TaskState.SHUTDOWN), Tasks.task("new", TaskState.RUNNING)));
+        worker.update(Tasks.remove("goes"));
+
+        assertThat(reports.await("exits", TaskState.FAILED).getContainer().getExitCode()).isEqualTo(4);
+        reports.await("stops", TaskState.SHUTDOWN);
+        assertThat(worker.awaitRemovals(BOUND)).isTrue();
+        reports.awaitErrStarting("new", "the task journal cannot be written, trying again: ");
+        assertThat(machine.started()).isEqualTo(3);
+
+        Files.delete(directory);
         Files.move(away, directory);
-        assertThat(reports.await("t", TaskState.FAILED).getContainer().getExitCode()).isEqualTo(4);
+        reports.await("new", TaskState.RUNNING);
+        journal.catchUp();
+        assertThat(journal.load()).extracting(entry -> entry.task().getId() + " " + entry.status().getState())
+                .containsExactly("exits FAILED", "new RUNNING", "stops SHUTDOWN");
+    }
+
+    @Test
+    void aWorkloadWhoseStopFailsIsKilledAndCountsAsRunningUntilThatWorks() throws Exception {
+        run("t");
+        executor.fail("shutdown", ExecutorException.permanent("broken"), ExecutorException.permanent("broken"));
+        executor.fail("terminate", ExecutorException.permanent("broken too"));
+        worker.update(Tasks.update(Tasks.task("t", TaskState.SHUTDOWN)));
+
+        assertThat(reports.awaitErrStarting("t", "broken").getState()).isEqualTo(TaskState.RUNNING);
+        assertThat(Killed.is(reports.await("t", TaskState.SHUTDOWN))).isTrue();
+        assertThat(machine.verbs()).filteredOn("terminate t"::equals).hasSize(2);
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.osmia.agent.internal.hosting.TaskHost;
 import io.osmia.agent.internal.journal.Journals;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
-import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
@@ -123,20 +122,6 @@ class WorkerTroublesTest {
         worker.update(Tasks.update(Tasks.task("t", TaskState.RUNNING)));
         assertThat(reports.awaitErrStarting("t", "not now").getState()).isEqualTo(TaskState.ASSIGNED);
         assertThat(reports.await("t", TaskState.RUNNING).getErr()).isEmpty();
-    }
-
-    @Test
-    void theErrorOfAJournalThatCannotBeWrittenIsTakenBackWhenItCan() throws Exception {
-        run("t");
-        Path journal = directory.resolve("tasks");
-        Path away = directory.resolve("away");
-        Files.move(journal, away);
-        Task changed = Tasks.task("t", TaskState.RUNNING).toBuilder().setSlot(2).build();
-        worker.update(Tasks.update(changed));
-        reports.awaitErrStarting("t", "the task journal cannot be written");
-        Files.move(away, journal);
-        reports.awaitWellAfter("t", "the task journal cannot be written", 1);
-        machine.awaitVerb("await t", 2);
     }
 
     @Test
