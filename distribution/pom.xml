@@ -293,7 +293,15 @@
                   <mapper><type>perm</type><prefix>/usr/lib/systemd/system/libpod-.scope.d</prefix></mapper>
                 </data>
                 <data>
+                  <type>file</type><src>${osmia.home}/systemd/docker-.scope.d/10-osmia.conf</src>
+                  <mapper><type>perm</type><prefix>/usr/lib/systemd/system/docker-.scope.d</prefix></mapper>
+                </data>
+                <data>
                   <type>file</type><src>${osmia.home}/systemd/osmia-podman-stop.service</src>
+                  <mapper><type>perm</type><prefix>/usr/lib/systemd/system</prefix></mapper>
+                </data>
+                <data>
+                  <type>file</type><src>${osmia.home}/systemd/osmia-docker-stop.service</src>
                   <mapper><type>perm</type><prefix>/usr/lib/systemd/system</prefix></mapper>
                 </data>
                 <data>

@@ -4,6 +4,8 @@ import io.osmia.api.program.Program;
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.network.Finding;
 import io.osmia.network.diagnosis.Diagnosis;
+import io.osmia.shell.offline.DoctorFinding;
+import io.osmia.shell.offline.OfflineCommand;
 import io.osmia.text.HostPort;
 import io.osmia.text.Terminal;
 import java.io.IOException;
@@ -61,14 +63,17 @@ final class Doctor {
     }
 
     /** Returns whether the machine has everything that is not optional. */
-    boolean run(boolean wireGuard) throws IOException, InterruptedException {
+    boolean run(OfflineCommand.Doctor command) throws IOException, InterruptedException {
         Optional<X509Certificate> certificate = certificate();
-        boolean worker = certificate.isPresent() && CertificateFolder.of(stateDir).holdsWorker();
+        boolean worker = certificate.isPresent() ? CertificateFolder.of(stateDir).holdsWorker() : command.worker;
         List<Integer> ports = worker ? List.of() : ports();
         String tunnel = setting("io.osmia.network", "wireguard.port", "0");
         findings.addAll(
-                Diagnosis.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0, wireGuard));
-        boolean networks = findings.stream().noneMatch(finding -> finding.subject().equals("networks"));
+                Diagnosis.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0,
+                        command.wireGuard));
+        if (command.wireGuard || Diagnosis.encrypts(stateDir)) {
+            optional.remove("encryption");
+        }
         Optional<RunningNode> running = RunningNode.of(stateDir);
         if (running.isEmpty()) {
             ports.forEach(this::checkFree);
@@ -80,17 +85,29 @@ final class Doctor {
         checkClock(certificate);
         checkEngine();
         checkJava();
+        running.ifPresent(node -> findings.addAll(new Protection(Path.of("/"), node.process().pid()).findings()));
+        if (command.format == OfflineCommand.Doctor.Format.json) {
+            out.println(DoctorFinding
+                    .json(findings.stream().map(one -> new DoctorFinding(one.subject(), one.text(), one.remedy(),
+                            optional.contains(one.subject()), one.closedToNodes())).toList()));
+        } else {
+            print(running, ports, managers);
+        }
+        return findings.stream().allMatch(finding -> optional.contains(finding.subject()));
+    }
+
+    private void print(Optional<RunningNode> running, List<Integer> ports, Set<InetAddress> managers)
+            throws IOException, InterruptedException {
+        boolean networks = findings.stream().noneMatch(finding -> finding.subject().equals("networks"));
         for (String subject : Stream
                 .concat(Diagnosis.SUBJECTS.stream(), Stream.of("managers", "clock", "engine", "java"))
                 .toList()) {
             print(subject, networks || !Diagnosis.SUBJECTS.contains(subject) ? "ok" : "not checked");
         }
-        running.ifPresent(node -> findings.addAll(new Protection(Path.of("/"), node.process().pid()).findings()));
         print(Protection.SUBJECT, running.isPresent() ? "ok" : "not checked");
         List<String> links = running.isPresent() ? PeerLinks.of(running.get().process().pid(), ports, managers)
                 : List.of("not checked");
         print("links", String.join("\n" + " ".repeat(INDENT), links));
-        return findings.stream().allMatch(finding -> optional.contains(finding.subject()));
     }
 
     private void print(String subject, String otherwise) {

@@ -71,6 +71,10 @@ final class Join {
             prepareJoin(token(env));
         }
         String others = FLAGS.get("OSMIA_FLAGS").replaceAll("\\s*--join-addr[=\\s]\\s*\\S+", "");
+        if (!command.executor.isEmpty()) {
+            FlagRules.check(NodeSetting.EXECUTOR, command.executor);
+            others = others.replaceAll("\\s*--executor[=\\s]\\s*\\S+", "") + " --executor " + command.executor;
+        }
         FLAGS.set("OSMIA_FLAGS", (others + (joins ? " --join-addr " + command.address : "")).strip());
         unit.enableAndRestart();
         awaitReady();

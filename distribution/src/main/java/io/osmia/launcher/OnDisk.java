@@ -71,7 +71,7 @@ public final class OnDisk {
                         "'" + change.level + "' is no level; there are " + String.join(", ", DiagnosisSocket.LEVELS));
             case OfflineCommand.LogLevel change -> out.println(DiagnosisSocket.ask(stateDir, change.level));
             case OfflineCommand.Doctor doctor -> {
-                return new Doctor(home, stateDir, out).run(doctor.wireGuard) ? 0 : REFUSED;
+                return new Doctor(home, stateDir, out).run(doctor) ? 0 : REFUSED;
             }
         }
         return 0;

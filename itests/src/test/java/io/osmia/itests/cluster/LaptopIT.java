@@ -70,6 +70,7 @@ class LaptopIT {
                 LogLevel quiet
                 ForceCommand printf 'a greeting of the login shell'; export PATH=$1/bin:\\$PATH OSMIA_JAVA_HOME=$2; eval "\\$SSH_ORIGINAL_COMMAND"
                 END
+                { echo 'ForceCommand echo "Please login as the user admin"; exit 142'; cat sshd_config; } >cloud_config
                 cat >ssh_config <<END
                 IdentityFile $0/key
                 UserKnownHostsFile $0/known_hosts
@@ -77,6 +78,8 @@ class LaptopIT {
                 RequestTTY force
                 Host server
                 ProxyCommand $(command -v sshd) -i -e -f $0/sshd_config
+                Host cloud
+                ProxyCommand $(command -v sshd) -i -e -f $0/cloud_config
                 Host *
                 ProxyCommand false
                 END
@@ -100,6 +103,11 @@ class LaptopIT {
         if (cluster != null) {
             cluster.close();
         }
+    }
+
+    @Test
+    void theAnswerOfALoginThatGivesNoShellIsShown() throws Exception {
+        assertThat(tries("--host", "ssh://cloud", "node", "ls").err()).contains("Please login as the user admin");
     }
 
     @Test

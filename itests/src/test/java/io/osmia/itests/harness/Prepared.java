@@ -45,6 +45,11 @@ public final class Prepared {
         return folder("machines", "debian-13-machine");
     }
 
+    /** A system with only systemd, SSH and ufw, and a folder from which apt installs packages. */
+    public static Path bareDebian13() {
+        return folder("machines", "debian-13-bare");
+    }
+
     /** The files of a base image with the packages that the examples install. */
     public static Path debian13Image() {
         return folder("machines", "debian-13-slim");

@@ -58,6 +58,18 @@ public final class SmallDisk implements AutoCloseable {
         Files.delete(filler());
     }
 
+    /** Creates empty files until there is no inode left. */
+    public void useUpInodes() throws IOException, InterruptedException {
+        assertThat(run("sh", "-c", "mkdir $0/files; cd $0/files; seq 1000000 | xargs sh -c 'touch \"$@\" || exit 255'",
+                root.toString()).err())
+                .contains("No space left on device");
+    }
+
+    /** As after a disk error: also the files that are open cannot be written. */
+    public void fail() throws IOException, InterruptedException {
+        assertThat(run("mount", "-o", "remount,abort", root.toString()).err()).isEmpty();
+    }
+
     /** All writes hang until the result is closed. */
     public AutoCloseable freeze() throws IOException, InterruptedException {
         assertThat(run("fsfreeze", "--freeze", root.toString()).err()).isEmpty();

@@ -11,6 +11,10 @@ import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.SmallDisk;
+import io.osmia.itests.problems.Operator;
+import io.osmia.wire.swarmkit.Task;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node removes, keeps and reports. */
@@ -101,6 +106,51 @@ class NodeSpaceIT {
                 node.create("web", engine.image(), GREETS);
                 assertLogBounds(node, engine, "\"max-size\":\"77m\"");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"space, disk-full", "inodes, free inodes fell below", "error, disk-unwritable"})
+    void aNodeThatCannotWriteStillReportsAndStopsItsTasks(String fault, String problem) throws Exception {
+        try (SmallDisk disk = SmallDisk.make(dir, 64 << 20); Cluster cluster = Cluster.inJvm(dir)) {
+            Files.createSymbolicLink(dir.resolve("w"), Files.createDirectory(disk.root().resolve("w")));
+            Node manager = cluster.found("m");
+            Operator operator = new Operator(manager);
+            cluster.joinWorker("w");
+            operator.runs("node pause m");
+            Services.create(manager, "exits", 1, "sleep", "100001");
+            Services.create(manager, "goes", 1, "sleep", "100002");
+            manager.awaitRunning(2, Node.SOON);
+            operator.runs("node activate m");
+            Map<String, ProcessHandle> processes = new HashMap<>();
+            manager.running().forEach(task -> processes.put(task.getServiceAnnotations().getName(),
+                    ProcessHandle.of(task.getStatus().getContainer().getPid()).orElseThrow()));
+
+            switch (fault) {
+                case "space" -> disk.fill();
+                case "inodes" -> disk.useUpInodes();
+                default -> disk.fail();
+            }
+            processes.get("exits").destroyForcibly();
+            operator.runs("service rm goes");
+
+            eventually(() -> assertThat(processes.get("goes").isAlive()).isFalse());
+            eventually(() -> assertThat(operator.runs("status")).contains(problem));
+            eventually(() -> assertThat(manager.running()).extracting(Task::getNodeId).containsExactly(manager.id().orElseThrow()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLocalImageIsUsedWhileItsRegistryHangs(boolean docker) throws Exception {
+        try (PrivateEngine engine = docker ? PrivateDocker.start() : PrivatePodman.start();
+                PullingNode node = new PullingNode(dir, dir, engine, "");
+                ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            String image = "127.0.0.1:" + silent.getLocalPort() + "/app";
+            engine.post("/images/" + engine.image() + "/tag?repo=" + image + "&tag=1", "");
+            node.osmia("service create --stop-signal KILL --no-resolve-image --name web " + image + ":1 sleep 1000");
+            node.node().awaitLog("its registry does not answer");
+            node.node().awaitRunning(1, Node.SOON);
         }
     }
 

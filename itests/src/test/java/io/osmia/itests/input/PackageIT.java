@@ -57,7 +57,8 @@ class PackageIT {
         assertThat(dpkg("--contents", PACKAGE.toString()))
                 .contains("usr/share/doc/osmia/doc/README.md", "usr/share/doc/osmia/examples/README.md")
                 .contains("usr/lib/systemd/system/system.slice.d/10-osmia.conf", "etc/needrestart/conf.d/osmia.conf")
-                .contains("system/libpod-.scope.d/10-osmia.conf", "system/osmia-podman-stop.service")
+                .contains("system/libpod-.scope.d/10-osmia.conf", "system/osmia-podman-stop.service",
+                        "system/docker-.scope.d/10-osmia.conf", "system/osmia-docker-stop.service")
                 .contains("doc/osmia/copyright", "doc/osmia/changelog.gz", "man1/osmia.1.gz")
                 .contains("usr/share/doc/osmia/CHANGELOG.md")
                 .contains("usr/share/doc/osmia/NOTICE", "usr/share/doc/osmia/licenses/jline.txt");

@@ -186,6 +186,41 @@ enum Event {
         }
     },
 
+    CONTAINER_FILLS_DISK(Target.ANY) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            UselessNodes.letContainerFillDisk(cluster, machine);
+        }
+    },
+
+    READ_ONLY_DISK(Target.ANY) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            UselessNodes.makeDiskReadOnly(cluster, machine);
+        }
+    },
+
+    CLOSED_PORTS(Target.ANY) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            UselessNodes.closePorts(cluster, machine);
+        }
+    },
+
+    BARE_MACHINE(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            NewMachines.addWithDocker(cluster);
+        }
+    },
+
+    BARE_MACHINE_WITH_PODMAN(Target.ALL) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            NewMachines.addWithPodman(cluster);
+        }
+    },
+
     /** Replaces the files as dpkg would, with those of the test's Java. The machine's certificates stay. */
     UPDATE_JAVA(Target.ANY) {
         @Override

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class GuideCluster {
 
     /** Takes the place of a registry. It has the tags of the last release too. */
-    private static final String IMAGES = """
+    static final String IMAGES = """
             docker import -c 'CMD ["nginx"]' -c 'STOPSIGNAL QUIT' /media/nginx.tar docker.io/library/nginx:alpine
             docker tag nginx:alpine docker.io/library/nginx:1.28-alpine
             docker import -c 'ENTRYPOINT ["/traefik"]' /media/traefik.tar docker.io/library/traefik:v3.7
@@ -32,6 +32,7 @@ final class GuideCluster {
 
     final Site site;
     final List<Machine> machines;
+    final Laptop administrator;
     final Machine laptop;
     final Clients clients;
     final PublicCapture capture;
@@ -52,7 +53,7 @@ final class GuideCluster {
         capture = new PublicCapture(site);
         machines = List.of(new Machine(site, 1, Engine.DOCKER), new Machine(site, 2, Engine.DOCKER),
                 new Machine(site, 3, Engine.PODMAN));
-        Laptop administrator = new Laptop(site);
+        administrator = new Laptop(site);
         laptop = administrator.machine;
         for (Machine machine : machines) {
             machine.boot();

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A Debian system under systemd-nspawn, with a disk of its own on top of the system in {@link Prepared#debian13}. */
+/** A Debian system under systemd-nspawn, with a disk of its own on top of a system from {@link Prepared}. */
 final class Machine {
 
     final String name;
@@ -22,12 +22,18 @@ final class Machine {
     private final int number;
     private final Site site;
     private final Path cgroup;
+    private final Path system;
 
     Machine(Site site, int number, Engine engine) {
         this(site, "n" + number, number, engine);
     }
 
     Machine(Site site, String name, int number, Engine engine) {
+        this(site, name, number, engine, Prepared.debian13());
+    }
+
+    Machine(Site site, String name, int number, Engine engine, Path system) {
+        this.system = system;
         this.engine = engine;
         this.site = site;
         this.name = name;
@@ -46,7 +52,7 @@ final class Machine {
     void boot() throws IOException, InterruptedException {
         site.start(name + "-console.log",
                 "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s '%s' %s".formatted(Site.SCRIPTS, name, number,
-                        Prepared.debian13(), site.cgroup.getFileName(),
+                        system, site.cgroup.getFileName(),
                         Path.of("target", "machines", "caches").toAbsolutePath(), engine.id));
         Site.await("the boot of " + name, () -> sh("systemctl is-active multi-user.target"));
         assertThat(sh("find /proc/sys/kernel /proc/sys/vm /proc/sys/fs /sys/kernel -maxdepth 2 -type f -writable"))

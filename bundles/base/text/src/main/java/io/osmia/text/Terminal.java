@@ -14,6 +14,8 @@ public final class Terminal {
     public static final int USUAL_WIDTH = 80;
 
     private static final int STANDARD_ERROR = 2;
+    private static final int FILE_TYPE = 0170000;
+    private static final int CHARACTER_DEVICE = 0020000;
 
     /** A quoted command stays whole, so that it can be copied. */
     private static final Pattern WORD = Pattern.compile("(?<!\\S)\\(?'[^']*'\\S*|\\S+");
@@ -26,7 +28,19 @@ public final class Terminal {
             String file = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
             return file.startsWith("/dev/pts/") || file.startsWith("/dev/tty") || file.equals("/dev/console");
         } catch (IOException withoutProc) {
-            return System.console() != null && System.console().isTerminal();
+            return isDevice(Path.of("/dev/fd/" + descriptor));
+        }
+    }
+
+    /** For macOS. The only other character device that people redirect to is {@code /dev/null}. */
+    static boolean isDevice(Path file) {
+        try {
+            return Files.getAttribute(file, "unix:mode") instanceof Integer mode
+                    && (mode & FILE_TYPE) == CHARACTER_DEVICE
+                    && !Files.getAttribute(file, "unix:rdev")
+                            .equals(Files.getAttribute(Path.of("/dev/null"), "unix:rdev"));
+        } catch (IOException | UnsupportedOperationException closed) {
+            return false;
         }
     }
 

@@ -63,7 +63,8 @@ class KeyFileTest {
 
         byte[] key = made.rootKeyMaterial().unlockKey();
         assertThat(key).hasSize(32);
-        assertThat(file()).content().startsWith("-----BEGIN ENCRYPTED PRIVATE KEY-----\nkek-version: 0\nosmia-journal-key: ");
+        assertThat(file()).content()
+                .startsWith("-----BEGIN ENCRYPTED PRIVATE KEY-----\nkek-version: 0\nosmia-journal-key: ");
         assertThat(load(Optional.of(key)).nodeId()).isEqualTo("node1");
         made.unlockKey(Optional.of(key), 3);
         assertThat(file()).content().contains("kek-version: 0\n");

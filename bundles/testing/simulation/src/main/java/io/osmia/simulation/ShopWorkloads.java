@@ -67,7 +67,8 @@ final class ShopWorkloads {
                     .forEach(process -> running.computeIfAbsent(process.task().getId(), _ -> begin(process)));
         }
         boolean hasDatabase = hasDatabase();
-        List.copyOf(running.values()).forEach(workload -> step(workload, hasDatabase && !workload.machine().equals(cutOff)));
+        List.copyOf(running.values())
+                .forEach(workload -> step(workload, hasDatabase && !workload.machine().equals(cutOff)));
     }
 
     /**

@@ -178,7 +178,8 @@ final class Users {
         String name = word.split("/", 2)[0];
         CreateNetworkRequest.Builder network = CreateNetworkRequest.newBuilder();
         if (!name.equals(word)) {
-            network.getSpecBuilder().getIpamBuilder().addConfigsBuilder().setSubnet("10.9.0.0" + word.substring(name.length()));
+            network.getSpecBuilder().getIpamBuilder().addConfigsBuilder()
+                    .setSubnet("10.9.0.0" + word.substring(name.length()));
         }
         network.getSpecBuilder().setIngress(ingress).getAnnotationsBuilder().setName(name);
         new NetworkCalls(access(name)).create(network.build());

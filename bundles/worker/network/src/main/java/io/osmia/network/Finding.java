@@ -5,8 +5,13 @@ package io.osmia.network;
  *
  * @param subject one word, such as {@code firewall}
  * @param remedy a command or a short instruction that fixes the problem
+ * @param closedToNodes whether it is a port that other nodes need, and that the firewall refuses
  */
-public record Finding(String subject, String text, String remedy) {
+public record Finding(String subject, String text, String remedy, boolean closedToNodes) {
+
+    public Finding(String subject, String text, String remedy) {
+        this(subject, text, remedy, false);
+    }
 
     @Override
     public String toString() {

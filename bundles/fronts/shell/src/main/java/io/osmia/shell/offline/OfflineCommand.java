@@ -43,16 +43,29 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
         @Option(names = "--init", description = "Initialize a new cluster instead.")
         public boolean init;
 
+        @Option(names = "--executor", paramLabel = "docker|podman", description = "The engine of a machine that has both. Default: docker.")
+        public String executor = "";
+
         @Option(names = "--timeout", paramLabel = "TIME", description = "How long to wait for the manager and the node. Default: 2m.")
         public Duration timeout = Duration.ofMinutes(2);
     }
 
-    @Command(name = "doctor", description = "Tell what this machine lacks or blocks for a node, and how to mend it.", footer = {
+    @Command(name = "doctor", description = "Report what this machine lacks or blocks for a node, and how to fix it.", footer = {
         "", "Exits with 1 when it finds a problem. Run it as the node's user, on the node's machine."})
     public static final class Doctor extends OfflineCommand {
 
         @Option(names = "--wireguard", description = "Check the port of WireGuard, also before the node uses it.")
         public boolean wireGuard;
+
+        @Option(names = "--worker", description = "Leave out the ports of a manager, also before the node has joined.")
+        public boolean worker;
+
+        @Option(names = "--format", paramLabel = "text|json", description = "With json, print a list of the findings.")
+        public Format format = Format.text;
+
+        public enum Format {
+            text, json
+        }
     }
 
     @Command(name = "report", description = "Write versions, settings, problems, log and threads of this machine's node to a file.", footer = {

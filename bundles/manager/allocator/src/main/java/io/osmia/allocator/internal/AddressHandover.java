@@ -55,7 +55,8 @@ final class AddressHandover {
         for (NetworkAttachment.Builder attachment : given.getNetworksBuilderList()) {
             String network = attachment.getNetwork().getId();
             if (AddressWait.networks(task).contains(network)) {
-                Optional<String> address = index.allocated(network) ? take(view, task, network, index) : Optional.empty();
+                Optional<String> address =
+                        index.allocated(network) ? take(view, task, network, index) : Optional.empty();
                 if (address.isEmpty()) {
                     index.restore(task);
                     return new Allocation.Waits<>("network " + network + " has no address left");
@@ -71,6 +72,8 @@ final class AddressHandover {
         String owner = AllocationIndex.task(task.getId());
         return Optional.ofNullable(index.slots().of(task).get(network))
                 .flatMap(kept -> index.address(owner, network, kept))
-                .or(() -> index.leavesEnoughForNodes(task, network, view.count(Table.NODES)) ? index.address(owner, network, "") : Optional.empty());
+                .or(() -> index.leavesEnoughForNodes(task, network, view.count(Table.NODES))
+                        ? index.address(owner, network, "")
+                        : Optional.empty());
     }
 }

@@ -74,7 +74,8 @@ record Ranker(Round round, Strategies.Ready strategy, CallTracker tracker, Funct
     /** The filters to try in turn: each gives up one more soft constraint. A task of a network goes to a node that is cut off only after all that. */
     private List<Pipeline> relaxations(Group group, Pipeline pipeline) {
         List<String> constraints = group.sample().getSpec().getPlacement().getConstraintsList();
-        List<Pipeline> relaxed = pipeline.relaxed(round.plugins().current().compile(constraints, tracker), candidates, tracker);
+        List<Pipeline> relaxed =
+                pipeline.relaxed(round.plugins().current().compile(constraints, tracker), candidates, tracker);
         return PredefinedNetworks.overlays(group.sample()).isEmpty() ? relaxed
                 : Stream.concat(relaxed.stream().map(Pipeline::connected), relaxed.stream()).toList();
     }

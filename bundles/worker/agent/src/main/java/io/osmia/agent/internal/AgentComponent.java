@@ -111,7 +111,8 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
                 .addAllGeneric(GenericResources.parse(settings.get(GENERIC_NODE_RESOURCES)))
                 .build();
         NodeDescriber describer = new NodeDescriber(settings.hostname(), version, resources, credentials, host);
-        journal = new TaskJournal(tasks, journalKey.get(), BootRecord.lastReboot(tasks.resolveSibling("boot"), clock.now()));
+        journal = new TaskJournal(tasks, journalKey.get(),
+                BootRecord.lastReboot(tasks.resolveSibling("boot"), clock.now()));
         agent = new Agent(
                 role.nodeId(),
                 remotes,

@@ -74,7 +74,7 @@ public final class Diagnosis {
             return List.of(unable.get());
         }
         List<NetworkFact> facts = new SavedFacts(NetworkComponent.folder(stateDir)).load();
-        boolean encrypts = wireGuard || facts.stream().anyMatch(fact -> fact.getNetwork().getEncrypted());
+        boolean encrypts = wireGuard || encrypts(facts);
         int tunnel = Tunnel.portOrDefault(tunnelPort);
         List<Finding> findings = new ArrayList<>();
         MachineRequirements.encryption(machine).ifPresent(findings::add);
@@ -110,6 +110,15 @@ public final class Diagnosis {
             findings.addAll(unreachable(facts, MachineFacts.addresses()));
         }
         return findings;
+    }
+
+    /** Whether the node of this state directory is in an encrypted network. */
+    public static boolean encrypts(Path stateDir) {
+        return encrypts(new SavedFacts(NetworkComponent.folder(stateDir)).load());
+    }
+
+    private static boolean encrypts(List<NetworkFact> facts) {
+        return facts.stream().anyMatch(fact -> fact.getNetwork().getEncrypted());
     }
 
     private static NftRuleset ruleset(Machine machine, List<Finding> findings) throws InterruptedException {

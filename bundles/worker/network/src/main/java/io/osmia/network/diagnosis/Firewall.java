@@ -37,7 +37,8 @@ record Firewall(NftRuleset ruleset, Map<String, String> iptables, List<String> n
                     .map(command -> "for node in " + String.join(" ", nodes) + "; do " + command + "; done");
         }
         return remedy.map(
-                text -> new Finding(SUBJECT, "no rule lets other nodes reach port " + port + "/" + protocol, text));
+                text -> new Finding(SUBJECT, "no rule lets other nodes reach port " + port + "/" + protocol, text,
+                        true));
     }
 
     /** Returns a finding if the firewall keeps IPv6 clients from reaching this port. */

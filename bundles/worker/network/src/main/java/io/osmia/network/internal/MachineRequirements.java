@@ -41,11 +41,12 @@ public final class MachineRequirements {
     /** Why a machine with networks cannot encrypt them. */
     public static Optional<Finding> encryption(Machine machine) throws InterruptedException {
         if (!machine.has("wg")) {
-            return lack("encryption", "there is no program wg", "apt install wireguard-tools");
+            return lack("encryption", "there is no program wg", "apt install --no-install-recommends wireguard-tools");
         }
         if (!machine.succeeds("unshare", "--net", "ip", "link", "add", "wg0", "type", "wireguard")
                 && !machine.has("wireguard-go")) {
-            return lack("encryption", "the kernel has no WireGuard", "apt install wireguard-go");
+            return lack("encryption", "the kernel has no WireGuard",
+                    "apt install --no-install-recommends wireguard-go");
         }
         return Tunnel.kernelHasIpv6()
                 ? Optional.empty()

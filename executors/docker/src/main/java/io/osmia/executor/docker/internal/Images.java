@@ -59,7 +59,8 @@ final class Images {
         if (image.matches("localhost/[a-z0-9-]+:[0-9a-f]{12}")) {
             return Optional.of(new Pulls.Failure("localhost is no registry; copy it with 'osmia image push'", false));
         }
-        return engine.settings().pull() == PullPolicy.NEVER ? Optional.empty() : pulls.pull(image, registryAuth, () -> inspect(image).isPresent());
+        return engine.settings().pull() == PullPolicy.NEVER ? Optional.empty()
+                : pulls.pull(image, registryAuth, () -> inspect(image).isPresent());
     }
 
     private Optional<Pulls.Failure> request(String image, Map<String, String> headers, Pulls.Progress progress)

@@ -89,7 +89,8 @@ final class Images {
             }
         }
         Optional<Pulls.Failure> failure =
-                image.canBePulled() ? pulls.pull(image.full(), registryAuth, () -> find(image).isPresent()) : Optional.empty();
+                image.canBePulled() ? pulls.pull(image.full(), registryAuth, () -> find(image).isPresent())
+                        : Optional.empty();
         String why = failure.map(Pulls.Failure::why).orElse("");
         // Permanent, unless the pull was given up because Podman was silent: that says nothing about the image.
         return find(image).orElseThrow(() -> new ExecutorException("podman: image " + image.full()

@@ -81,7 +81,8 @@ public final class Pulls {
      * @param local asked if the registry is silent at first; with a local image the wait ends then
      * @return why it could not be pulled; empty on success
      */
-    public Optional<Failure> pull(String image, String registryAuth, LocalImage local) throws ExecutorException, InterruptedException {
+    public Optional<Failure> pull(String image, String registryAuth, LocalImage local)
+            throws ExecutorException, InterruptedException {
         pulls.values().removeIf(Pull::stale);
         Pull pull = pulls.compute(new Key(image, registryAuth), (key, running) -> {
             Pull shared = running == null || running.stale() ? new Pull(key) : running;

@@ -6,6 +6,7 @@ import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.osmia.TransferLeadershipRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "leader", description = "Print the id of the manager that leads, or make another one lead.")
 final class ClusterLeader extends SessionCommand {
 
+    private static final int ATTEMPTS = 3;
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration BOUND = Duration.ofSeconds(10);
 
@@ -53,12 +55,24 @@ final class ClusterLeader extends SessionCommand {
         if (!wanted.isEmpty() && former.equals(Optional.of(wanted))) {
             throw Failure.refused("node " + node + " leads already");
         }
-        String leader = transfer(former, wanted);
+        String leader = transferForGood(former, wanted);
         output.print(session, leader, leader, (node == null ? leader : node) + " leads");
     }
 
-    /** Returns the id of the new leader. */
-    private String transfer(Optional<String> former, String wanted) {
+    /** On a busy machine a new leader can be too slow at first, and lose the next election. By then it has its connections. */
+    private String transferForGood(Optional<String> former, String wanted) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            if (transfer(former, wanted).orElse(null) instanceof String leader) {
+                return leader;
+            }
+        }
+        throw Failure
+                .timedOut("leadership was handed over " + ATTEMPTS + " times, but " + leader().map(id -> id + " leads")
+                        .orElse("nobody leads") + "; 'osmia cluster status' shows the managers");
+    }
+
+    /** Returns the id of the new leader; empty if the transfer has not lasted. */
+    private Optional<String> transfer(Optional<String> former, String wanted) {
         try {
             session.managers().transferLeadership(TransferLeadershipRequest.newBuilder().setNodeId(wanted).build());
         } catch (StatusRuntimeException e) {
@@ -66,7 +80,7 @@ final class ClusterLeader extends SessionCommand {
                 throw e;
             }
             // A follower closes its connection to the former leader once it knows the new one, which can be before the answer.
-            return leader().filter(id -> isSuccessor(id, former, wanted)).orElseThrow(() -> e);
+            return Optional.of(leader().filter(id -> isSuccessor(id, former, wanted)).orElseThrow(() -> e));
         }
         return awaitOther(former, wanted);
     }
@@ -89,20 +103,24 @@ final class ClusterLeader extends SessionCommand {
     }
 
     /** Waits for the new leader: the connected manager may learn of it shortly after the transfer has returned. */
-    private String awaitOther(Optional<String> former, String wanted) {
+    private Optional<String> awaitOther(Optional<String> former, String wanted) {
         Instant end = session.now().plus(BOUND);
         while (true) {
             Optional<String> now = leader();
             if (now.isPresent() && isSuccessor(now.get(), former, wanted)) {
-                return now.get();
+                return isWorking() ? leader().filter(now.get()::equals) : Optional.empty();
             }
             if (!session.now().isBefore(end)) {
-                throw Failure.timedOut("leadership was handed over, but " + now.map(id -> id + " leads")
-                        .orElse("nobody leads") + " after " + BOUND.toSeconds()
-                        + " s; 'osmia cluster status' shows the managers");
+                return Optional.empty();
             }
             session.surroundings().pause().accept(POLL);
         }
+    }
+
+    /** Only a leader that has taken up its work confirms a read. */
+    private boolean isWorking() {
+        return ExpectedStatus.emptyOn(() -> session.client().linearizable().clusters().list(), Status.Code.UNAVAILABLE)
+                .isPresent();
     }
 
     private Optional<String> leader() {

@@ -1,18 +1,27 @@
 package io.osmia.shell.internal.machines;
 
+import com.google.gson.JsonParseException;
+import io.osmia.client.NodeName;
 import io.osmia.model.ClusterName;
 import io.osmia.shell.internal.cluster.Clusters;
+import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NamedContext;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
+import io.osmia.shell.internal.node.NodeRoles;
 import io.osmia.shell.internal.ssh.SshTarget;
+import io.osmia.shell.offline.DoctorFinding;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.KeyRotation;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeRole;
 import java.io.ByteArrayInputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Carries an {@link AdditionPlan} out. Each step can be repeated. */
 record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
@@ -21,31 +30,39 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
     void run(List<Installation> installations, boolean becomesCurrent) {
         Machines.inParallel(installations, installation -> {
             install(installation);
-            diagnose(installation.machine());
+            if (plan.newcomers().contains(installation.machine())) {
+                diagnose(installation.machine());
+            }
         });
         if (plan.initializes()) {
             initialize(plan.machines().getFirst(), becomesCurrent);
         }
         joinAll(plan.machines().stream().skip(plan.initializes() ? 1 : 0).toList());
+        plan.promoted().ifPresent(this::promote);
+    }
+
+    private void promote(Node worker) {
+        NodeRoles.change(cluster, worker.getId(), NodeRole.MANAGER);
+        cluster.out().println(VisibleText.line(NodeName.of(worker) + ": ready as a manager"));
     }
 
     private void install(Installation installation) {
         if (!installation.text().isEmpty()) {
             logins.report(installation.machine(), "installing " + installation.text());
-            installation.run();
+            installation.run(logins.to(installation.machine()));
         }
     }
 
     /** The context is saved first, so that a later run knows the machine's state as its own. */
     private void initialize(Machine first, boolean becomesCurrent) {
         String name = cluster.context().orElseThrow();
-        List<String> hosts = List.of(first.ssh().target().url());
+        List<String> hosts = List.of(first.login().url());
         cluster.contexts().put(new NamedContext(name, hosts, "", "", true));
         if (becomesCurrent) {
             cluster.contexts().use(name);
         }
         logins.report(first, "initializing the cluster");
-        first.ssh().run("join", "--init");
+        logins.to(first).run("join", plan.engineOf(first).name(), "--init");
         label(Map.of(ClusterName.LABEL, name));
         cluster.contexts().put(new NamedContext(name, hosts, "", cluster.contexts().get(name).clusterId(), false));
         logins.report(first, "ready as a manager");
@@ -61,9 +78,10 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
 
     private void join(Machine machine, String token) {
         logins.report(machine, "joining");
-        machine.ssh().run(new ByteArrayInputStream(token.getBytes(StandardCharsets.UTF_8)),
-                OutputStream.nullOutputStream(), "join", "--token-file", "-", "--", plan.network().address());
-        remember(machine.ssh().target());
+        logins.to(machine).run(new ByteArrayInputStream(token.getBytes(StandardCharsets.UTF_8)),
+                OutputStream.nullOutputStream(), "join", plan.engineOf(machine).name(), "--token-file", "-", "--",
+                plan.network().address());
+        remember(machine.login());
         logins.report(machine, "ready as a " + plan.role(machine));
     }
 
@@ -74,12 +92,27 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
         }
     }
 
-    /** Only warns, because the doctor does not know every firewall. Before the first start, it takes each machine for a manager. */
+    /** A machine whose firewall keeps the other nodes out does not join: it would look healthy, and its tasks would reach nobody. */
     private void diagnose(Machine machine) {
-        machine.ssh().run("doctor", "--wireguard=" + plan.network().wireGuard()).lines()
-                .filter(problem -> plan.isManager(machine) || !problem.matches(".*port 424[23]\\b.*"))
-                .forEach(problem -> Warning.print(cluster, machine.name() + ": " + problem));
-        cluster.err().flush();
+        List<DoctorFinding> findings;
+        try {
+            findings = DoctorFinding.parse(logins.to(machine).run("doctor", "--wireguard=" + plan.network().wireGuard(),
+                    "--worker=" + !plan.isManager(machine)));
+        } catch (JsonParseException e) {
+            Warning.print(cluster, machine.name() + ": its Osmia gives no report; run 'osmia node doctor' there");
+            return;
+        }
+        List<DoctorFinding> closed =
+                findings.stream().filter(one -> one.closedToNodes() && plan.hasSeveralNodes()).toList();
+        findings.stream().filter(one -> !one.optional() && !closed.contains(one))
+                .forEach(one -> Warning.print(cluster,
+                        machine.name() + ": " + one.text() + "; to fix: " + one.remedy()));
+        if (!closed.isEmpty()) {
+            throw Failure.refused(
+                    "the firewall of " + machine.name() + " keeps the other nodes out, so no machine has joined. Run "
+                            + closed.stream().map(one -> "'" + one.remedy() + "'").collect(Collectors.joining(" and "))
+                            + " there, and repeat the command");
+        }
     }
 
     static Map<String, String> labels(NodeConnection cluster) {

@@ -13,12 +13,12 @@ import io.osmia.shell.internal.ssh.SshTarget;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.shell.process.ExitCode;
-import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.swarmkit.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +55,7 @@ final class ClusterUpgrade extends SessionCommand {
             Map<String, Machine> byNode = survey(logins);
             ManagerCommands cluster =
                     new ManagerCommands(byNode.values().stream().filter(one -> one.identity().orElseThrow().manager())
-                            .findFirst()
+                            .findFirst().map(logins::to)
                             .orElseThrow(() -> Failure.unreachable("no manager is among the machines that answer")));
             List<Node> nodes = cluster.nodes();
             requireOneStep(nodes);
@@ -63,12 +63,23 @@ final class ClusterUpgrade extends SessionCommand {
             Map<String, Installation> left = plan(nodes, byNode, packages);
             RoundRisks.warnOfManagers(session, nodes, cluster.cluster());
             if (consent.isPlanOnly()) {
-                exitWith(ExitCode.WOULD_CHANGE);
+                exitWith(left.values().stream().allMatch(one -> one.text().isEmpty()) ? ExitCode.DONE
+                        : ExitCode.WOULD_CHANGE);
                 return;
             }
             consent.ask(session);
-            backUp(cluster, nodes, byNode);
-            upgrade(cluster, logins, left);
+            Optional<Instant> begun = left.values().stream()
+                    .flatMap(one -> Installation.installed(one.machine(), packages).stream())
+                    .min(Comparator.naturalOrder());
+            UpgradeGuard guard = UpgradeGuard.of(cluster.criticalProblems(),
+                    begun.filter(_ -> left.values().stream().anyMatch(one -> one.file() != null)));
+            objection(cluster, guard).ifPresent(problem -> {
+                throw stop("has not continued", problem);
+            });
+            if (begun.isEmpty()) {
+                backUp(cluster, nodes, logins, byNode);
+            }
+            upgrade(cluster, logins, left, guard);
         }
     }
 
@@ -125,7 +136,7 @@ final class ClusterUpgrade extends SessionCommand {
             }
             Installation installation = Installation.forUpgrade(machine, packages);
             plan.put(node.getId(), installation);
-            table.row(NodeName.of(node), machine.ssh().target().toString(), NodeSoftware.version(node),
+            table.row(NodeName.of(node), machine.login().toString(), NodeSoftware.version(node),
                     installation.text());
         }
         table.print(session.out());
@@ -134,7 +145,7 @@ final class ClusterUpgrade extends SessionCommand {
     }
 
     /** A repeated command keeps the first backup, since the former release cannot open a later one. */
-    private void backUp(ManagerCommands cluster, List<Node> nodes, Map<String, Machine> byNode) {
+    private void backUp(ManagerCommands cluster, List<Node> nodes, Machines logins, Map<String, Machine> byNode) {
         if (nodes.stream().filter(NodeSoftware::isOsmia).map(NodeSoftware::version).distinct().count() > 1) {
             return;
         }
@@ -144,47 +155,51 @@ final class ClusterUpgrade extends SessionCommand {
             return;
         }
         String name = BackupFile.BEFORE_UPGRADE + NodeSoftware.version(AdditionPlan.leader(nodes)) + ".age";
-        files.forEach((id, file) -> Objects.requireNonNull(byNode.get(id)).ssh().run("keep-backup", file, name));
+        files.forEach((id, file) -> logins.to(Objects.requireNonNull(byNode.get(id))).run("keep-backup", file, name));
         Words.print(session.out(), "", "The managers keep the encrypted backup " + name
                 + " beside their scheduled ones. It is the only way to downgrade.");
     }
 
-    private void upgrade(ManagerCommands cluster, Machines logins, Map<String, Installation> left) {
-        List<String> known = cluster.criticalProblems().stream().map(Concern::getKey).toList();
+    private void upgrade(ManagerCommands cluster, Machines logins, Map<String, Installation> left, UpgradeGuard guard) {
         while (!left.isEmpty()) {
             // The leader may have changed.
             String id = cluster.nodes().stream().sorted(Reboots.LEADER_LAST).map(Node::getId)
                     .filter(left::containsKey).findFirst()
                     .orElseThrow(() -> Failure.refused("a node was removed meanwhile; repeat the command"));
             Installation next = Objects.requireNonNull(left.remove(id));
-            logins.report(next.machine(), "installing " + next.text());
-            boolean hasChanged = next.run();
-            next.machine().ssh().run("osmia", "node", "join", "--timeout", "10m");
-            awaitHealth(cluster, known, next.machine());
-            logins.report(next.machine(), hasChanged ? "upgraded" : "had this build");
+            if (!next.text().isEmpty()) {
+                logins.report(next.machine(), "installing " + next.text());
+                next.run(logins.to(next.machine()));
+            }
+            logins.to(next.machine()).run("osmia", "node", "join", "--timeout", "10m");
+            awaitHealth(cluster, guard, next.machine());
+            logins.report(next.machine(), next.file() != null ? "upgraded" : "had this build");
         }
     }
 
-    private void awaitHealth(ManagerCommands cluster, List<String> known, Machine last) {
+    private void awaitHealth(ManagerCommands cluster, UpgradeGuard guard, Machine last) {
         Instant end = session.now().plus(LONGEST_RETURN);
         while (true) {
             session.surroundings().pause().accept(PAUSE);
-            Optional<String> problem = newProblem(cluster, known);
+            Optional<String> problem = objection(cluster, guard);
             if (problem.isEmpty()) {
                 return;
             }
             if (session.now().isAfter(end)) {
-                throw Failure.refused("the upgrade has stopped after " + last.name() + " (" + problem.get()
-                        + "); see 'osmia status', and repeat the command when that is fixed");
+                throw stop("has stopped after " + last.name(), problem.get());
             }
         }
     }
 
-    private static Optional<String> newProblem(ManagerCommands cluster, List<String> known) {
+    private static Failure stop(String what, String problem) {
+        return Failure.refused(
+                "the upgrade " + what + " (" + problem + "); see 'osmia status'. Fix the problem, or acknowledge"
+                        + " it with 'osmia problem ack', then run the command again");
+    }
+
+    private static Optional<String> objection(ManagerCommands cluster, UpgradeGuard guard) {
         try {
-            return Reboots.absence(cluster.nodes()).or(() -> cluster.criticalProblems().stream()
-                    .filter(problem -> !known.contains(problem.getKey())).findFirst()
-                    .map(problem -> problem.getCode() + " of " + problem.getName() + ": " + problem.getReason()));
+            return Reboots.absence(cluster.nodes()).or(() -> guard.objection(cluster.criticalProblems()));
         } catch (Failure duringAnElection) {
             return Optional.of(duringAnElection.getMessage());
         }

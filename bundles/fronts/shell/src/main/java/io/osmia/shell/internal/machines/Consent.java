@@ -11,7 +11,7 @@ final class Consent {
     @Option(names = "--plan", description = "Only show the plan.")
     private boolean planOnly;
 
-    @Option(names = {"-y", "--yes"}, description = "Do not ask. Without a terminal, nobody is asked either.")
+    @Option(names = {"-y", "--yes"}, description = "Skip the confirmation. Implied without a terminal.")
     private boolean agreed;
 
     boolean isPlanOnly() {

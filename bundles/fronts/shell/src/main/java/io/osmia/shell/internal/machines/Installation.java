@@ -1,20 +1,19 @@
 package io.osmia.shell.internal.machines;
 
-import io.osmia.model.Sha256;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.machines.SystemPackages.Engine;
+import io.osmia.shell.internal.ssh.Ssh;
 import io.osmia.text.FileErrors;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.util.HexFormat;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,36 +27,37 @@ import org.jspecify.annotations.Nullable;
 record Installation(Machine machine, @Nullable Path file, List<String> packages) {
 
     /** For a machine that is to become a node. */
-    static Installation forNode(Machine machine, List<Path> files, boolean wireGuard) {
-        boolean apt = machine.has("apt-get");
-        Map<String, String> byProgram =
-                new TreeMap<>(
-                        Map.of("ip", apt ? "iproute2" : "iproute", "nft", "nftables", "rsync", "rsync", "tar", "tar"));
-        if (apt) {
-            byProgram.put("restic", "restic"); // RHEL has none
-        }
-        if (wireGuard) {
-            byProgram.put("wg", "wireguard-tools");
-        }
-        if (!machine.has("podman")) {
-            byProgram.put("dockerd", apt ? "docker.io" : "podman");
-        }
-        byProgram.keySet().removeIf(machine::has);
-        if (!byProgram.isEmpty() && !apt && !machine.has("dnf")) {
-            throw machine
-                    .refusal("has neither apt nor dnf; install " + String.join(", ", byProgram.values()) + " there");
-        }
+    static Installation forNode(Machine machine, List<Path> files, Engine engine, boolean wireGuard) {
+        List<String> packages = new SystemPackages(machine).forNode(engine, wireGuard);
         boolean isInstalled = machine.has("package") || machine.has("archive");
         boolean keepsItsOwn =
                 isInstalled && (machine.identity().isPresent() || files.stream().noneMatch(one -> fits(one, machine)));
-        return new Installation(machine, keepsItsOwn ? null : choose(machine, files), List.copyOf(byProgram.values()));
+        return new Installation(machine, keepsItsOwn ? null : missing(machine, files), packages);
     }
 
     static Installation forUpgrade(Machine machine, List<Path> files) {
         if (!machine.has("package") && !machine.has("archive")) {
             throw machine.refusal("has Osmia neither as a package nor in /opt/osmia; upgrade this cluster by hand");
         }
-        return new Installation(machine, choose(machine, files), List.of());
+        return new Installation(machine, missing(machine, files), new SystemPackages(machine).forUpgrade());
+    }
+
+    /** Null if the machine has this very file. Another build can have the same version. */
+    private static @Nullable Path missing(Machine machine, List<Path> files) {
+        return installed(machine, files).isPresent() ? null : choose(machine, files);
+    }
+
+    /** Since when the machine has its file among these. */
+    static Optional<Instant> installed(Machine machine, List<Path> files) {
+        return machine.installed(checksum(choose(machine, files)));
+    }
+
+    private static String checksum(Path file) {
+        try {
+            return MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
+        } catch (IOException e) {
+            throw Failure.refused(FileErrors.text(file, e));
+        }
     }
 
     /** The packages and archives in the first of these folders that has any. */
@@ -106,25 +106,20 @@ record Installation(Machine machine, @Nullable Path file, List<String> packages)
                 .collect(Collectors.joining(", "));
     }
 
-    /** Returns false if the machine had that build of Osmia. */
-    boolean run() {
+    void run(Ssh ssh) {
         if (file == null) {
-            return run(InputStream.nullInputStream(), "none", "");
+            run(ssh, InputStream.nullInputStream(), "none", "");
+            return;
         }
-        try (DigestInputStream measured = new DigestInputStream(Files.newInputStream(file), Sha256.newDigest());
-                InputStream content = Files.newInputStream(file)) {
-            measured.transferTo(OutputStream.nullOutputStream());
-            return run(content, machine.takesPackage() ? "deb" : "archive",
-                    HexFormat.of().formatHex(measured.getMessageDigest().digest()));
+        try (InputStream content = Files.newInputStream(file)) {
+            run(ssh, content, machine.takesPackage() ? "deb" : "archive", checksum(file));
         } catch (IOException e) {
             throw Failure.refused(FileErrors.text(file, e));
         }
     }
 
-    private boolean run(InputStream content, String kind, String checksum) {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        machine.ssh().run(content, output, "install",
+    private void run(Ssh ssh, InputStream content, String kind, String checksum) {
+        ssh.run(content, OutputStream.nullOutputStream(), "install",
                 Stream.concat(Stream.of(kind, checksum), packages.stream()).toArray(String[]::new));
-        return !output.toString(StandardCharsets.UTF_8).contains("unchanged");
     }
 }

@@ -15,19 +15,21 @@ record JoinNetwork(String address, boolean wireGuard) {
     private static final int PORT = 4242;
 
     /** For a cluster of one machine: a private address that all others reach, else a public one. */
-    static String between(Machine first, List<Machine> others) {
+    static String between(Machines logins, Machine first, List<Machine> others) {
         List<String> shared = first.addresses().stream().filter(address -> !Subnet.isPublic(address)).toList();
-        String sshPort = first.ssh().target().port().isEmpty() ? "22" : first.ssh().target().port();
+        String sshPort = first.login().port().isEmpty() ? "22" : first.login().port();
         // Subnets prove nothing: some providers route between them, and others give each machine the same one.
         for (Machine other : others) {
             Stream<String> foreign = shared.stream().filter(address -> !other.addresses().contains(address));
-            shared = other.ssh().run("reach", Stream.concat(Stream.of(sshPort), foreign).toArray(String[]::new)).lines()
+            shared = logins.to(other).run("reach", Stream.concat(Stream.of(sshPort), foreign).toArray(String[]::new))
+                    .lines()
                     .toList();
         }
         if (!shared.isEmpty()) {
             return new HostPort(shared.getFirst(), PORT).toString();
         }
-        String host = first.addresses().stream().filter(Subnet::isPublic).findFirst().orElseGet(first.ssh()::hostName);
+        String host =
+                first.addresses().stream().filter(Subnet::isPublic).findFirst().orElseGet(logins.to(first)::hostName);
         return new HostPort(host, PORT).toString();
     }
 

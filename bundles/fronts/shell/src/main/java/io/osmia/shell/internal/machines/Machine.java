@@ -1,9 +1,12 @@
 package io.osmia.shell.internal.machines;
 
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.ssh.NodeCertificate;
-import io.osmia.shell.internal.ssh.Ssh;
+import io.osmia.shell.internal.ssh.SshTarget;
 import java.security.cert.CertificateException;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +16,7 @@ import java.util.Optional;
  *
  * @param facts the lines of that script
  */
-record Machine(Ssh ssh, List<String> facts) {
+record Machine(SshTarget login, List<String> facts) {
 
     private static final int FIRST_DEBIAN_WITH_JAVA = 13;
     private static final int FIRST_UBUNTU_WITH_JAVA = 22;
@@ -44,14 +47,29 @@ record Machine(Ssh ssh, List<String> facts) {
         if (has("package") || has("archive")) {
             return has("package");
         }
-        // Debian's testing has no number.
-        int release = fact("release").matches("\\d{1,4}(\\..*)?") ? Integer.parseInt(fact("release").split("\\.", 2)[0])
-                : Integer.MAX_VALUE;
-        return switch (fact("system")) {
-            case "debian" -> release >= FIRST_DEBIAN_WITH_JAVA;
-            case "ubuntu" -> release >= FIRST_UBUNTU_WITH_JAVA;
-            default -> false;
-        };
+        return (is("debian") && !isBefore("debian", FIRST_DEBIAN_WITH_JAVA))
+                || (is("ubuntu") && !isBefore("ubuntu", FIRST_UBUNTU_WITH_JAVA));
+    }
+
+    /** @param system the ID of {@code /etc/os-release} */
+    boolean is(String system) {
+        return fact("system").equals(system);
+    }
+
+    /** Debian's testing has no number. */
+    boolean isBefore(String system, int release) {
+        return is(system) && Ints.tryParse(fact("release").split("\\.", 2)[0]) instanceof Integer own && own < release;
+    }
+
+    /** Backups of volumes need 0.14. */
+    boolean hasOldRestic() {
+        return fact("restic").matches("0\\.(\\d|1[0-3])");
+    }
+
+    /** When {@code node add} or {@code cluster upgrade} has installed the file with this checksum, by the machine's clock. */
+    Optional<Instant> installed(String checksum) {
+        return Optional.ofNullable(Longs.tryParse(fact("installed"))).filter(_ -> fact("build").equals(checksum))
+                .map(Instant::ofEpochSecond);
     }
 
     /** Empty if the machine has no node. */
@@ -68,7 +86,7 @@ record Machine(Ssh ssh, List<String> facts) {
     }
 
     Failure refusal(String text) {
-        return Failure.refused(ssh.target() + " " + text + ". Nothing was changed");
+        return Failure.refused(login + " " + text + ". Nothing was changed");
     }
 
     private String fact(String key) {

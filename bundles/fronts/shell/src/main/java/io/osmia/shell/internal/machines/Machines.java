@@ -8,7 +8,9 @@ import io.osmia.shell.internal.ssh.SshTarget;
 import io.osmia.text.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -20,8 +22,8 @@ final class Machines implements AutoCloseable {
     private static final int AT_ONCE = 4;
 
     private final NodeConnection session;
-    private final List<Ssh> connections = new CopyOnWriteArrayList<>();
-    private final ShutdownHook atSignal = ShutdownHook.run(() -> connections.forEach(Ssh::close));
+    private final Map<SshTarget, Ssh> connections = new ConcurrentHashMap<>();
+    private final ShutdownHook atSignal = ShutdownHook.run(() -> connections.values().forEach(Ssh::close));
 
     Machines(NodeConnection session) {
         this.session = session;
@@ -33,14 +35,17 @@ final class Machines implements AutoCloseable {
             throw Failure
                     .usage("this command only handles nodes in /var/lib/osmia; leave the path out of " + target.url());
         }
-        Ssh ssh = Ssh.shared(target, session.surroundings().environment());
-        connections.add(ssh);
-        Machine machine = new Machine(ssh, ssh.run("survey").lines().toList());
+        Ssh ssh = connections.computeIfAbsent(target, _ -> Ssh.shared(target, session.surroundings().environment()));
+        Machine machine = new Machine(target, ssh.run("survey").lines().toList());
         if (!machine.has("systemd")) {
             throw machine.refusal(
                     "does not run Linux with systemd; run 'osmia node' from the archive under its own init system");
         }
         return machine;
+    }
+
+    Ssh to(Machine surveyed) {
+        return Objects.requireNonNull(connections.get(surveyed.login()));
     }
 
     /** Works on several machines at once. Fails with all their failures when the last one has ended. */
@@ -64,6 +69,6 @@ final class Machines implements AutoCloseable {
     @Override
     public void close() {
         atSignal.close();
-        connections.forEach(Ssh::close);
+        connections.values().forEach(Ssh::close);
     }
 }

@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.osmia.settings.node.OptionalBundle;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.ssh.Ssh;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.ManagerBackups;
 import io.osmia.wire.swarmkit.Cluster;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reaches a cluster with the command line of one of its managers, over the SSH login that the upgrade has. */
-record ManagerCommands(Machine manager) {
+record ManagerCommands(Ssh manager) {
 
     List<Node> nodes() {
         return list("node", Node::newBuilder).map(Node.Builder::build).toList();
@@ -47,7 +48,7 @@ record ManagerCommands(Machine manager) {
         Map<String, String> former = newestBackups();
         String error = "no manager has written one";
         try {
-            manager.ssh().run("osmia", "cluster", "backup", "now");
+            manager.run("osmia", "cluster", "backup", "now");
         } catch (Failure e) {
             error = String.valueOf(e.getMessage()); // it may concern only a copy, or one of the managers
         }
@@ -69,13 +70,13 @@ record ManagerCommands(Machine manager) {
     private <B extends Message.Builder> Stream<B> list(String kind, Supplier<B> builders) {
         List<B> objects = new ArrayList<>();
         try {
-            String output = manager.ssh().run("osmia", (kind + " ls --format json").split(" "));
+            String output = manager.run("osmia", (kind + " ls --format json").split(" "));
             for (JsonElement json : JsonParser.parseString(output).getAsJsonArray()) {
                 objects.add(builders.get());
                 JsonFormat.parser().ignoringUnknownFields().merge(json.toString(), objects.getLast());
             }
         } catch (InvalidProtocolBufferException | JsonParseException e) {
-            throw Failure.refused(manager.ssh().target() + ": the output of 'osmia " + kind + " ls' cannot be read: "
+            throw Failure.refused(manager.target() + ": the output of 'osmia " + kind + " ls' cannot be read: "
                     + e.getMessage());
         }
         return objects.stream();

@@ -4,6 +4,7 @@ import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.machines.SystemPackages.Engine;
 import io.osmia.shell.internal.ssh.SshTarget;
 import io.osmia.shell.process.ExitCode;
 import io.osmia.text.HostPort;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "add", description = "Make nodes of machines, over SSH. Without a cluster, the first machine initializes one.", sortOptions = false, footer = {
-    "", "Machines become managers until there are three. After a failure or Ctrl-C, repeat the command.",
+    "", "From three machines on, three are managers; before that, one. After a failure or Ctrl-C, repeat the command.",
     "As in: osmia node add --name prod root@n1 root@n2 root@n3"})
 final class NodeAdd extends SessionCommand {
 
@@ -34,6 +35,9 @@ final class NodeAdd extends SessionCommand {
 
     @Option(names = "--join-addr", paramLabel = "HOST:PORT", description = "The address at which the machines reach a manager, if the plan has the wrong one.")
     private @Nullable String address;
+
+    @Option(names = "--engine", paramLabel = "docker|podman", description = "The container engine; Podman needs less memory. Default: the one that a machine has, else Docker where its system has that.")
+    private @Nullable Engine engine;
 
     @Mixin
     private final Consent consent = new Consent();
@@ -55,10 +59,12 @@ final class NodeAdd extends SessionCommand {
             NodeConnection cluster = cluster(listed.getFirst());
             AdditionPlan plan = AdditionPlan.of(cluster, machines, listed);
             plan = chosen.map(plan::joiningAt).orElse(plan);
+            plan = Optional.ofNullable(engine).map(plan::using).orElse(plan);
             List<Installation> installations = plan.installations(packages);
             plan.print(cluster, installations);
             if (consent.isPlanOnly()) {
-                exitWith(plan.newcomers().isEmpty() ? ExitCode.DONE : ExitCode.WOULD_CHANGE);
+                exitWith(plan.newcomers().isEmpty() && plan.promoted().isEmpty() ? ExitCode.DONE
+                        : ExitCode.WOULD_CHANGE);
                 return;
             }
             consent.ask(cluster);

@@ -141,10 +141,17 @@ abstract class NodeChange extends SessionCommand {
         }
     }
 
-    @Command(name = "demote", description = "Make workers of nodes; their tasks run on.")
+    @Command(name = "demote", description = "Make workers of nodes, and wait for that; their tasks run on.")
     static final class Demote extends NodeChange {
         Demote(NodeConnection session) {
             super(session, spec -> spec.setDesiredRole(NodeRole.WORKER), "is already a worker", "becomes a worker");
+        }
+
+        @Override
+        protected void run() {
+            super.run();
+            session.out().flush();
+            super.nodes.forEach(node -> NodeRoles.await(session, node, NodeRole.WORKER));
         }
     }
 

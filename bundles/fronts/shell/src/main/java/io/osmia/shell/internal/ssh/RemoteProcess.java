@@ -1,39 +1,64 @@
 package io.osmia.shell.internal.ssh;
 
 import io.osmia.api.program.Program;
-import io.osmia.api.program.ProgramResult;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.process.ExitCode;
+import io.osmia.text.Terminal;
+import io.osmia.text.VisibleText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** One run of {@code ssh}. It asks its questions at the terminal; its errors become the message of a {@link Failure}. */
 final class RemoteProcess implements AutoCloseable {
 
     private static final int FAILURE_OF_SSH = 255;
     private static final int MOST_BYTES = 64 << 10;
-    private static final int LINES_OF_A_MESSAGE = 6;
+    private static final Duration SLOW_LOGIN = Duration.ofSeconds(2);
+    /** A jump host's ssh can keep the errors open after the end. */
+    private static final Duration LAST_ERRORS = Duration.ofSeconds(1);
 
     private final SshTarget target;
     private final Process process;
-    private final FutureTask<ProgramResult> result;
+    private final LoginMessages messages;
+    private final Thread errors;
 
     RemoteProcess(SshTarget target, Program ssh) {
         this.target = target;
         try {
-            process = ssh.truncateOutput(MOST_BYTES).startInteractive();
+            process = ssh.startInteractive();
         } catch (IOException e) {
             throw Failure.unreachable("ssh cannot be started (" + e.getMessage() + "); install OpenSSH's client");
         }
-        result = new FutureTask<>(() -> ssh.awaitErrors(process, Program.NO_TIME_LIMIT));
-        Thread.ofPlatform().daemon().name("osmia-ssh-errors").start(result);
+        messages = new LoginMessages(line -> Terminal.error(System.err, VisibleText.line(target + ": " + line)));
+        errors = Thread.ofPlatform().daemon().name("osmia-ssh-errors").start(this::readErrors);
+    }
+
+    private void readErrors() {
+        try (InputStream in = process.getErrorStream()) {
+            for (String line = readLine(in); line != null; line = readLine(in)) {
+                messages.add(line);
+            }
+        } catch (IOException ended) {
+            // The exit code tells why.
+        }
+    }
+
+    /** Reads no further than the line, and cuts a long one into pieces. Null at the end. */
+    private static @Nullable String readLine(InputStream in) throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        int next = in.read();
+        for (; next >= 0 && next != '\n' && line.size() < MOST_BYTES; next = in.read()) {
+            line.write(next);
+        }
+        return next < 0 && line.size() == 0 ? null : line.toString(StandardCharsets.UTF_8);
     }
 
     void send(InputStream input) {
@@ -46,20 +71,19 @@ final class RemoteProcess implements AutoCloseable {
 
     /** Skips what the login's startup files print, and returns the rest of the line with this start. */
     String awaitLine(String start) {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        CompletableFuture.delayedExecutor(SLOW_LOGIN.toMillis(), TimeUnit.MILLISECONDS).execute(messages::loginIsSlow);
         try {
             InputStream output = process.getInputStream();
-            for (int next = output.read(); next >= 0; next = output.read()) {
-                if (next != '\n' && line.size() < MOST_BYTES) {
-                    line.write(next);
-                } else if (line.toString(StandardCharsets.UTF_8).startsWith(start)) {
-                    return line.toString(StandardCharsets.UTF_8).substring(start.length()).strip();
-                } else {
-                    line.reset();
+            for (String line = readLine(output); line != null; line = readLine(output)) {
+                if (line.startsWith(start)) {
+                    return line.substring(start.length()).strip();
                 }
+                messages.add(line); // a cloud image answers so that root may not log in
             }
         } catch (IOException e) {
             close();
+        } finally {
+            messages.endLogin();
         }
         throw failure(await());
     }
@@ -78,31 +102,31 @@ final class RemoteProcess implements AutoCloseable {
         } catch (IOException e) {
             throw Failure.refused(target + ": " + e.getMessage());
         }
-        ProgramResult ended = await();
-        if (!ended.succeeded()) {
-            throw failure(ended);
+        int code = await();
+        if (code != 0) {
+            throw failure(code);
         }
     }
 
-    private ProgramResult await() {
+    private int await() {
         try {
-            return result.get();
-        } catch (ExecutionException e) {
-            throw Failure.unreachable(target + ": " + e.getCause());
+            int code = process.waitFor();
+            if (code != 0) {
+                errors.join(LAST_ERRORS);
+            }
+            return code;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted");
         }
     }
 
-    private Failure failure(ProgramResult ended) {
-        List<String> last =
-                ended.errors().lines().map(String::strip).filter(line -> !line.isEmpty()).toList().reversed().stream()
-                        .limit(LINES_OF_A_MESSAGE).toList().reversed();
-        return new Failure(ended.code() == FAILURE_OF_SSH ? ExitCode.UNREACHABLE : ExitCode.REFUSED, target + ": "
+    private Failure failure(int code) {
+        String last = messages.last();
+        return new Failure(code == FAILURE_OF_SSH ? ExitCode.UNREACHABLE : ExitCode.REFUSED, target + ": "
                 + (last.isEmpty()
-                        ? "the login has ended with code " + ended.code() + "; see whether ssh gives you a shell there"
-                        : String.join(" ", last)));
+                        ? "the login has ended with code " + code + "; see whether ssh gives you a shell there"
+                        : last));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import com.google.common.base.Suppliers;
 import io.osmia.api.program.Program;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.process.ExitCode;
@@ -19,6 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,15 +28,16 @@ import org.jspecify.annotations.Nullable;
 /** Starts {@code ssh} for one machine, with the user's configuration, keys and known hosts. Thread-safe. */
 public final class Ssh implements AutoCloseable {
 
-    /** These override only the settings that are meant for interactive logins, and bound the wait for a dead machine. */
-    private static final List<String> OPTIONS = List.of("-T", "-x", "-oRemoteCommand=none", "-oClearAllForwardings=yes",
-            "-oConnectTimeout=10", "-oServerAliveInterval=10");
+    /** These override only the settings that are meant for interactive logins. */
+    private static final List<String> OPTIONS =
+            List.of("-T", "-x", "-oRemoteCommand=none", "-oClearAllForwardings=yes");
     /** The only text that the login shell reads. It means the same in sh, csh and fish; the script follows on standard input. */
     private static final String READ_SCRIPT = "exec sh -c 'read -r code && eval \"$(echo \"$code\" | base64 -d)\"'";
 
     private final SshTarget target;
     private final Map<String, String> environment;
     private final @Nullable PrivateSocket master;
+    private final Supplier<SshSettings> settings = Suppliers.memoize(this::readSettings);
 
     Ssh(SshTarget target, Map<String, String> environment) {
         this(target, environment, null);
@@ -95,21 +98,27 @@ public final class Ssh implements AutoCloseable {
 
     /** The name or address to which the user's configuration leads. */
     public String hostName() {
-        ByteArrayOutputStream settings = new ByteArrayOutputStream();
-        try (RemoteProcess process = new RemoteProcess(target, program(List.of("-G")))) {
-            process.finish(InputStream.nullInputStream(), settings);
+        return settings.get().value("hostname").orElse(target.host());
+    }
+
+    private SshSettings readSettings() {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        try (RemoteProcess process = new RemoteProcess(target, ssh(List.of("-G"), List.of()))) {
+            process.finish(InputStream.nullInputStream(), output);
         }
-        return settings.toString(UTF_8).lines().filter(line -> line.startsWith("hostname "))
-                .map(line -> line.split(" ", 2)[1])
-                .findFirst().orElse(target.host());
+        return new SshSettings(output.toString(UTF_8).lines().toList());
     }
 
     private Program program(List<String> options, String... command) {
+        return ssh(Stream.concat(settings.get().missingTimeouts().stream(), options.stream()).toList(),
+                List.of(command));
+    }
+
+    private Program ssh(List<String> options, List<String> command) {
         List<String> sharing = master == null ? List.of()
                 : List.of("-oControlMaster=auto", "-oControlPersist=10m", "-S", master.path().toString());
-        return Program
-                .of(Stream.of(List.of("ssh"), OPTIONS, sharing, options, target.arguments(), List.of(command))
-                        .flatMap(List::stream).toList())
+        return Program.of(Stream.of(List.of("ssh"), OPTIONS, sharing, options, target.arguments(), command)
+                .flatMap(List::stream).toList())
                 .environment(environment);
     }
 
@@ -125,7 +134,7 @@ public final class Ssh implements AutoCloseable {
     public void close() {
         if (master != null) {
             try {
-                program(List.of("-O", "exit")).runUninterruptibly(Duration.ofSeconds(5));
+                ssh(List.of("-O", "exit"), List.of()).runUninterruptibly(Duration.ofSeconds(5));
             } catch (IOException withoutSsh) {
                 // No connection was opened either.
             }

@@ -1,6 +1,3 @@
 #!/bin/sh
-# Prints each problem that 'osmia node doctor' finds on one line, with its remedy.   usage: doctor [FLAG...]
-osmia node doctor "$@" | awk '
-    sub(/^[a-z]+ +PROBLEM: /, "") { text = $0; next }
-    text != "" && sub(/^ +-> /, "") { print text "; to mend it: " $0; text = "" }
-    text != "" { sub(/^ +/, " "); text = text $0 }'
+# Prints the findings of 'osmia node doctor', which exits with 1 if there are any.   usage: doctor [FLAG...]
+osmia node doctor --format json "$@" || true

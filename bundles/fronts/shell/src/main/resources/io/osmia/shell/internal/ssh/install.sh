@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs packages of the system, and Osmia from standard input. Prints 'unchanged' if the machine had that build.
+# Installs packages of the system, and Osmia from standard input.
 #   usage: install deb|archive|none SHA256 [PACKAGE...]
 kind=$1 checksum=$2
 shift 2
@@ -33,13 +33,16 @@ apt_install() {
         -o DPkg::Lock::Timeout=600 -o DPkg::Options::=--force-confold "$@"
 }
 
-# Osmia's package recommends wireguard-tools, which in turn recommends a kernel.
+# wireguard-tools recommends a kernel, so WireGuard's packages come first, and without their recommendations.
 apt_install_all() {
-    case $* in *wireguard-tools* | *.deb*)
-        command -v wg >/dev/null || apt_install --no-install-recommends wireguard-tools || return
-        ;;
-    esac
-    apt_install "$@"
+    for package; do
+        shift
+        case $package in
+        wireguard-*) apt_install --no-install-recommends "$package" || return ;;
+        *) set -- "$@" "$package" ;;
+        esac
+    done
+    apt_install --reinstall "$@"
 }
 
 # A new machine has no lists of packages, or is just fetching them; apt does not wait for that lock.
@@ -80,22 +83,24 @@ unpack() {
     echo "$checksum" >/opt/osmia/SHA256
 }
 
-# shellcheck disable=SC2016 # dpkg expands these
 if [ "$kind" = deb ]; then
-    build=$(dpkg-deb --show --showformat '${Package} ${Version} installed' "$file")
-    [ "${build%% *}" = osmia ] || {
-        echo "the file is the package ${build%% *}, and not osmia" >&2
+    name=$(dpkg-deb --field "$file" Package)
+    [ "$name" = osmia ] || {
+        echo "the file is the package $name, and not osmia" >&2
         exit 1
     }
-    if [ "$build" = "$(dpkg-query --show --showformat '${Package} ${Version} ${db:Status-Status}' osmia 2>/dev/null)" ]; then
-        echo unchanged
-    else
-        set -- "$@" "$file"
-    fi
+    set -- "$@" "$file"
 fi
+# With live-restore, an upgrade of Docker stops no container.
+case " $* " in *' docker.io '* | *' docker '* | *' moby-engine '*)
+    mkdir -p /etc/docker
+    [ -e /etc/docker/daemon.json ] || echo '{"live-restore": true}' >/etc/docker/daemon.json
+    ;;
+esac
 if [ $# -gt 0 ]; then
     if command -v apt-get >/dev/null; then logged with_apt "$@"; else logged dnf install --assumeyes "$@"; fi
 fi
-if [ "$kind" = archive ]; then
-    if [ "$checksum" = "$(cat /opt/osmia/SHA256 2>/dev/null)" ]; then echo unchanged; else unpack; fi
-fi
+case $kind in
+deb) echo "$checksum" >/usr/lib/osmia/SHA256 ;;
+archive) unpack ;;
+esac

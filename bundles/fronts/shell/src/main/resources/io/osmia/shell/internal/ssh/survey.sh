@@ -10,10 +10,19 @@ echo "hostname=$(uname -n)"
 [ ! -e /usr/lib/osmia/bin/osmia ] || echo has=package
 [ ! -e /opt/osmia/bin/osmia ] || echo has=archive
 [ -z "$(ls -A /var/lib/osmia/raft 2>/dev/null)" ] || echo has=raft
-for program in apt-get dnf dockerd podman ip nft rsync restic tar wg; do
+for program in apt-get dnf dockerd podman ip nft rsync restic tar git wg wireguard-go; do
     ! command -v $program >/dev/null || echo "has=$program"
 done
 [ ! -S /run/docker.sock ] || echo has=dockerd
+[ ! -d /sys/module/wireguard ] && ! modinfo wireguard >/dev/null 2>&1 || echo has=wireguard
+[ ! -e /etc/yum.repos.d/epel.repo ] || echo has=epel
+restic version 2>/dev/null | sed -n 's/^restic \([0-9]*\.[0-9]*\).*/restic=\1/p'
+# The checksum of the file that an earlier command has installed, unless dpkg has installed another since.
+for sum in /usr/lib/osmia/SHA256 /opt/osmia/SHA256; do
+    if [ -e $sum ] && [ -z "$(find /var/lib/dpkg/info/osmia.list -newer $sum 2>/dev/null)" ]; then
+        printf 'build=%s\ninstalled=%s\n' "$(cat $sum)" "$(stat -c %Y $sum)"
+    fi
+done
 certificate=/var/lib/osmia/certificates/swarm-node.crt
 [ ! -e $certificate ] || echo "certificate=$(base64 <$certificate | tr -d '\n')"
 # The bridges of engines have the same private addresses on all machines.

@@ -120,7 +120,8 @@ final class ConditionWatch implements AutoCloseable {
             case DISK_FULL ->
                 Problem.critical(DISK_FULL_CODE, "node", id, name,
                         withTaskNames(cause, name) + ". The node gets no new tasks")
-                        .next("Remove what has grown, see why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
+                        .next("Remove what has grown, see why its images stay, or make room on the machine.",
+                                "osmia node prune --plan " + id);
             case DISK_STALLED ->
                 Problem.critical(DISK_STALLED_CODE, "node", id, name, cause + ", so the node gets no new tasks")
                         .next("Look for a frozen file system or lost storage on that machine. Its tasks may hang too.",

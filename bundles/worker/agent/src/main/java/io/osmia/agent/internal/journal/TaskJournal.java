@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Two small files per task: {@code ID.task} (the task and the handle of its workload) changes rarely; {@code
  * ID.status} changes with each step. A task with probes also has {@code ID.probes}, and a paused one {@code ID.frozen}. Each write replaces the whole file by means of a temporary file and a rename. So
- * there is nothing to compact or repair, and an administrator can remove a single task. 
+ * there is nothing to compact or repair, and an administrator can remove a single task.
  *
  * <p>Stopping, removing and reporting must work on a full or read-only disk. So a write that fails is kept in memory for
  * {@link #catchUp}, unless it is {@link Need#REQUIRED}.

@@ -60,7 +60,8 @@ final class DiskGrowth {
             String names = survey(present, Path.of(full.getFirst().getPath()), countsFiles).stream()
                     .filter(one -> one.amount() >= (countsFiles ? LEAST_FILES : LEAST_BYTES))
                     .sorted(Comparator.comparingLong(Growth::amount).reversed()).limit(MOST_NAMES)
-                    .map(one -> one.name() + " (" + (countsFiles ? one.amount() + " files" : (one.amount() >> 20) + " MiB") + ")")
+                    .map(one -> one.name() + " ("
+                            + (countsFiles ? one.amount() + " files" : (one.amount() >> 20) + " MiB") + ")")
                     .collect(Collectors.joining(", "));
             text = names.isEmpty() ? "" : ". Most was written in the last day by " + names;
         }
@@ -71,8 +72,10 @@ final class DiskGrowth {
         Map<Path, String> folders = new HashMap<>();
         for (String id : engine.containers()) {
             JsonElement container = engine.inspect(id, false);
-            String task = GoJson.text(GoJson.member(GoJson.member(container, "Config"), "Labels"), EngineLabels.TASK_ID);
-            String name = task.isEmpty() ? "container " + GoJson.text(container, "Name").replace("/", "") : "task " + task;
+            String task =
+                    GoJson.text(GoJson.member(GoJson.member(container, "Config"), "Labels"), EngineLabels.TASK_ID);
+            String name =
+                    task.isEmpty() ? "container " + GoJson.text(container, "Name").replace("/", "") : "task " + task;
             String layer = GoJson.text(GoJson.member(GoJson.member(container, "GraphDriver"), "Data"), "UpperDir");
             if (!layer.isEmpty()) {
                 folders.put(Path.of(layer), name);

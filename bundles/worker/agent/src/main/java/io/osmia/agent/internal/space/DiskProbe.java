@@ -40,7 +40,8 @@ final class DiskProbe implements AutoCloseable {
         begun = RunningTime.nanos();
         Path probe = stateDir.resolve("worker/probe");
         try {
-            Files.write(probe, new byte[1], StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+            Files.write(probe, new byte[1], StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+                    StandardOpenOption.DSYNC);
             Files.delete(probe);
             failure = null;
         } catch (IOException e) {

@@ -62,7 +62,8 @@ record EngineImages(Path socket) {
 
     /** An empty object if the container is gone. */
     JsonElement inspect(String container, boolean withSize) throws IOException {
-        return get("/containers/" + container + "/json?size=" + withSize, withSize ? REMOVING : READING).orElseGet(JsonObject::new);
+        return get("/containers/" + container + "/json?size=" + withSize, withSize ? REMOVING : READING)
+                .orElseGet(JsonObject::new);
     }
 
     /** Never by force. Engines refuse the id of an image with several names, and remove the image with its last name. */

@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.space;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import io.osmia.os.CFunction;
 import java.io.IOException;
 import java.lang.foreign.Arena;

@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reboots this machine, if its node would start again afterwards. */
 final class MachineReboot {
@@ -18,22 +21,45 @@ final class MachineReboot {
     private static final Pattern UNIT =
             Pattern.compile("(?m)^\\d+:(?:name=systemd)?:/system\\.slice/([^/\n]+\\.service)");
 
+    private static final List<Path> PACKAGE_LOCKS =
+            Stream.of("dpkg/lock-frontend", "dpkg/lock", "rpm/.rpm.lock").map(Path.of("/var/lib")::resolve).toList();
+
     private MachineReboot() {}
 
     /** Returns the present boot, after beginning to end it if it has this id. */
     static MachineBoot end(String bootId) throws IOException {
         MachineBoot boot = MachineBoot.newBuilder()
                 .setId(Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip())
-                .setRebootRequired(Files.exists(Path.of("/run/reboot-required")))
+                .setRebootRequired(isRequired())
                 .setRefusal(refusal().orElse(""))
                 .build();
         if (boot.getId().equals(bootId) && boot.getRefusal().isEmpty()) {
+            if (isInstalling()) {
+                throw new IOException("its package manager is at work");
+            }
             ProgramResult result = Program.of("systemctl", "reboot").runUninterruptibly(TIME_LIMIT);
             if (!result.succeeded()) {
                 throw new IOException("systemctl reboot has failed: " + result.errors().strip());
             }
         }
         return boot;
+    }
+
+    private static boolean isRequired() throws IOException {
+        Instant booted = ProcessHandle.of(1).flatMap(init -> init.info().startInstant()).orElse(Instant.MAX);
+        return Files.exists(Path.of("/run/reboot-required"))
+                || new InstalledKernels(Path.of("/boot")).hasNewerThan(System.getProperty("os.version", ""), booted);
+    }
+
+    /** Reads the kernel's list of locks, since taking one would make the package manager fail. The round repeats its request. */
+    private static boolean isInstalling() throws IOException {
+        String held = Files.readString(Path.of("/proc/locks"));
+        for (Path lock : PACKAGE_LOCKS) {
+            if (Files.exists(lock) && held.contains(":" + Files.getAttribute(lock, "unix:ino") + " ")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Optional<String> refusal() throws IOException {

@@ -79,7 +79,8 @@ final class SpaceMeter {
             check(found, NodeCondition.DISK_LOW, name, one.getFreeInodes(), 2 * inodes, SpaceMeter::inodes);
             check(found, NodeCondition.DISK_FULL, name, one.getFreeInodes(), inodes, SpaceMeter::inodes);
         }
-        check(found, NodeCondition.MEMORY_LOW, "the memory", availableMemory, memory.of(totalMemory), SpaceMeter::space);
+        check(found, NodeCondition.MEMORY_LOW, "the memory", availableMemory, memory.of(totalMemory),
+                SpaceMeter::space);
         faults.defects().ifPresent(defects -> found.put(NodeCondition.DEGRADED.label(), defects));
         engine().flatMap(folders -> folders.objectionTo(stateDir).stream())
                 .forEach(why -> found.merge(NodeCondition.DEGRADED.label(), why, (some, next) -> some + "; " + next));
@@ -90,7 +91,8 @@ final class SpaceMeter {
     }
 
     /** A condition ends a quarter above its limit, so that it does not flap. */
-    private void check(Map<String, String> found, NodeCondition condition, String name, long free, long limit, LongFunction<String> shortage) {
+    private void check(Map<String, String> found, NodeCondition condition, String name, long free, long limit,
+            LongFunction<String> shortage) {
         if (free < (conditions.containsKey(condition.label()) ? limit + limit / 4 : limit)) {
             found.putIfAbsent(condition.label(),
                     name + " is nearly full: " + shortage.apply(limit));
@@ -108,7 +110,9 @@ final class SpaceMeter {
     /** The disks that keep new tasks away, with a margin for those that are about to recover. */
     List<DiskSpace> fullDisks() {
         return !conditions.containsKey(NodeCondition.DISK_FULL.label()) ? List.of()
-                : disks().stream().filter(one -> one.getFreeBytes() < 2 * disk.of(one.getTotalBytes()) || lacksInodes(one)).toList();
+                : disks().stream()
+                        .filter(one -> one.getFreeBytes() < 2 * disk.of(one.getTotalBytes()) || lacksInodes(one))
+                        .toList();
     }
 
     static boolean lacksInodes(DiskSpace disk) {

@@ -57,7 +57,8 @@ class ProbeRecordTest extends WithWorker {
         run("t");
         worker.close();
         journal.status("t",
-                worker.statuses().get("t").toBuilder().setTimestamp(Times.of(Instant.ofEpochSecond(1))).build(), TaskJournal.Need.CACHED);
+                worker.statuses().get("t").toBuilder().setTimestamp(Times.of(Instant.ofEpochSecond(1))).build(),
+                TaskJournal.Need.CACHED);
         journal.probes("t", PRIMARY.in(TaskStatus.getDefaultInstance()));
 
         journal = Journals.in(directory, Instant.ofEpochSecond(2));
