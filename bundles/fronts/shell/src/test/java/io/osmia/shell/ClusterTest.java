@@ -316,7 +316,7 @@ class ClusterTest {
 
     @Test
     void leadershipThatDoesNotMoveIsToldOf() {
-        fails(4, "leadership was handed over, but node1id leads after 10 s", "cluster", "leader", "--move");
+        fails(4, "leadership was handed over 3 times, but node1id leads", "cluster", "leader", "--move");
         fails(2, "give either a node or --move", "cluster", "leader", "--move", "two");
     }
 

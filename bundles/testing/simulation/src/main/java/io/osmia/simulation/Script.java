@@ -73,7 +73,7 @@ public final class Script {
      * machine a hides|shows files      in between, its volumes are reported as empty, as if they had got their files later
      * machine a loses data             it reboots without that volume or folder of a running writer
      * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns
-     * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|stalled|unwritable|free, node a paths blocked|open
+     * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|stalled|unnoticed|unwritable|free, node a paths blocked|open
      * image steady-1 deleted|pushed    in between, only the machines that have pulled it can prepare its tasks
      * service web replicas=3 ...       create; 'global' for one on each node
      * service sum completions=9 ...    a job; also: concurrent=2, 'global-job' for one on each node

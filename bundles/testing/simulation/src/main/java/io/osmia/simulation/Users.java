@@ -342,11 +342,11 @@ final class Users {
         cluster.removeMachine(name);
     }
 
-    /** Sets the conditions as the leader does after a measurement. */
+    /** Sets the conditions as the leader does after a measurement. A disk that is {@code unnoticed} fails before that. */
     void disk(String node, List<String> conditions) {
         Map<String, String> labels = new HashMap<>();
         conditions.forEach(condition -> labels.put("osmia.condition.disk-" + condition, ""));
-        cluster.machine(node).setUnwritable(conditions.contains("unwritable"));
+        cluster.machine(node).setUnwritable(conditions.contains("unwritable") || conditions.contains("unnoticed"));
         write(tx -> tx.update(Table.NODES, NodeCondition.measured(there(tx.get(Table.NODES, node), node), labels)));
     }
 

@@ -70,7 +70,7 @@ class NodeCertificatesTest {
         assertThat(directory.resolve("swarm-root-ca.crt")).hasBinaryContent(made.rootPem());
         assertThat(directory.resolve("swarm-node.key"))
                 .content()
-                .startsWith("-----BEGIN PRIVATE KEY-----\nkek-version: 0\n\n");
+                .startsWith("-----BEGIN PRIVATE KEY-----\nkek-version: 0\nosmia-journal-key: ");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.osmia.shell.internal.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.Mount;
+import io.osmia.wire.swarmkit.ReplicatedService;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ class DumpStepsTest {
 
     @Test
     void emptiesTheVolumeThatHasTheDump() {
-        ServiceSpec.Builder spec = ServiceSpec.newBuilder();
+        ServiceSpec.Builder spec = ServiceSpec.newBuilder().setReplicated(ReplicatedService.getDefaultInstance());
         spec.getAnnotationsBuilder().putLabels(ServiceSettings.BACKUP_COMMAND.key(),
                 "pg_dumpall -f /var/lib/postgresql/data/dump.sql");
         spec.getTaskBuilder().getContainerBuilder().addMounts(volume("uploads", "/data"))

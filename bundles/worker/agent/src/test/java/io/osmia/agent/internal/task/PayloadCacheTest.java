@@ -207,7 +207,7 @@ class PayloadCacheTest {
             reports.await("t", TaskState.RUNNING);
             assertThat(machine.verbs()).contains("/run/secrets/pw hunter2");
         }
-        assertThat(allOf(directory)).contains("pw").doesNotContain("hunter2");
+        assertThat(allOf(directory) + Journals.in(directory).load()).contains("pw").doesNotContain("hunter2");
     }
 
     @Test
