@@ -7,10 +7,13 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.SmallDisk;
+import io.osmia.itests.problems.Operator;
 import io.osmia.wire.swarmkit.ListServicesRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +44,7 @@ class DiskFullIT {
             disk.fill();
             Status status = createUntilRefused(node, acknowledged);
             assertThat(status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-            assertThat(status.getDescription()).startsWith("no space left for the log; free some");
+            assertThat(status.getDescription()).startsWith("the disk of the manager's state directory is full");
             assertThat(names(node)).containsExactlyInAnyOrderElementsOf(acknowledged);
 
             long pid = node.process().pid();
@@ -55,6 +58,26 @@ class DiskFullIT {
             node.kill();
             node.start();
             assertThat(names(node)).containsExactlyInAnyOrderElementsOf(acknowledged);
+        }
+    }
+
+    @Test
+    void theOnlyManagerRemovesATaskThatTakesEachFreeBlock() throws Exception {
+        try (SmallDisk disk = SmallDisk.make(dir, DISK_BYTES);
+                Node node = new Node(disk.root().resolve("n"))) {
+            node.start();
+            Services.create(node, "greedy", 1, "sh", "-c",
+                    "until [ -e $0.go ]; do sleep 0.1; done; while :; do cat /dev/zero >>$0; done 2>/dev/null",
+                    disk.root() + "/big");
+            node.awaitRunning(1, Node.SOON);
+            ProcessHandle greedy =
+                    ProcessHandle.of(node.running().getFirst().getStatus().getContainer().getPid()).orElseThrow();
+            Files.createFile(disk.root().resolve("big.go"));
+            Awaitility.await("a full disk").atMost(Node.SOON)
+                    .until(() -> disk.root().toFile().getUsableSpace() < 1 << 16);
+
+            new Operator(node).runs("service rm greedy");
+            assertThat(greedy.onExit()).succeedsWithin(Node.SOON);
         }
     }
 

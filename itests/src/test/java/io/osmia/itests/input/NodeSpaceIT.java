@@ -13,8 +13,6 @@ import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.SmallDisk;
 import io.osmia.itests.problems.Operator;
 import io.osmia.wire.swarmkit.Task;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,7 +111,9 @@ class NodeSpaceIT {
     @CsvSource({"space, disk-full", "inodes, free inodes fell below", "error, disk-unwritable"})
     void aNodeThatCannotWriteStillReportsAndStopsItsTasks(String fault, String problem) throws Exception {
         try (SmallDisk disk = SmallDisk.make(dir, 64 << 20); Cluster cluster = Cluster.inJvm(dir)) {
-            Files.createSymbolicLink(dir.resolve("w"), Files.createDirectory(disk.root().resolve("w")));
+            Path state = Files.createSymbolicLink(dir.resolve("w"), Files.createDirectory(disk.root().resolve("w")));
+            Files.writeString(Files.createDirectory(state.resolve("conf")).resolve("io.osmia.space.cfg"),
+                    "disk.reserve.percent = 5\n");
             Node manager = cluster.found("m");
             Operator operator = new Operator(manager);
             cluster.joinWorker("w");
@@ -135,8 +135,9 @@ class NodeSpaceIT {
             operator.runs("service rm goes");
 
             eventually(() -> assertThat(processes.get("goes").isAlive()).isFalse());
-            eventually(() -> assertThat(operator.runs("status")).contains(problem));
-            eventually(() -> assertThat(manager.running()).extracting(Task::getNodeId).containsExactly(manager.id().orElseThrow()));
+            eventually(() -> assertThat(manager.cli("status").out()).contains(problem));
+            eventually(() -> assertThat(manager.running()).extracting(Task::getNodeId)
+                    .containsExactly(manager.id().orElseThrow()));
         }
     }
 
@@ -144,10 +145,10 @@ class NodeSpaceIT {
     @ValueSource(booleans = {true, false})
     void aLocalImageIsUsedWhileItsRegistryHangs(boolean docker) throws Exception {
         try (PrivateEngine engine = docker ? PrivateDocker.start() : PrivatePodman.start();
-                PullingNode node = new PullingNode(dir, dir, engine, "");
-                ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            String image = "127.0.0.1:" + silent.getLocalPort() + "/app";
+                PullingNode node = new PullingNode(dir, dir, engine, "")) {
+            String image = node.push("app", 1, 100).split("@", 2)[0];
             engine.post("/images/" + engine.image() + "/tag?repo=" + image + "&tag=1", "");
+            node.freezeRegistry();
             node.osmia("service create --stop-signal KILL --no-resolve-image --name web " + image + ":1 sleep 1000");
             node.node().awaitLog("its registry does not answer");
             node.node().awaitRunning(1, Node.SOON);

@@ -70,6 +70,10 @@ final class PullingNode implements AutoCloseable {
                 + registry.images().push(repository, Files.readAllBytes(layer), "" + version);
     }
 
+    void freezeRegistry() throws IOException, InterruptedException {
+        registry.freeze();
+    }
+
     void dropFromRegistry(String repository) throws IOException {
         Files.move(registry.images().data().resolve("docker/registry/v2/repositories/" + repository),
                 dir.resolve(repository));

@@ -9,7 +9,8 @@ final class UselessNodes {
 
     static void letContainerFillDisk(GuideCluster cluster, Machine machine) throws Exception {
         Machine other = cluster.beside(machine).getFirst();
-        cluster.afterEvent(() -> machine.sh("docker ps -aq -f name=greedy | xargs -r docker rm -f"));
+        cluster.afterEvent(() -> machine
+                .sh("osmia service rm greedy || true; docker ps -aq -f name=greedy | xargs -r docker rm -f"));
         other.sh("osmia service create --name greedy --stop-signal KILL --constraint node.hostname==" + machine
                 + " nginx:alpine sh -c 'while :; do cat /dev/zero >>/filler; sleep 0.1; done 2>/dev/null'");
         cluster.awaitProblem(other, "disk-full", machine.name, "task greedy.1");

@@ -31,7 +31,7 @@ public class StoreException extends RuntimeException implements Ticker.Temporary
          */
         OUTCOME_UNKNOWN(LOST_LEADERSHIP.text
                 + " (outcome unknown: the next leader may still commit it; look before trying again)"),
-        NO_SPACE("no space left for the log; free some on the state directory's file system, then try again"),
+        NO_SPACE("the disk of the manager's state directory is full; remove what has filled it, then try again"),
         STOPPED("the store is stopped");
 
         private final String text;

@@ -31,7 +31,7 @@ class RemovalsTest {
         machine.proposeRemoval(Instant.EPOCH, tx -> {
             body.accept(tx);
             return "";
-        });
+        }, _ -> true);
     }
 
     private void isRefused(Consumer<Tx> body) {

@@ -106,6 +106,13 @@ public final class PrivateRegistry implements AutoCloseable {
         serve(engine.inNetwork());
     }
 
+    /** From now on the kernel accepts connections, and nothing answers. */
+    public void freeze() throws IOException, InterruptedException {
+        for (Process process : processes) {
+            new ProcessBuilder("kill", "-STOP", Long.toString(process.pid())).start().waitFor();
+        }
+    }
+
     private void serve(List<String> prefix) throws IOException {
         Path config = Files.writeString(dir.resolve(processes.size() + ".yml"), """
                 version: 0.1

@@ -12,10 +12,11 @@ final class Removals {
 
     private Removals() {}
 
-    /** Whether the change stops a task, reports the status of a stopping task, or scales a service down. */
+    /** Whether the change stops a task, reports the status of a stopping or ended task, or scales a service down. */
     static boolean belongsToOne(Message object, @Nullable Message former) {
         return switch (object) {
-            case Task task -> former != null && task.getDesiredState().getNumber() >= TaskState.SHUTDOWN_VALUE;
+            case Task task -> former != null && (task.getDesiredStateValue() >= TaskState.SHUTDOWN_VALUE
+                    || task.getStatus().getStateValue() > TaskState.RUNNING_VALUE);
             case Service service -> former instanceof Service before && shrinks(before.getSpec(), service.getSpec());
             default -> false;
         };

@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -102,20 +103,21 @@ public final class StoreMachine implements AutoCloseable {
      *     while the body ran
      */
     public <R> Proposal<R> propose(Instant now, Function<Tx, R> body) {
-        return propose(now, false, body);
+        return propose(now, false, body, _ -> true);
     }
 
     /**
      * Like {@link #propose}, for a log that is short of disk space: only accepts changes that remove, end or shrink
      * something, so that space can be freed.
      *
+     * @param fits whether the log has room for a transaction of so many bytes
      * @throws StoreException also NO_SPACE
      */
-    public <R> Proposal<R> proposeRemoval(Instant now, Function<Tx, R> body) {
-        return propose(now, true, body);
+    public <R> Proposal<R> proposeRemoval(Instant now, Function<Tx, R> body, LongPredicate fits) {
+        return propose(now, true, body, fits);
     }
 
-    private <R> Proposal<R> propose(Instant now, boolean onlyRemovals, Function<Tx, R> body) {
+    private <R> Proposal<R> propose(Instant now, boolean onlyRemovals, Function<Tx, R> body, LongPredicate fits) {
         State base;
         long dropsBefore;
         synchronized (lock) {
@@ -136,6 +138,9 @@ public final class StoreMachine implements AutoCloseable {
         Pending proposal = new Pending(StoreActions.of(after.version(), draft.changes()), draft.changes(), after);
         if (proposal.transaction.getSerializedSize() > MAX_TRANSACTION_BYTES) {
             throw new StoreException(Reason.TOO_LARGE);
+        }
+        if (!fits.test(proposal.transaction.getSerializedSize())) {
+            throw new StoreException(Reason.NO_SPACE);
         }
         synchronized (lock) {
             if (drops != dropsBefore) {

@@ -9,6 +9,7 @@ import io.osmia.wire.swarmkit.NodeRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.concurrent.RejectedExecutionException;
 
 /** Waits for changes of roles, which the leader carries out after it has stored the wish. */
 public final class NodeRoles {
@@ -45,6 +46,9 @@ public final class NodeRoles {
             // A manager that has become a worker closes its API. During an election it answers, so the status has no cause.
             boolean isClosed = e.getCause() != null || e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
             return role == NodeRole.WORKER && isClosed;
+        } catch (RejectedExecutionException stopped) {
+            // The command runs inside that manager.
+            return role == NodeRole.WORKER;
         }
     }
 }

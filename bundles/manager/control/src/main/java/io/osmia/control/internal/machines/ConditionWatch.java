@@ -128,7 +128,7 @@ final class ConditionWatch implements AutoCloseable {
                                 "osmia node inspect " + id);
             case DISK_UNWRITABLE ->
                 Problem.critical(DISK_UNWRITABLE_CODE, "node", id, name, cause + ", so the node gets no new tasks")
-                        .next("Look for disk errors on that machine, and repair or remount the file system.",
+                        .next("Make room if the disk is full. Otherwise look for disk errors, and repair the file system.",
                                 "journalctl -k -p err");
             case CUT_OFF -> throw new IllegalArgumentException("the dispatcher reports network-path-blocked");
             case LOOP_FAILING -> Problem.warning(LOOP_FAILING_CODE, "node", id, name, cause)

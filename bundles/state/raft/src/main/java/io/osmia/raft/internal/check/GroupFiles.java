@@ -101,6 +101,21 @@ public record GroupFiles(Path group) {
         return files(log(), name -> name.startsWith(OPEN));
     }
 
+    /** The bytes that Ratis has preallocated in the open segment, and has not used; 0 if that is unknown. */
+    public long preallocated() {
+        try {
+            List<Path> open = openSegments();
+            byte[] bytes = open.isEmpty() ? new byte[0] : Files.readAllBytes(open.getFirst());
+            int end = bytes.length;
+            while (end > 0 && bytes[end - 1] == 0) {
+                end--;
+            }
+            return bytes.length - end;
+        } catch (IOException | StateException closedMeanwhile) {
+            return 0;
+        }
+    }
+
     /** The name for a new segment that begins with this entry. */
     public Path openSegment(long first) {
         return log().resolve(OPEN + first);

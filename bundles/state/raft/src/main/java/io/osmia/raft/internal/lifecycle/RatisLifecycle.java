@@ -69,7 +69,8 @@ public final class RatisLifecycle {
         this.instances = new RatisInstances(config);
         this.progress = new AppliedProgress(machine);
         this.space = new FreeSpace(
-                RaftFolder.of(config.stateDir()), config.limits().reservedBytes());
+                RaftFolder.of(config.stateDir()), config.limits().reservedBytes(),
+                () -> directory.files().preallocated());
         this.sealer = new Sealer(config.identity().clusterId(), config.logKeys(), config.missingKey());
         this.snapshots = new SnapshotTaker(
                 machine, sealer, space, config.limits(), instances::purge, config.timings());

@@ -100,9 +100,6 @@ public final class Proposer {
     public <R> CompletableFuture<R> submit(long term, Function<Tx, R> body, Executor answers) {
         Answer<R> answer = new Answer<>(answers);
         boolean low = space.low();
-        if (low && !space.roomForRemovals()) {
-            return answer.refused(new StoreException(Reason.NO_SPACE));
-        }
         try {
             if (!awaitTurn()) {
                 return answer.refused(tooSlow());
@@ -143,7 +140,8 @@ public final class Proposer {
     private <R> void propose(Function<Tx, R> body, boolean low, Answer<R> answer) {
         Proposal<R> proposal;
         try {
-            proposal = low ? machine.proposeRemoval(clock.now(), body) : machine.propose(clock.now(), body);
+            proposal = low ? machine.proposeRemoval(clock.now(), body, space::roomForRemoval)
+                    : machine.propose(clock.now(), body);
         } catch (RuntimeException refused) {
             answerAfter(line.last(), answer, () -> answer.refused(refused));
             return;

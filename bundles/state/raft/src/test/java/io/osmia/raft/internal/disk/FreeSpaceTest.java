@@ -3,6 +3,7 @@ package io.osmia.raft.internal.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,10 +52,24 @@ class FreeSpaceTest {
     }
 
     @Test
+    void removalsUseTheOpenSegmentBeforeTheReserve(@TempDir Path dir) {
+        Path file = dir.resolve("reserve");
+        FreeSpace kept = new FreeSpace(new FreeSpace.Disk(this::look, this::look, () -> 10_000), () -> nanos, 10 * MIB,
+                new ReserveFile(file, MIB));
+        kept.keepReserve();
+        usable = 0;
+        assertThat(kept.roomForRemoval(6_000)).isTrue();
+        assertThat(file).exists();
+        assertThat(kept.roomForRemoval(6_000)).as("while the first one is on its way to the disk").isFalse();
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
     void removalsGetTheSpaceThatIsKeptForThem(@TempDir Path dir) {
         Path file = dir.resolve("reserve");
-        FreeSpace kept = new FreeSpace(
-                () -> usable - file.toFile().length(), () -> nanos, 10 * MIB, new ReserveFile(file, 10 * MIB));
+        LongSupplier free = () -> usable - file.toFile().length();
+        FreeSpace kept = new FreeSpace(new FreeSpace.Disk(free, free, () -> 0), () -> nanos, 10 * MIB,
+                new ReserveFile(file, 10 * MIB));
         kept.keepReserve();
         assertThat(file).hasSize(10 * MIB);
 

@@ -15,11 +15,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -56,8 +58,8 @@ final class DiskGrowth {
         if (full.isEmpty()) {
             text = null;
         } else if (text == null && engine.get().orElse(null) instanceof EngineImages present) {
-            boolean countsFiles = SpaceMeter.lacksInodes(full.getFirst());
-            String names = survey(present, Path.of(full.getFirst().getPath()), countsFiles).stream()
+            boolean countsFiles = full.stream().anyMatch(SpaceMeter::lacksInodes);
+            String names = survey(present, full, countsFiles).stream()
                     .filter(one -> one.amount() >= (countsFiles ? LEAST_FILES : LEAST_BYTES))
                     .sorted(Comparator.comparingLong(Growth::amount).reversed()).limit(MOST_NAMES)
                     .map(one -> one.name() + " ("
@@ -67,7 +69,8 @@ final class DiskGrowth {
         }
     }
 
-    private static List<Growth> survey(EngineImages engine, Path disk, boolean countsFiles) throws IOException {
+    private static List<Growth> survey(EngineImages engine, List<DiskSpace> disks, boolean countsFiles)
+            throws IOException {
         List<Growth> found = new ArrayList<>();
         Map<Path, String> folders = new HashMap<>();
         for (String id : engine.containers()) {
@@ -90,9 +93,12 @@ final class DiskGrowth {
                 }
             }
         }
-        Object device = Files.getAttribute(disk, "unix:dev");
+        Set<Object> devices = new HashSet<>();
+        for (DiskSpace disk : disks) {
+            devices.add(Files.getAttribute(Path.of(disk.getPath()), "unix:dev"));
+        }
         for (Map.Entry<Path, String> folder : folders.entrySet()) {
-            if (Files.exists(folder.getKey()) && Files.getAttribute(folder.getKey(), "unix:dev").equals(device)) {
+            if (Files.exists(folder.getKey()) && devices.contains(Files.getAttribute(folder.getKey(), "unix:dev"))) {
                 LongSummaryStatistics sizes = recentFiles(folder.getKey());
                 found.add(new Growth(folder.getValue(), countsFiles ? sizes.getCount() : sizes.getSum()));
             }
