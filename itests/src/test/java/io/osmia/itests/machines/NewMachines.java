@@ -20,8 +20,7 @@ final class NewMachines {
 
         bare.sh(Guide.firewallRules() + "\n" + GuideCluster.IMAGES);
         assertThat(add(cluster, "osmia node add root@n4")).contains("n4: ready as a worker");
-        Site.await("a task on n4",
-                () -> assertThat(cluster.laptop.sh("osmia service ps slow_stop")).containsPattern("RUNNING.*n4"));
+        Site.await("a task on n4", () -> assertThat(bare.sh(SLOW_TASK)).isNotEmpty());
 
         String container = bare.sh(SLOW_TASK);
         assertThat(bare.sh("systemctl restart docker; " + SLOW_TASK)).as("with live-restore").isEqualTo(container)

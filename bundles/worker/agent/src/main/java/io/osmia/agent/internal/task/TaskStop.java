@@ -59,22 +59,16 @@ final class TaskStop {
         }
     }
 
-    private interface Verb {
-        void call() throws ExecutorException, InterruptedException;
+    private static Optional<ExecutorException> failureOf(PluginCode.Action verb) throws InterruptedException {
+        return switch (PluginCode.failureOf(verb).orElse(null)) {
+            case null -> Optional.empty();
+            case InterruptedException cancelled -> throw cancelled;
+            case ExecutorException known -> Optional.of(known);
+            case Throwable bug -> Optional.of(new ExecutorException(bug.toString(), false, bug));
+        };
     }
 
-    private static Optional<ExecutorException> failureOf(Verb verb) throws InterruptedException {
-        try {
-            verb.call();
-            return Optional.empty();
-        } catch (ExecutorException e) {
-            return Optional.of(e);
-        } catch (RuntimeException | LinkageError bug) {
-            return Optional.of(new ExecutorException(bug.toString(), false, bug));
-        }
-    }
-
-    private Recovery recover(Executor executor) throws ExecutorException {
+    private Recovery recover(Executor executor) {
         return PluginCode.call(() -> executor.recover(known.handle().orElseThrow()),
                 thrown -> new Recovery.Unknown(thrown.toString()));
     }
