@@ -81,6 +81,26 @@ class DiskFullIT {
         }
     }
 
+    @Test
+    void aManagerThatStartsOnAFullDiskWithoutItsReserveSaysWhyItHasNoLeader() throws Exception {
+        try (SmallDisk disk = SmallDisk.make(dir, DISK_BYTES);
+                Node node = new Node(disk.root().resolve("n"))) {
+            node.start();
+            node.terminate();
+            Files.deleteIfExists(node.stateDir().resolve("raft/reserve"));
+            Path little = Files.write(disk.root().resolve("little"), new byte[256 << 10]);
+            disk.fill();
+            Files.delete(little); // enough for the start, and not for a segment
+            node.launch();
+            Awaitility.await().atMost(Node.SOON).untilAsserted(
+                    () -> assertThat(node.cli("status").out()).contains("manager-log-failed",
+                            "No space left on device"));
+
+            disk.empty();
+            Awaitility.await().atMost(Node.SOON).until(() -> node.cli("network", "create", "after").code() == 0);
+        }
+    }
+
     private static Status createUntilRefused(Node node, List<String> acknowledged) {
         for (int i = 0; i < BOUND; i++) {
             try {

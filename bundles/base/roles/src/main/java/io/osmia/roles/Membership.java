@@ -27,6 +27,11 @@ public interface Membership {
         return false;
     }
 
+    /** Why this member has closed its log, such as a full disk; empty while the log is open. */
+    default Optional<String> logFailure() {
+        return Optional.empty();
+    }
+
     /** On the leader, by node id: the managers that are receiving its snapshot, and those that receive its log in order to join. */
     default Map<String, CatchUp> catchUps() {
         return Map.of();

@@ -288,7 +288,7 @@ final class AllocationIndex {
     boolean leavesEnoughForNodes(Task task, String networkId, int nodesOfCluster) {
         AddressPool pool = Objects.requireNonNull(pools.get(networkId), networkId);
         boolean bringsNode = !nodes.networks(task.getNodeId()).contains(networkId);
-        long needed = Math.min(nodesOfCluster, nodes.mostNodes(networkId) + (bringsNode ? 1 : 0)) - pool.nodes();
+        int needed = Math.min(nodesOfCluster, nodes.mostNodes(networkId) + (bringsNode ? 1 : 0)) - pool.nodes();
         return pool.has(task(task.getId())) || pool.free() > needed;
     }
 

@@ -49,7 +49,11 @@ final class OverviewSource implements FeedLoop.Source<Overview.Round> {
 
     @Override
     public Overview.Round round() {
-        return overview.round(membership.members(), membership.isLeaderStalled(), reported.get(), clock.now());
+        Map<String, List<Concern>> reports = membership.logFailure()
+                .map(reason -> Map.of("raft",
+                        List.of(ProblemMessages.of(ProblemRules.ofLog(reason)).toBuilder().setSource("raft").build())))
+                .orElseGet(reported);
+        return overview.round(membership.members(), membership.isLeaderStalled(), reports, clock.now());
     }
 
     @Override

@@ -29,6 +29,8 @@ public final class ProblemRules {
     private static final String QUORUM_AT_RISK = "quorum-at-risk";
     /** Problem: a manager does not answer the leader. */
     private static final String MANAGER_UNREACHABLE = "manager-unreachable";
+    /** Problem: the manager that answers cannot write its Raft log, as on a full disk. */
+    private static final String MANAGER_LOG_FAILED = "manager-log-failed";
     /** Problem: a node sends no heartbeats. */
     private static final String NODE_DOWN = "node-down";
     /** Problem: many nodes have fallen silent at once. */
@@ -92,6 +94,14 @@ public final class ProblemRules {
                 "Start managers until " + quorum + " of " + members.size() + " reach each other. If they are lost for"
                         + " good or have new addresses, stop this node and see what it would keep as the only manager.",
                 "osmia cluster recover --dry-run");
+    }
+
+    /** Only that manager can report it: without its log it stores no condition, and the only manager has no leader then. */
+    static Problem ofLog(String reason) {
+        return Problem.critical(MANAGER_LOG_FAILED, "cluster", "", "managers",
+                "This manager cannot write its Raft log: " + reason)
+                .next("Free space on the disk of its state directory, or repair that disk. It reopens the log by itself.",
+                        "df -h /var/lib/osmia");
     }
 
     /** A manager that has started without a leader may not know the host names: it has only applied its snapshot. */

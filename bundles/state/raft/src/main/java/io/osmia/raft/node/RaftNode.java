@@ -263,6 +263,11 @@ public final class RaftNode
     }
 
     @Override
+    public Optional<String> logFailure() {
+        return log.failure();
+    }
+
+    @Override
     public Map<String, CatchUp> catchUps() {
         return log.server() instanceof RatisServer server ? server.catchUps() : Map.of();
     }

@@ -110,7 +110,7 @@ public record GroupFiles(Path group) {
             while (end > 0 && bytes[end - 1] == 0) {
                 end--;
             }
-            return bytes.length - end;
+            return (long) bytes.length - end;
         } catch (IOException | StateException closedMeanwhile) {
             return 0;
         }

@@ -9,6 +9,7 @@ import io.osmia.raft.internal.write.Proposer;
 import io.osmia.store.StoreException.Reason;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -120,6 +121,12 @@ public final class ManagedLog {
     /** Sets the problem with this copy of the state; empty for none. */
     public void problem(String why) {
         problem = why;
+    }
+
+    /** Why the log is closed until it can be reopened. */
+    public Optional<String> failure() {
+        return Optional.of(state.get()).filter(now -> now.phase() == LifecycleState.Phase.FAILED)
+                .map(LifecycleState::reason);
     }
 
     /** Why writes are refused; null when they are taken. */
