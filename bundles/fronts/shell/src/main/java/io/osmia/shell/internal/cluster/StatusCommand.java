@@ -94,19 +94,21 @@ public final class StatusCommand extends SessionCommand {
         try {
             return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList();
         } catch (StatusRuntimeException e) {
-            Optional<Concern> cause =
-                    e.getStatus().getCode() == Status.Code.UNAVAILABLE ? noLeader() : Optional.empty();
-            print(List.of(ProblemLines.of(new ProblemGroup(cause.orElseThrow(() -> e), List.of()), session.now())));
+            List<Concern> known = e.getStatus().getCode() == Status.Code.UNAVAILABLE ? ofManagers() : List.of();
+            if (known.stream().noneMatch(StatusCommand::isNoLeader)) {
+                throw e;
+            }
+            print(known.stream().map(one -> ProblemLines.of(new ProblemGroup(one, List.of()), session.now())).toList());
             throw Failure.unreachable("this manager shows nodes and services once it has a leader; try again");
         }
     }
 
-    private Optional<Concern> noLeader() {
+    private List<Concern> ofManagers() {
         try {
             return session.problems().listProblems(ListProblemsRequest.getDefaultInstance()).getProblemsList().stream()
-                    .filter(StatusCommand::isNoLeader).findFirst();
+                    .filter(one -> isNoLeader(one) || one.getCode().equals("manager-log-failed")).toList();
         } catch (StatusRuntimeException e) {
-            return Optional.empty();
+            return List.of();
         }
     }
 
