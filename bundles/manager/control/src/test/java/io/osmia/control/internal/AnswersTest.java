@@ -39,7 +39,7 @@ class AnswersTest {
         assertThat(answerTo(new StoreException(StoreException.Reason.NO_SPACE)))
                 .singleElement()
                 .asString()
-                .startsWith("RESOURCE_EXHAUSTED: no space left");
+                .startsWith("RESOURCE_EXHAUSTED: the disk of the manager's state directory is full");
     }
 
     @Test

@@ -66,8 +66,9 @@ class ProcessTreeTest {
                 return ProcessTable.read();
             }));
             Path inner = Files.createDirectories(procs.getFirst().resolveSibling("inner"));
-            Process grouped = start("sleep 60", false);
-            Process deeper = start("sleep 60", false);
+            // Without exec the shell forks, and its child is a member too if that happens after the move.
+            Process grouped = start("exec sleep 60", false);
+            Process deeper = start("exec sleep 60", false);
             Files.writeString(procs.getFirst(), grouped.pid() + "");
             Files.writeString(inner.resolve("cgroup.procs"), deeper.pid() + "");
 

@@ -72,12 +72,12 @@ class GatewayRulesTest {
     }
 
     @Test
-    void aPortOnlyForIpv6IsOpenOnIpv4WhileIpv6IsOff() {
+    void aPortOnlyForIpv6IsNeverOpenOnIpv4() {
         Port port = new Port("tcp", 7011, 80, false);
         PortPublication task = new PortPublication("t_x",
                 List.of(port.on(List.of("::")), port.publishedAt(7012).on(List.of("::", "127.0.0.1"))), List.of());
         assertThat(publications(task).getLast().ports()).map(one -> one.isOpenOn("192.168.0.1"))
-                .containsExactly(true, false);
+                .containsExactly(false, false);
         assertThat(PortPublication.all(List.of(), List.of(task))).as("the setting is unknown").containsExactly(task);
 
         state.learn(Facts.news(Facts.INGRESS.toBuilder()
