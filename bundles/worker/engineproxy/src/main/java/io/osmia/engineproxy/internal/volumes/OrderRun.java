@@ -153,7 +153,9 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
         if (savesCopy()) {
             return backupCopy().wasWrittenInPause();
         }
-        return order.getUrgent() && VolumeFiles.wasWritten(files().files(), since, Instant.now());
+        // A program that keeps writing moves the time of its file on during the search. Only times far ahead do not count.
+        Instant end = Instant.now().plus(Duration.ofHours(1));
+        return order.getUrgent() && VolumeFiles.wasWritten(files().files(), since, end);
     }
 
     private boolean savesCopy() {
